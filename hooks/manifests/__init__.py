@@ -3,12 +3,7 @@
 Each operator's own `manifests` package calls it with what is specific to that operator. Start with `files`.
 """
 
-from hooks.manifests.controllers import (
-    RESYNC_PERIOD,
-    WEBHOOK_TIMEOUT,
-    all_controllers,
-    composite_controllers,
-)
+from hooks.manifests.controllers import RESYNC_PERIOD, WEBHOOK_TIMEOUT, all_controllers, composite_controllers
 from hooks.manifests.crd import custom_resource_definition
 from hooks.manifests.names import OperatorNames
 from hooks.manifests.rbac import metacontroller_rbac, metacontroller_secrets, webhooks_rbac

@@ -2,9 +2,7 @@ from __future__ import annotations
 
 import yaml
 
-from tests.e2e.install_environment import (
-    InstallEnvironment,
-)
+from tests.e2e.install_environment import InstallEnvironment
 
 API_KEY_FLAGS = "--client-id-file client-id --client-secret-file client-secret"
 INSTALL = f"aruba-hooks install --registry registry.example/team --values settings.yaml {API_KEY_FLAGS}"

@@ -10,12 +10,7 @@ from functools import cache
 import pytest
 
 from tests.process.http_server import Handler, Server
-from tests.supply.audit_inputs import (
-    ROOT,
-    installed_package,
-    pip_audit_output,
-    scanned_versions,
-)
+from tests.supply.audit_inputs import ROOT, installed_package, pip_audit_output, scanned_versions
 from tools.release import offline, vulnerabilities
 from tools.release.audit import audit  # SCANNED_LISTS names runtime.txt, test.txt and build.txt
 from tools.release.go_binaries import read_helm_modules, read_kustomize_modules

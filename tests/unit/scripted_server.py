@@ -6,9 +6,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, closing, suppress
 from math import inf
 
-from hooks.common.http import (
-    AsyncClient,
-)
+from hooks.common.http import AsyncClient
 from hooks.common.http.clients import ApiServerClient
 
 OK = b"HTTP/1.1 200 OK\r\n"

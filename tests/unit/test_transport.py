@@ -19,15 +19,7 @@ from hooks.aruba.cloud.transport import CloudRequest, CloudTransport
 from hooks.aruba.model.failure import Failure
 from hooks.common.clock import SystemClock
 from hooks.common.deadline import Deadline
-from hooks.common.http import (
-    URL,
-    ConnectError,
-    ConnectTimeout,
-    PoolTimeout,
-    ReadError,
-    ReadTimeout,
-    WriteError,
-)
+from hooks.common.http import URL, ConnectError, ConnectTimeout, PoolTimeout, ReadError, ReadTimeout, WriteError
 from hooks.common.http.clients import ApiServerClient, outbound_client
 from hooks.common.http.pool import MAX_HEADERS, ConnectionPool, RawResponse, RequestLimits
 from tests.support.waiting import until

@@ -8,14 +8,7 @@ from typing import NamedTuple
 
 from pydantic import ValidationError
 
-from hooks.aruba.model.annotations import (
-    DELETE_POLICY,
-    MOVED_FROM,
-    PROTECTION,
-    RUN_AT,
-    TIMEOUT,
-    read_duration,
-)
+from hooks.aruba.model.annotations import DELETE_POLICY, MOVED_FROM, PROTECTION, RUN_AT, TIMEOUT, read_duration
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.groups import missing_group_hint
 from hooks.aruba.model.kind import Kind

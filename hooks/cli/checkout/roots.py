@@ -13,14 +13,7 @@ from hooks.cli.checkout.discovery import (
     outermost,
     visible_paths,
 )
-from hooks.cli.checkout.findings import (
-    CheckedObject,
-    CheckFinding,
-    FileOrigin,
-    Loaded,
-    error,
-    unchecked,
-)
+from hooks.cli.checkout.findings import CheckedObject, CheckFinding, FileOrigin, Loaded, error, unchecked
 from hooks.cli.checkout.folder import Checkout
 from hooks.cli.checkout.ignore_rules import GIT_IGNORE
 from hooks.cli.checkout.sources import OwnSources

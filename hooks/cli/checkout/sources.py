@@ -5,13 +5,8 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 
-from hooks.cli.checkout.discovery import (
-    is_component,
-    path_of_component,
-)
-from hooks.cli.checkout.findings import (
-    CheckedObject,
-)
+from hooks.cli.checkout.discovery import is_component, path_of_component
+from hooks.cli.checkout.findings import CheckedObject
 from hooks.common.kube_types.objects import dig
 from hooks.component.model.spec import SourceRef
 from hooks.component.model.status import Key

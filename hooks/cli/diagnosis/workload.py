@@ -4,15 +4,7 @@ import re
 
 from hooks.cli.connection.cluster import meta
 from hooks.cli.diagnosis import finalizers, remedies
-from hooks.cli.diagnosis.diagnosis import (
-    NOT_FOUND,
-    NOT_READY,
-    OUTDATED,
-    Candidate,
-    Cause,
-    Diagnosis,
-    SearchContext,
-)
+from hooks.cli.diagnosis.diagnosis import NOT_FOUND, NOT_READY, OUTDATED, Candidate, Cause, Diagnosis, SearchContext
 from hooks.cli.installation.setup.remedies import READ_LOG
 from hooks.cli.objects.views import ObjectKey
 from hooks.common.advice import Message

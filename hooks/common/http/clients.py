@@ -7,15 +7,7 @@ from functools import cache
 from math import inf
 from typing import Any
 
-from hooks.common.http import (
-    URL,
-    AsyncBaseTransport,
-    AsyncClient,
-    ByteStream,
-    ReadError,
-    Request,
-    Response,
-)
+from hooks.common.http import URL, AsyncBaseTransport, AsyncClient, ByteStream, ReadError, Request, Response
 from hooks.common.http.errors import BROKEN_RESPONSE
 from hooks.common.http.pool import ConnectionPool, MemoryAllowance, RequestLimits
 from hooks.common.http.proxies import ProxyTransport, proxy_variable

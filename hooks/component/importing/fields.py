@@ -59,8 +59,8 @@ def _expand(pattern: str) -> Iterator[str]:
         yield pattern
 
 
-def _copied(fields: str, *targets: str, remark: str = "") -> FluxField:
-    return FluxField(fields, " ".join(targets), to.copy(fields.partition(".{")[0], *targets), remark)
+def _copied(fields: str, *targets: str) -> FluxField:
+    return FluxField(fields, " ".join(targets), to.copy(fields.partition(".{")[0], *targets))
 
 
 def _lacking(fields: str, remark: str, *same: object, blocks: bool = False) -> FluxField:

@@ -2,10 +2,7 @@ from __future__ import annotations
 
 from tests.advice.component import ComponentProblem
 from tests.support.component.app import manifest
-from tests.support.component.upgrades import (
-    PVC,
-    claim_spec,
-)
+from tests.support.component.upgrades import PVC, claim_spec
 from tests.support.component.user import config_map
 
 Problem = ComponentProblem  # holds the Component `app`; its `edit` changes the manifest that the tool applies

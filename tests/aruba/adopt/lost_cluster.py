@@ -4,9 +4,7 @@ import asyncio
 from copy import deepcopy
 
 from tests.support.second_cluster import apply_saved_objects, restore_status
-from tests.support.shop import (
-    until_all_ready,
-)
+from tests.support.shop import until_all_ready
 from tests.support.system import System
 
 

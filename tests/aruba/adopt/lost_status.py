@@ -1,9 +1,7 @@
 from __future__ import annotations
 
 from tests.support import kinds
-from tests.support.kinds import (
-    live_subject,
-)
+from tests.support.kinds import live_subject
 from tests.support.system import System
 
 

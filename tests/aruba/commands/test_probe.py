@@ -21,13 +21,7 @@ from hooks.common.http import Response
 from tests.aruba.commands.probe_replay import DATA_QUIRKS, QUIRKS, replay_report
 from tests.support.foreign_project import make_foreign_project
 from tests.support.plausible_quirks import plausible_quirks
-from tests.support.probing import (
-    ENVIRON,
-    MANAGED_ASSUMPTIONS,
-    TRIAL_ASSUMPTIONS,
-    ProbedCloud,
-    cloud_with_quirks,
-)
+from tests.support.probing import ENVIRON, MANAGED_ASSUMPTIONS, TRIAL_ASSUMPTIONS, ProbedCloud, cloud_with_quirks
 
 MANAGED_ASSUMPTIONS |= {"same-size", "password-sign", "put-harmless", "cluster-volumes-stay", "cluster-access"}
 """The assumptions about databases and clusters."""

@@ -1,9 +1,7 @@
 from __future__ import annotations
 
 from tests.support import kinds
-from tests.support.checks import (
-    whole_message,
-)
+from tests.support.checks import whole_message
 from tests.support.manifests import cloud_object, ref
 
 KIND, BACKUP, DATABASE = "DBaaSRestore", "DBaaSBackup", "DBaaSDatabase"

@@ -6,14 +6,7 @@ import asyncio
 
 import pytest
 
-from tests.aruba.delete.copies import (
-    BACKUP,
-    PROJECT,
-    SNAPSHOT,
-    VOLUME,
-    create_volume_with_copies,
-    delete_in_console,
-)
+from tests.aruba.delete.copies import BACKUP, PROJECT, SNAPSHOT, VOLUME, create_volume_with_copies, delete_in_console
 from tests.aruba.kinds.samples import sample, sample_with_dependencies
 from tests.support import kinds
 from tests.support.apply_and_delete import all_active_and_ready

@@ -11,12 +11,7 @@ from hooks.fakes.aruba_cloud import REALISTIC
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.console import last_call_number
-from tests.support.go_operator import (
-    SHORT_LISTING_AGE,
-    apply_with_rejected_create,
-    match_item,
-    until_phase,
-)
+from tests.support.go_operator import SHORT_LISTING_AGE, apply_with_rejected_create, match_item, until_phase
 from tests.support.history import first_in_phase, phase_steps, recording
 from tests.support.kinds import delete_subject, live_subject, subject_message
 from tests.support.manifests import ref

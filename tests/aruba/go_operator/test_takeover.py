@@ -11,10 +11,7 @@ import asyncio
 import pytest
 
 from tests.support import kinds
-from tests.support.adoption import (
-    create_foreign_resource,
-    with_annotations,
-)
+from tests.support.adoption import create_foreign_resource, with_annotations
 from tests.support.checks import condition
 from tests.support.go_objects import (
     ACTIVE,

@@ -5,10 +5,7 @@ from typing import Any
 from tests.aruba.kinds.data import kind_data
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG
-from tests.support.edits import (
-    ACTION_BY_REFERENCE_FIELD,
-    referenced_uris,
-)
+from tests.support.edits import ACTION_BY_REFERENCE_FIELD, referenced_uris
 from tests.support.system import System
 from tests.support.types import Object
 

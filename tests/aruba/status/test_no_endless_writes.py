@@ -12,13 +12,7 @@ import json
 import pytest
 
 from hooks.fakes.aruba_cloud import REALISTIC
-from tests.support.faults import (
-    DelayedEvents,
-    RecordedRequest,
-    drop_connection,
-    inject,
-    record_requests,
-)
+from tests.support.faults import DelayedEvents, RecordedRequest, drop_connection, inject, record_requests
 from tests.support.kinds import inject_create_fault
 from tests.support.manifests import project, vpc
 from tests.support.manual_calls import MANUAL_HOOKS, HookCaller, manual_calls

@@ -9,12 +9,7 @@ import yaml
 
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from tests.support.component.app import advised_commands
-from tests.support.component.cloud_objects import (
-    PROJECT,
-    cloud_manifest,
-    disk,
-    running_both_operators,
-)
+from tests.support.component.cloud_objects import PROJECT, cloud_manifest, disk, running_both_operators
 from tests.support.component.commands import Commands
 from tests.support.component.rollbacks import claim
 from tests.support.component.upgrades import PVC, pod_mounting, workload

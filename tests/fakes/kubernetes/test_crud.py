@@ -7,14 +7,7 @@ import json
 
 import pytest
 
-from tests.fakes.kubernetes.widgets import (
-    WIDGET_PATH,
-    WIDGETS,
-    WITH_FINALIZER,
-    create_widget,
-    merge_patch,
-    widget,
-)
+from tests.fakes.kubernetes.widgets import WIDGET_PATH, WIDGETS, WITH_FINALIZER, create_widget, merge_patch, widget
 
 
 async def test_a_new_object_gets_a_uid_a_creation_time_and_generation_one(client):

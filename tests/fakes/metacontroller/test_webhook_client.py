@@ -13,12 +13,7 @@ from starlette.responses import Response, StreamingResponse
 
 from hooks.fakes.metacontroller.errors import UnsupportedError, WebhookError
 from hooks.fakes.metacontroller.reply import parse_composite_reply, parse_customize_reply
-from tests.fakes.metacontroller.harness import (
-    ACTIVE_RESPONSE,
-    now,
-    sync_only_harness,
-    vpc,
-)
+from tests.fakes.metacontroller.harness import ACTIVE_RESPONSE, now, sync_only_harness, vpc
 
 
 async def harness_with_responses(*responses, **options):

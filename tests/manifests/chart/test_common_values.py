@@ -7,15 +7,7 @@ import json
 import pytest
 
 from tests.manifests.chart.all_options import ALL_OPTIONS, POD_SPEC_VALUES
-from tests.manifests.chart.rendering import (
-    merged,
-    nested,
-    of_kind,
-    only,
-    pod_spec,
-    render,
-    render_error,
-)
+from tests.manifests.chart.rendering import merged, nested, of_kind, only, pod_spec, render, render_error
 from tests.manifests.schemas import schema_errors
 from tools.charts import NAMESPACE
 

@@ -3,15 +3,7 @@ from __future__ import annotations
 import yaml
 
 from hooks.common.webhook_api.controller import decorated_plurals
-from tests.manifests.chart.rendering import (
-    CLIENT_CERT,
-    HOOK_TOKEN,
-    IMAGE,
-    TLS,
-    merged,
-    nested,
-    render,
-)
+from tests.manifests.chart.rendering import CLIENT_CERT, HOOK_TOKEN, IMAGE, TLS, merged, nested, render
 from tests.support.pages import steps
 from tools.charts import COMPONENT_RELEASE
 

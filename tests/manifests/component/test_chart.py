@@ -16,14 +16,7 @@ from hooks.component.names import ACCOUNT, METACONTROLLER_ROLE, operator_names  
 from hooks.component.settings import Settings
 from hooks.manifests import all_controllers
 from tests.manifests.chart.pod_security import pod_security_violations
-from tests.manifests.chart.rendering import (
-    IMAGE,
-    nested,
-    of_kind,
-    only,
-    pod_spec,
-    render,
-)
+from tests.manifests.chart.rendering import IMAGE, nested, of_kind, only, pod_spec, render
 from tests.manifests.component.rendered_chart import (
     CHART,
     REQUIRED_VALUES,

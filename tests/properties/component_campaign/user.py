@@ -7,13 +7,7 @@ from hooks.component.model.resources import COMPONENT
 from tests.properties.component_campaign.chaos import ComponentChaos
 from tests.properties.component_campaign.clusters import Clusters
 from tests.properties.component_campaign.inventory_observer import owner_of
-from tests.properties.component_campaign.manifests import (
-    as_file,
-    draw_manifests,
-    is_purged,
-    key_of,
-    without_shared,
-)
+from tests.properties.component_campaign.manifests import as_file, draw_manifests, is_purged, key_of, without_shared
 from tests.properties.driver.result import Log
 from tests.support.component.running import ComponentSystem
 from tests.support.component.user import component

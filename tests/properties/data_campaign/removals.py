@@ -7,13 +7,7 @@ import asyncio
 from tests.properties.data_campaign import console, situations
 from tests.properties.data_campaign.expectations import Removal
 from tests.properties.data_campaign.harness import BEYOND_DELETION_DELAY, DataHarness
-from tests.properties.data_campaign.repository import (
-    OTHER_TENANT,
-    TENANT,
-    Change,
-    Entry,
-    identity,
-)
+from tests.properties.data_campaign.repository import OTHER_TENANT, TENANT, Change, Entry, identity
 from tests.properties.data_campaign.situations import CONTAINER_KINDS, ORPHAN
 from tests.properties.driver.result import ViolationError
 from tests.support.checks import condition, whole_message

@@ -33,14 +33,7 @@ from hooks.cli.installation.setup import OperatorSetup  # how an operator was in
 from hooks.cli.installation.workloads import Workload
 from hooks.cli.objects.object_client import CommandError
 from hooks.common.kube_types.results import KubeFailure, Patched
-from tests.unit.cli.install_fakes import (
-    EXPORT,
-    HELM_RELEASE,
-    NO_WORKLOADS,
-    OWNED_BY_HELM,
-    FakeCluster,
-    FakeHelm,
-)
+from tests.unit.cli.install_fakes import EXPORT, HELM_RELEASE, NO_WORKLOADS, OWNED_BY_HELM, FakeCluster, FakeHelm
 
 OPERATOR_SUBJECT = {"kind": "ServiceAccount", "name": "aruba-cloud-operator-hooks", "namespace": "aruba-system"}
 

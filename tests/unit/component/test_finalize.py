@@ -18,24 +18,8 @@ from hooks.component.engine.report.outcome import DELETED, deletion_blocked
 from hooks.component.model.faults import refused
 from hooks.component.model.names import CONFIRM, DELETE_POLICY, DROPPED, HOOK, HOOK_RUN, RESULT_FINALIZER
 from hooks.component.model.status import Reason
-from tests.unit.component.engine.deletions import (
-    CRD,
-    KEEP,
-    NOW,
-    OTHER,
-    OURS,
-    PROTECTED,
-    PVC,
-    component,
-    live,
-    record,
-)
-from tests.unit.component.engine.prepared_cluster import (
-    DEADLINE,
-    FORBIDDEN,
-    UNAVAILABLE,
-    PreparedCluster,
-)
+from tests.unit.component.engine.deletions import CRD, KEEP, NOW, OTHER, OURS, PROTECTED, PVC, component, live, record
+from tests.unit.component.engine.prepared_cluster import DEADLINE, FORBIDDEN, UNAVAILABLE, PreparedCluster
 
 CONFIG = live("ConfigMap", "config")
 VOLUME = live(PVC, "volume")

@@ -28,11 +28,7 @@ from hooks.aruba.engine.observe.deletion.deleted_together import UserFate, await
 from hooks.aruba.engine.observe.deletion.dependents import WAITING_FOR_OWNER, has_cascade_started
 from hooks.aruba.engine.observe.deletion.facts import DeletionFacts, Descendant, deletion_requested_at
 from hooks.aruba.engine.observe.deletion.unmanaged import UnmanagedContents
-from hooks.aruba.engine.observe.shared_advice import (
-    advise_deletion,
-    advise_resumption,
-    advise_take_over,
-)
+from hooks.aruba.engine.observe.shared_advice import advise_deletion, advise_resumption, advise_take_over
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.owners import Ancestor

@@ -8,11 +8,7 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.lookup.invocation import RUNNING
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.observe.preflight.overwrite_consent import NO_RECORD
-from hooks.aruba.engine.observe.shared_advice import (
-    advise_take_over,
-    advise_undelete,
-    with_other_name,
-)
+from hooks.aruba.engine.observe.shared_advice import advise_take_over, advise_undelete, with_other_name
 from hooks.aruba.engine.read.remembered import UNKNOWN_OUTCOME_REASONS
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.report.progress import MESSAGE_HOLD_TIME, PassReport, next_poll

@@ -19,17 +19,11 @@ from hooks.aruba.engine.read.status import History
 from hooks.aruba.engine.read.validation import validation_message
 from hooks.aruba.engine.report.conflicts import report_not_ours
 from hooks.aruba.engine.report.creating import CREATE_FAILED, describe_retry, previous_create_error, report_not_ready
-from hooks.aruba.engine.report.messages import (
-    EXPIRED_NOTE,
-    format_value,
-    seen_at_suffix,
-)
+from hooks.aruba.engine.report.messages import EXPIRED_NOTE, format_value, seen_at_suffix
 from hooks.aruba.engine.report.progress import PassReport, next_poll, report_unchanged, retry_cloud
 from hooks.aruba.engine.report.refused_members import members_outside_spec
 from hooks.aruba.model import published, remedies
-from hooks.aruba.model.annotations import (
-    CreateMark,
-)
+from hooks.aruba.model.annotations import CreateMark
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.kind import Kind, Rotate
 from hooks.aruba.model.phases import TIMED, Phase, Reason

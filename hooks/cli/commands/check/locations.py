@@ -13,13 +13,7 @@ from functools import cache
 from typing import Any, NamedTuple
 
 from hooks.aruba.model.annotations import RESOURCE_NAME
-from hooks.cli.checkout.discovery import (
-    folders_of,
-    included_paths,
-    is_component,
-    is_searchable,
-    path_of_component,
-)
+from hooks.cli.checkout.discovery import folders_of, included_paths, is_component, is_searchable, path_of_component
 from hooks.cli.checkout.findings import CheckedObject, CheckFinding, FileOrigin
 from hooks.cli.checkout.inputs import KUSTOMIZATIONS
 from hooks.common.kube_types.objects import dig

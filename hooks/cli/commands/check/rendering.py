@@ -14,15 +14,7 @@ from hooks.cli.checkout.discovery import (
     path_of_component,
     visible_paths,
 )
-from hooks.cli.checkout.findings import (
-    CheckedObject,
-    CheckFinding,
-    FileOrigin,
-    Loaded,
-    Severity,
-    error,
-    unchecked,
-)
+from hooks.cli.checkout.findings import CheckedObject, CheckFinding, FileOrigin, Loaded, Severity, error, unchecked
 from hooks.cli.checkout.folder import Checkout
 from hooks.cli.checkout.roots import as_manifests, read_roots
 from hooks.cli.checkout.sources import OwnSources, source_of

@@ -6,12 +6,7 @@ The state Ready of a parent does not prove that: each child fetches a commit sep
 from datetime import timedelta
 
 from hooks.cli.commands.reconcile.retries import SourceRetries
-from hooks.cli.commands.reconcile.verdict import (
-    Unfinished,
-    attempted_revision,
-    check_attempt,
-    check_result,
-)
+from hooks.cli.commands.reconcile.verdict import Unfinished, attempted_revision, check_attempt, check_result
 from hooks.cli.components.fetching import SourceState
 from hooks.cli.objects.inventory import dependencies_of, inventory_of, source_of
 from hooks.cli.objects.object_client import ObjectClient

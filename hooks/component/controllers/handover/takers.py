@@ -8,12 +8,7 @@ from hooks.common.kube_types.results import checked
 from hooks.component.controllers.handover.offers import allows_other_namespaces
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.handover.progress import needed_objects, unwritten_entries
-from hooks.component.engine.decide.handover.takers import (
-    Takers,
-    find_claims,
-    find_peers,
-    has_unwritten_child,
-)
+from hooks.component.engine.decide.handover.takers import Takers, find_claims, find_peers, has_unwritten_child
 from hooks.component.engine.decide.other_components.dependencies import ComponentName, qualified_source
 from hooks.component.engine.read.component import Component
 from hooks.component.model.kinds import COMPONENT_KIND

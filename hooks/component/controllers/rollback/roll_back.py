@@ -31,14 +31,7 @@ from hooks.component.engine.decide.rollback.history import (
     without_rejected,
 )
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.report.outcome import (
-    AT_ONCE,
-    Outcome,
-    StatusChanges,
-    failed,
-    fault_result,
-    retry_soon,
-)
+from hooks.component.engine.report.outcome import AT_ONCE, Outcome, StatusChanges, failed, fault_result, retry_soon
 from hooks.component.model import remedies
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.messages import describe_rolling_back, explain

@@ -11,10 +11,7 @@ from hooks.component.engine.act.forecast import forecast_deletion
 from hooks.component.engine.decide.pruning.keep_or_delete import DeleteReason, Verdict, decide_deletion, delete_policies
 from hooks.component.engine.observe.kinds import read_owner_and_kinds
 from hooks.component.engine.observe.live import find_instance, read_live_objects
-from hooks.component.engine.observe.ownership import (
-    OwnerId,
-    is_owned_by,
-)
+from hooks.component.engine.observe.ownership import OwnerId, is_owned_by
 from hooks.component.engine.read.component import Component
 from hooks.component.model import remedies
 from hooks.component.model.kinds import COMPONENT_KIND, CRD

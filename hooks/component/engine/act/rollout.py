@@ -30,12 +30,7 @@ from hooks.component.engine.decide.steps import Plan, Snapshot, WriteAction
 from hooks.component.engine.observe.kinds import find_kinds, read_owner_and_kinds
 from hooks.component.engine.observe.live import read_live_objects
 from hooks.component.engine.observe.owned_pvcs import PvcFinder, needs_pvc_check
-from hooks.component.engine.observe.ownership import (
-    OwnerId,
-    is_deleting,
-    is_foreign,
-    owner_of,
-)
+from hooks.component.engine.observe.ownership import OwnerId, is_deleting, is_foreign, owner_of
 from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
 from hooks.component.engine.read.component import Component, waits_for_readiness
 from hooks.component.engine.read.dependent import Dependent

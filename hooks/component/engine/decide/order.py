@@ -5,14 +5,7 @@ from enum import IntEnum
 from typing import NamedTuple
 
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.model.kinds import (
-    API_SERVICE,
-    BINDING_KINDS,
-    CRD,
-    NAMESPACE,
-    RBAC_GROUP,
-    covers_kind,
-)
+from hooks.component.model.kinds import API_SERVICE, BINDING_KINDS, CRD, NAMESPACE, RBAC_GROUP, covers_kind
 from hooks.component.model.status import Item, ManagedType
 
 _VALIDATING = ("admissionregistration.k8s.io", "ValidatingWebhookConfiguration")

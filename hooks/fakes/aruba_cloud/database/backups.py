@@ -10,13 +10,7 @@ from hooks.fakes.aruba_cloud import bodies, lifecycle
 from hooks.fakes.aruba_cloud.api import ApiRequest, endpoint, locate
 from hooks.fakes.aruba_cloud.collection import Collection
 from hooks.fakes.aruba_cloud.compute.references import require_resource
-from hooks.fakes.aruba_cloud.database.backup_files import (
-    FILES_PATH,
-    data_of,
-    dump_of,
-    handle_file,
-    issue_link,
-)
+from hooks.fakes.aruba_cloud.database.backup_files import FILES_PATH, data_of, dump_of, handle_file, issue_link
 from hooks.fakes.aruba_cloud.database.contents import DATABASE, find_by_name
 from hooks.fakes.aruba_cloud.database.dbaas import DBAAS
 from hooks.fakes.aruba_cloud.errors import not_found, not_settled

@@ -1,11 +1,7 @@
 from hooks.component.engine.decide.pruning.planner import PrunePlanner
 from hooks.component.engine.decide.steps import RelatedState
 from hooks.component.engine.observe.relations import Relatives
-from tests.unit.component.engine.deletions import (
-    by_key,
-    inventory,
-    snapshot,
-)
+from tests.unit.component.engine.deletions import by_key, inventory, snapshot
 
 
 def prune(*dropped, needed=(), records=(), outside=(), peers=(), **fields):

@@ -11,16 +11,8 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 
 from hooks.aruba.engine.observe.deletion.claimants import CandidateCache
-from hooks.aruba.engine.observe.deletion.deleted_together import (
-    awaited_owner,
-    find_confirmed_data,
-    pausing_object,
-)
-from hooks.aruba.engine.observe.deletion.dependents import (
-    Dependents,
-    has_cascade_started,
-    list_dependents,
-)
+from hooks.aruba.engine.observe.deletion.deleted_together import awaited_owner, find_confirmed_data, pausing_object
+from hooks.aruba.engine.observe.deletion.dependents import Dependents, has_cascade_started, list_dependents
 from hooks.aruba.engine.observe.deletion.facts import DeletionFacts, DeletionState, deletion_requested_at
 from hooks.aruba.engine.observe.deletion.holders import Hold, HoldFinder
 from hooks.aruba.engine.observe.deletion.leftovers import find_leftovers, find_presets

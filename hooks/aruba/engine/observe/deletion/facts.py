@@ -6,13 +6,8 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.aruba.engine.observe.deletion.claimants import ResourceClaim
-from hooks.aruba.engine.observe.deletion.deleted_together import (
-    AwaitedSource,
-    UserFate,
-)
-from hooks.aruba.engine.observe.deletion.dependents import (
-    Dependents,
-)
+from hooks.aruba.engine.observe.deletion.deleted_together import AwaitedSource, UserFate
+from hooks.aruba.engine.observe.deletion.dependents import Dependents
 from hooks.aruba.engine.observe.deletion.holders import Hold
 from hooks.aruba.engine.observe.deletion.leftovers import Leftovers
 from hooks.aruba.engine.observe.deletion.unmanaged import UnmanagedContents

@@ -8,16 +8,8 @@ from collections.abc import Mapping, Sequence
 from functools import partial
 
 from hooks.aruba.engine.observe.deletion.claimants import CandidateCache, ClaimCandidates, ResourceClaim, find_claims
-from hooks.aruba.engine.observe.deletion.deleted_together import (
-    UserFate,
-    UserForecast,
-    is_in_cascade,
-)
-from hooks.aruba.engine.observe.deletion.dependents import (
-    Dependents,
-    has_cascade_started,
-    list_descendants,
-)
+from hooks.aruba.engine.observe.deletion.deleted_together import UserFate, UserForecast, is_in_cascade
+from hooks.aruba.engine.observe.deletion.dependents import Dependents, has_cascade_started, list_descendants
 from hooks.aruba.engine.observe.deletion.facts import (
     DeletionFacts,
     Descendant,
@@ -25,12 +17,7 @@ from hooks.aruba.engine.observe.deletion.facts import (
     deletion_requested_at,
 )
 from hooks.aruba.engine.observe.observation import Observation
-from hooks.aruba.engine.observe.other_policies import (
-    as_parent,
-    is_kept,
-    policies_of,
-    read_namespace_annotations,
-)
+from hooks.aruba.engine.observe.other_policies import as_parent, is_kept, policies_of, read_namespace_annotations
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.moves import follow_rename
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object

@@ -39,13 +39,7 @@ from hooks.aruba.engine.observe.ownership.predecessor import find_predecessor_re
 from hooks.aruba.engine.observe.preflight.refusals import check_before_create
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.status import History, Origin
-from hooks.aruba.model.annotations import (
-    RESOURCE_TENANT,
-    CreateMark,
-    is_copy,
-    is_owner_tag,
-    recorded_value,
-)
+from hooks.aruba.model.annotations import RESOURCE_TENANT, CreateMark, is_copy, is_owner_tag, recorded_value
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.copy_record import read_record
 from hooks.aruba.model.failure import AFFECT_ALL_REQUESTS, Cause, Failure

@@ -14,9 +14,7 @@ from hooks.aruba.engine.observe.lookup.not_found import confirm_not_found
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
 from hooks.aruba.engine.observe.ownership.adoption_scope import may_adopt, refuse_adoption
 from hooks.aruba.engine.observe.ownership.owners import foreign_tag, has_other_source
-from hooks.aruba.engine.observe.shared_advice import (
-    advise_new_resource,
-)
+from hooks.aruba.engine.observe.shared_advice import advise_new_resource
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model import remedies

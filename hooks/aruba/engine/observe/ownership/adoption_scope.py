@@ -18,10 +18,7 @@ from hooks.aruba.engine.observe.ownership.owners import (
     is_recreated_by_restore,
     missing_evidence,
 )
-from hooks.aruba.engine.observe.shared_advice import (
-    advise_new_resource,
-    with_other_name,
-)
+from hooks.aruba.engine.observe.shared_advice import advise_new_resource, with_other_name
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.status import recorded_parents
 from hooks.aruba.engine.read.tenancy import (

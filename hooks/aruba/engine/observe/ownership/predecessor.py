@@ -3,9 +3,7 @@
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.observe.ownership.adoption import find_annotated_id
 from hooks.aruba.engine.observe.ownership.adoption_scope import may_adopt, refuse_adoption
-from hooks.aruba.engine.observe.shared_advice import (
-    advise_new_resource,
-)
+from hooks.aruba.engine.observe.shared_advice import advise_new_resource
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.validation import Violation

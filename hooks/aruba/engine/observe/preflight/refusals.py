@@ -12,9 +12,7 @@ from datetime import timedelta
 from hooks.aruba.engine.observe.deletion.holders import HoldFinder
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
 from hooks.aruba.engine.observe.preflight.overwrite_consent import NO_CONSENT, check_consent, overwrite_target
-from hooks.aruba.engine.observe.shared_advice import (
-    advise_deletion,
-)
+from hooks.aruba.engine.observe.shared_advice import advise_deletion
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.references import reference_uri

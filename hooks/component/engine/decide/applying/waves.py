@@ -29,11 +29,7 @@ from hooks.component.engine.decide.pruning.planner import PrunePlanner
 from hooks.component.engine.decide.pruning.while_waiting import prune_while_waiting
 from hooks.component.engine.decide.rollback.reverts import pause_reverted_deletions
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
-from hooks.component.engine.observe.ownership import (
-    describe_conflicts,
-    describe_owner,
-    refuses_adoption,
-)
+from hooks.component.engine.observe.ownership import describe_conflicts, describe_owner, refuses_adoption
 from hooks.component.engine.observe.readiness import without_deletion
 from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.dependent import Dependent

@@ -13,12 +13,7 @@ from typing import Any, NamedTuple
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first, one_line
 from hooks.common.times import parse_time
-from hooks.component.engine.decide.fields.drift import (
-    fills_in_fields,
-    find_removed_fields,
-    is_subset,
-    merged_fields,
-)
+from hooks.component.engine.decide.fields.drift import fills_in_fields, find_removed_fields, is_subset, merged_fields
 from hooks.component.engine.decide.fields.exclusive_fields import FieldPath
 from hooks.component.engine.decide.fields.managed_fields import (
     KUBECTL_PREFIX,

@@ -47,13 +47,7 @@ from hooks.component.engine.observe.ownership import (
 )
 from hooks.component.model import remedies
 from hooks.component.model.helm import annotations_of
-from hooks.component.model.kinds import (
-    COMPONENT_KIND,
-    CRD,
-    NAMESPACE,
-    PVC,
-    SECRET,
-)
+from hooks.component.model.kinds import COMPONENT_KIND, CRD, NAMESPACE, PVC, SECRET
 from hooks.component.model.messages import about, explain
 from hooks.component.model.names import DELETE_POLICY, OWNER_ID
 from hooks.component.model.policies import DeletePolicy, to_kebab
