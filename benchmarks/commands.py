@@ -138,7 +138,7 @@ async def _start(
 async def run(folder: Path, arguments: str, only_import: str = "") -> Cost:
     """Runs a command as a process, and returns its cost. With `only_import`, it only imports that command."""
     script = (
-        MEASURING_SCRIPT.replace("sys.exit(main())", f"import hooks.cli.{module_name(only_import)}")
+        MEASURING_SCRIPT.replace("sys.exit(main())", f"import hooks.cli.commands.{module_name(only_import)}")
         if only_import
         else MEASURING_SCRIPT
     )

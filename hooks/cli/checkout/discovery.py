@@ -6,9 +6,11 @@ in the path of a Component.
 
 from __future__ import annotations
 
+import json
 import posixpath
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
+from contextlib import suppress
 from typing import NamedTuple
 
 from hooks.aruba.model.phases import GROUP as CLOUD_GROUP
@@ -70,6 +72,9 @@ def has_manifest_suffix(path: str) -> bool:
 def _is_manifest(text: str) -> bool:
     """Other tools use `apiVersion` and `kind` too, but rarely with `metadata`. A damaged manifest of ours counts."""
     text = re.sub("[\0\udcff\udcfe]", "", text)  # the parser says what is wrong with damaged UTF-16
+    with suppress(ValueError, RecursionError):
+        if isinstance(document := json.loads(text), dict) and not _FIELD.search(json.dumps(dict.fromkeys(document))):
+            return False  # it only mentions these fields further down, as a JSON Schema does
     fields = {name.lower() for name in _FIELD.findall(text)}
     return len(fields) == 3 or bool(fields and _OWN_API.search(text))
 

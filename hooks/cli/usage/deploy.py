@@ -8,8 +8,7 @@ from typing import get_args
 from hooks.cli.usage.helm_options import add_helm_options
 from hooks.cli.usage.options import add_kubeconfig, add_value_options, keep_abbreviations
 from hooks.common.times import parse_duration
-from hooks.component.model.names import OBJECT_NAME
-from hooks.component.model.profiles import Profile
+from hooks.component.model.names import OBJECT_NAME, Profile
 
 EXAMPLES = """
 %(prog)s web ./chart --values production.yaml --set image.tag=1.4

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from types import MappingProxyType
 
+RENDER_A_CHART = "To render a chart without a Component, pipe the output of `deploy -o yaml` to `render -f -`"
 _CHART_TOOLS = ("create", "dependency", "dep", "package", "pull", "push", "registry", "repo", "search", "show")
 _EQUIVALENTS = (
     (("install", "upgrade"), "deploy", "To install or upgrade an application"),
@@ -11,8 +12,8 @@ _EQUIVALENTS = (
     (("status",), "why", "To see the state of an application"),
     (("get",), "tree", "To see the objects of an application"),
     (("hist",), "history", "To list the revisions of an application"),
-    (("template",), "render", "To print the objects of a chart"),
-    (("lint",), "check", "To find mistakes without a cluster"),
+    (("template",), "render", "To print the objects of a Component"),
+    (("lint",), "check", "To find the mistakes in a repository"),
     (("diff",), "plan", "To preview a change"),
     (_CHART_TOOLS, "deploy", "Use Helm itself for that. To install a chart from a folder, a repository or a registry"),
 )
@@ -20,6 +21,8 @@ _BY_VERB = MappingProxyType({verb: (ours, purpose) for verbs, ours, purpose in _
 _ADDITIONS = MappingProxyType(
     {
         "upgrade": "To upgrade the operators, use `install`",
+        "template": RENDER_A_CHART,
+        "lint": RENDER_A_CHART,
         "get": "The command `notes` prints the chart's notes, and kubectl shows the values in the Component's spec",
     }
 )

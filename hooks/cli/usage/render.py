@@ -7,6 +7,7 @@ from pathlib import Path
 EXAMPLES = """
 %(prog)s -f component.yaml --files chart/
 %(prog)s -f component.yaml --files chart/ --revision 2    # as an upgrade
+kubectl component deploy web ./chart --set replicas=2 -o yaml | %(prog)s -f -
 """
 KUBE_VERSION = "v1.36.0"
 

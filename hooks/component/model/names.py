@@ -1,6 +1,7 @@
 """Names of the API, and of the labels and annotations that dependents carry. Users and other tools rely on them."""
 
 import re
+from typing import Literal
 
 OBJECT_NAME = re.compile(r"[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?")
 
@@ -91,3 +92,6 @@ DISABLE_EVENTS = f"{PREFIX}disable-events"
 """On a Component: no Events on its dependents."""
 ROUTINE_EVENT = f"{GROUP}/routine"
 """Label of a Normal Event that a Component gets only with the setting `events: all`."""
+
+Profile = Literal["recommended-v1"]
+"""The values of `spec.profile`. `profiles` says what they stand for."""

@@ -4,12 +4,11 @@ The meaning of a released profile never changes, because that would change Compo
 recommendations get a new name. The expansion is never stored, and the digests cover the spec as it was written.
 """
 
-from typing import Any, Literal
+from typing import Any
 
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.model.names import PRUNE
+from hooks.component.model.names import PRUNE, Profile
 
-Profile = Literal["recommended-v1"]
 RECOMMENDED: Profile = "recommended-v1"
 
 

@@ -6,8 +6,9 @@ from pydantic import BaseModel, ConfigDict, Field, model_validator
 
 from hooks.common.kube_types.objects import dig
 from hooks.common.model_config import DOCUMENTED
+from hooks.component.model.names import Profile
 from hooks.component.model.policies import AdoptionPolicy, ComponentDeletePolicy, MissingNamespacesPolicy, UpdatePolicy
-from hooks.component.model.profiles import Profile, expand_profile
+from hooks.component.model.profiles import expand_profile
 
 DURATION_PATTERN = r"^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$"
 Duration = Annotated[str, Field(json_schema_extra={"pattern": DURATION_PATTERN})]

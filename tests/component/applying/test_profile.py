@@ -127,3 +127,10 @@ def test_check_reads_the_files_as_the_operator_does(run_check):
     assert run_check(files, ".")[0] == []
     [error], _ = run_check({"kustomize/a.yaml": config_map("a", text="${UNKNOWN}")}, ".")
     assert "UNKNOWN, which is not set" in error
+
+
+async def test_reconcile_says_at_once_that_its_revision_is_not_that_of_the_history(user):
+    await user.install(config_map("a"), **PROFILE)
+    for revision, has_note in (("1", True), ("2", False)):
+        output = await Commands(user).run(f"component reconcile app --revision {revision} --timeout 1s")
+        assert ("of the history, use rollback" in output.stderr) is has_note

@@ -42,7 +42,7 @@ print(*set(sys.modules) - before)
     imported = subprocess.check_output([sys.executable, "-c", script], text=True).split()
     others = [name for name in imported if not name.startswith(("hooks.cli.usage", "hooks.cli.commands.completion"))]
     assert {name for name in others if name.partition(".")[0] not in sys.stdlib_module_names} <= {
-        *("hooks", "hooks.__main__", "hooks.cli", "hooks.common", "hooks.common.times"),
+        *("hooks", "hooks.__main__", "hooks.cli", "hooks.cli.commands", "hooks.common", "hooks.common.times"),
         *("hooks.component", "hooks.component.model", "hooks.component.model.names"),
     }
     assert len(others) < 80, others  # a budget, because each module slows down help and completion
@@ -52,7 +52,7 @@ print(*set(sys.modules) - before)
 @pytest.mark.parametrize("command", ["deploy", "remove"])
 def test_a_command_does_not_import_the_operator(command):
     """Its controllers and its logging would add half a second to each run."""
-    script = f"import sys, hooks.cli.{command}; print(*sys.modules)"
+    script = f"import sys, hooks.cli.commands.{command}; print(*sys.modules)"
     imported = subprocess.check_output([sys.executable, "-c", script], text=True).split()
     assert {"hooks.component.controllers", "hooks.common.telemetry"}.isdisjoint(imported)
 

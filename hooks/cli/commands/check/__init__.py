@@ -35,9 +35,11 @@ from hooks.cli.commands.check.selection import FileSelection
 from hooks.cli.installation.operators import check_installed
 from hooks.cli.output.formatting import print_stderr, report_failure
 from hooks.cli.previews.rendered import is_cloud_object
+from hooks.cli.usage.helm_verbs import RENDER_A_CHART
 from hooks.common.clock import SystemClock
 from hooks.common.parsing.documents import read_objects
 from hooks.common.parsing.errors import InvalidFileError
+from hooks.component.archive import CHART_FILE
 from hooks.component.model.kinds import CRD
 from hooks.component.planning.offline import ClusterFacts
 from hooks.component.planning.remote_charts import DownloadChart
@@ -169,6 +171,8 @@ async def _check_folder(path: Path, top: Path | None, inputs: _Inputs) -> _Folde
     findings = list(excuse_placeholders(findings))
     has_errors = any(finding.severity is Severity.ERROR for finding in findings)
     if not (has_errors or any(is_component(obj.raw) or is_cloud_object(obj.raw) for obj in reader.objects)):
+        if (path / CHART_FILE).is_file():
+            raise InvalidFileError(f"{path} is a chart, and no Component: pass a repository. {RENDER_A_CHART}")
         raise InvalidFileError(f"{path} has no Component and no cloud object: pass the folder with their manifests")
     locator = Locator(checkout.files, reader.downloaded)
     return _FolderResult(checkout, reader, findings, locator)

@@ -5,7 +5,8 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 
-from hooks.cli.checkout.findings import CheckFinding, Severity
+from hooks.cli.checkout.findings import CheckedObject, CheckFinding, Severity, unchecked
+from hooks.common.kube_types.objects import dig
 from hooks.common.parsing.text import normalize_text
 from hooks.component.render.files import LazyFiles, size_of
 
@@ -28,6 +29,9 @@ def excuse_placeholders(findings: Iterable[CheckFinding]) -> Iterator[CheckFindi
     Helm reports all violations of a schema in one message. Those about other values remain an error.
     """
     for finding in findings:
+        if _is_about_placeholder(finding):
+            yield unchecked(f"the value of {finding.field} is encrypted", finding.subject, finding.field)
+            continue
         if PLACEHOLDER not in finding.text:
             yield finding
             continue
@@ -37,6 +41,14 @@ def excuse_placeholders(findings: Iterable[CheckFinding]) -> Iterator[CheckFindi
         yield finding._replace(severity=Severity.UNCHECKED, text="".join((heading, *excused)))
         if certain and not _ALTERNATIVES.search(finding.text):
             yield finding._replace(text="".join((heading, *certain)))
+
+
+def _is_about_placeholder(finding: CheckFinding) -> bool:
+    """Says whether a field's value is at fault, and is a placeholder. In the data of a Secret, that gets decoded."""
+    if finding.is_about_name or not (finding.field and isinstance(finding.subject, CheckedObject)):
+        return False
+    steps = (int(step[1:-1]) if step[0] == "[" else step for step in re.findall(r"\[\d+\]|[^.\[]+", finding.field))
+    return dig(finding.subject.raw, *steps) in (PLACEHOLDER, "encrypted")
 
 
 class MaskedFiles(LazyFiles):

@@ -147,6 +147,11 @@ class RepositoryReader:
         text = f"{source} is not in the files, but {list_first(namesakes)} is: {advice}"
         return error(text, component, "spec.sourceRef")
 
+    def _report_input(self, key: Key, component: CheckedObject) -> CheckFinding:
+        if any(obj.key == key for obj in self.objects):
+            return unchecked(f"{key} is encrypted, so it is not rendered: pass a stand-in with -f", component, key.name)
+        return report_absent(key, self._known, component, ", so it is not rendered")
+
     def _add(self, objects: list[CheckedObject], findings: list[CheckFinding]) -> list[CheckedObject]:
         """Returns the Components among the objects."""
         managed: list[CheckedObject] = []
@@ -190,7 +195,7 @@ class RepositoryReader:
         spec = component.raw["spec"]
         has_blueprint = "blueprint" in spec["sourceRef"]
         if missing := self._missing_inputs(component):
-            reason = report_absent(missing[0], self._known, component, ", so it is not rendered")
+            reason = self._report_input(missing[0], component)
             objects, findings = await self._check_without_source(component, reason)
             is_readable = not has_blueprint and "decryption" not in spec and sources.folders_of([component])
             return objects, [*findings, *(self._check_values_files(component) if is_readable else ())]

@@ -44,6 +44,12 @@ async def request_reconcile(objects: ObjectClient, namespace: str, args: Namespa
     active, sources = [obj for obj in selected if not _is_suspended(obj)], SourceClient(objects)
     finder, components = LiveEditFinder(objects.cluster), [obj for obj in active if obj.key.is_component]
     edits = {} if args.no_wait else {obj.key: (await finder.find(obj.raw)).edits for obj in components}
+    if any(_is_in_history(obj, args.revision) for obj in components):
+        print_stderr(
+            "reconcile",
+            f"note: --revision waits for a commit, a tag or a chart version of the source. To return to revision "
+            f"{args.revision} of the history, use rollback",
+        )
     if args.with_source:
         await fetch_sources(sources, components, args.revision)
     if _waits_for_result(args):
@@ -130,6 +136,11 @@ def _describe_repairs(changed: dict[LiveEdit, list[FieldEdit]], after: tuple[Liv
         elif edit.deleted and edit.key not in missing:
             yield f"Created again: {edit.key}"
     yield from (edit.message for edit in after)
+
+
+def _is_in_history(obj: ObjectView, revision: str | None) -> bool:
+    """Such a number can also be a tag that is on its way, so it is not refused."""
+    return any(str(entry.get("revision")) == revision for entry in dig(obj.raw, "status", "history") or ())
 
 
 def _is_suspended(obj: ObjectView) -> bool:
