@@ -1,8 +1,4 @@
-"""`dashboard`: serves a page on this machine that shows objects and Events as they change.
-
-Start with `board`, which holds the data; `details` reads more about one object, and `server` serves both.
-`local` also uses `terminal`.
-"""
+"""`dashboard`: serves a page on this machine that shows objects and Events as they change. See `live_page`."""
 
 import asyncio
 from argparse import Namespace

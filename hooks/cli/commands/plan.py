@@ -1,7 +1,7 @@
 """`plan`: prints what a checkout, or applying or deleting manifests, would do in Aruba Cloud and to Components.
 
 It changes neither the cluster nor the cloud: the engine runs on copies of both in memory (hooks.aruba.planning). Start
-with the module `cloud` or `components`.
+with `previews.cloud` or `previews.components`.
 
 Because a plan runs the real engines, it cannot disagree with the operators. People rely on "No changes", so whatever a
 plan cannot predict counts as a change.

@@ -1,7 +1,7 @@
 """The help and options of all commands, apart from the code that runs them, so that help and completion start fast.
 
 Each command has an entry in `COMMAND_GROUPS`, a usage module in this package, and a module of the same name in
-`hooks.cli` that defines `run`. A usage module defines `add_arguments(parser)` and `EXAMPLES`, in which `%(prog)s`
+`commands` that defines `run`. A usage module defines `add_arguments(parser)` and `EXAMPLES`, in which `%(prog)s`
 stands for the program and the command. It may set `USAGE_ERROR`, the exit code for invalid arguments, and it imports
 little but the standard library.
 Metavars such as OBJECT and NAMESPACE choose what completion offers. `make generate` writes the help to the reference.

@@ -62,23 +62,11 @@ async def roll_out(
 ) -> Outcome:
     """Runs the steps of a release, and wakes the Components that its writes concern."""
     component = component._replace(is_chart=desired.rendered.crds is not None)
-    build_readiness = partial(_build_readiness, component, ports, deadline)
-    if isinstance(fault := await build_readiness({}), Fault):  # before a hook runs
+    if isinstance(fault := await _build_readiness(component, ports, deadline, {}), Fault):  # before a hook runs
         return not_started(fault)
     offers = OfferReader(component, ports, deadline)
-    rollout = Rollout(
-        target.client,
-        ports.kube,
-        deadline,
-        desired.operation.version,
-        listener=ports.steps.new_listener(component, target),
-        readiness=ports.wrap_readiness(assess_readiness),
-        build_readiness=build_readiness,
-        absent_cache=ports.absent_cache.setdefault(component.uid, set()),
-        sees_other_namespaces=ports.options().cross_namespace_dependencies,
-        read_offers=offers.read,
-        read_takers=read_takers,
-    )
+    rollout = _new_rollout(component, desired, target, ports, deadline)
+    rollout = rollout._replace(read_offers=offers.read, read_takers=read_takers)
 
     admitted = await _admit_new_objects(component, desired, rollout, ReplacedReader(component, target, ports, deadline))
     if isinstance(admitted, Outcome):
@@ -86,7 +74,7 @@ async def roll_out(
     component, desired = admitted
 
     writer = ReleaseWriter(component, desired, release, ports, deadline)
-    result = await or_failure(_store_and_run(component, desired, rollout, writer))
+    result = await or_failure(_store_run_and_finish(component, desired, rollout, writer))
     await offers.wake_givers()  # also after a failure, because objects may have been taken over before it
     outcome = checked(result).with_sentences(after=describe_warnings(desired.rendered.warnings))
     if (inventory := outcome.changes.inventory) is None:
@@ -110,6 +98,22 @@ async def ask_about_values(
         if not plan.done:
             return rollout_outcome(plan).merge(StatusChanges(location=target.location))
     return not_started(question.fault)
+
+
+def _new_rollout(
+    component: Component, desired: Desired, target: TargetCluster, ports: Ports, deadline: Deadline
+) -> Rollout:
+    return Rollout(
+        target.client,
+        ports.kube,
+        deadline,
+        desired.operation.version,
+        listener=ports.steps.new_listener(component, target),
+        readiness=ports.wrap_readiness(assess_readiness),
+        build_readiness=partial(_build_readiness, component, ports, deadline),
+        absent_cache=ports.absent_cache.setdefault(component.uid, set()),
+        sees_other_namespaces=ports.options().cross_namespace_dependencies,
+    )
 
 
 async def _build_readiness(
@@ -142,7 +146,9 @@ async def _admit_new_objects(
     return (admitted, desired) if isinstance(admitted, Component) else admitted
 
 
-async def _store_and_run(component: Component, desired: Desired, rollout: Rollout, writer: ReleaseWriter) -> Outcome:
+async def _store_run_and_finish(
+    component: Component, desired: Desired, rollout: Rollout, writer: ReleaseWriter
+) -> Outcome:
     component = migrate_hook_records(component, desired.hook_names, desired.objects)
     has_new = bool(_find_new_objects(component, desired))
     operation = await _store_release(component, desired, rollout, writer, has_new=has_new)
@@ -151,7 +157,7 @@ async def _store_and_run(component: Component, desired: Desired, rollout: Rollou
 
     last = component.status.operation
     if last and last.rolls_back and not operation.rolls_back:
-        # The rollback may have kept values that the manifests do not have, also those that now stay the same.
+        # The rollback may have kept live values, so even the objects whose manifests are unchanged are applied again.
         component = component.with_inventory(mark_for_reapply(component.status.inventory))
     outcome = await StageRunner(component, desired, operation, rollout).run()
 
@@ -166,10 +172,11 @@ async def _store_and_run(component: Component, desired: Desired, rollout: Rollou
 async def _store_release(
     component: Component, desired: Desired, rollout: Rollout, writer: ReleaseWriter, *, has_new: bool
 ) -> Operation | Outcome:
-    """Returns the operation with which the stages run.
+    """Stores the release if this pass may apply it. Returns the operation with which the stages run.
 
-    A pass with new objects only records them. It may still find a conflict, so the next pass stores the release. Delete
-    hooks must be stored before that, and would harm another owner of the objects, so they need a dry pass first.
+    A pass with new objects only records them, and may still find that they have another owner. So the next pass stores
+    the release, unless it has delete hooks. Those are stored at once, but only after a dry pass has found no other
+    owner, whose objects they would harm.
     """
     last = component.status.operation
     if has_new:
@@ -201,7 +208,7 @@ async def _store_with_hooks(component: Component, desired: Desired, writer: Rele
     await writer.store(operation, packed)
     if packed and uses_lookup and is_unnamed:
         # Until the status names the stored hooks, a pass after a crash would render them again and see this pass's
-        # writes. Only the old operation says which old records have run, so they are stored together with the new one.
+        # writes. The records of hooks that were migrated from the last operation are stored in the same write.
         return MUST_STORE.merge(StatusChanges(component.status.inventory, component.hooks, operation))
     return operation
 
@@ -214,7 +221,7 @@ async def _finish(
     rollout: Rollout,
     writer: ReleaseWriter,
 ) -> Outcome:
-    """Keeps only the records of hooks that a later pass needs."""
+    """Marks the release as applied, drops the records of hooks that no pass needs, and runs the requested tests."""
     records = outcome.hooks_of(component)
     settled = (item for item in records if is_settled(item) and (item.kind, item.name) in desired.hook_names)
     hooks = {item.key: item for item in (*settled, *(item for item in records if item.is_test))}

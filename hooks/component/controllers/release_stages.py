@@ -1,4 +1,4 @@
-"""Runs the stages of a release: pre hooks, objects, post hooks, and then the pruning and the tests."""
+"""Runs the stages of a release: the pre hooks, the objects with the pruning, the post hooks, and the tests."""
 
 from collections.abc import Mapping
 
@@ -54,7 +54,7 @@ class StageRunner:
         for stage, run_stage, next_stage in (
             (OperationStage.PRE_HOOKS, self._run_pre_hooks, OperationStage.OBJECTS),
             (OperationStage.OBJECTS, self._apply_objects, OperationStage.POST_HOOKS),
-            (OperationStage.POST_HOOKS, self._run_post_hooks, OperationStage.POST_HOOKS),
+            (OperationStage.POST_HOOKS, self._run_post_hooks, OperationStage.POST_HOOKS),  # the tests end this stage
         ):
             if self._operation.stage is stage:
                 if unfinished := await run_stage():
@@ -65,7 +65,7 @@ class StageRunner:
     async def _run_pre_hooks(self) -> Outcome | None:
         """Applies the early waves, then runs the pre hooks. So ownership conflicts are found before any hook runs."""
         if self._pre.hooks:
-            plan = await self._apply_waves(-HOOK_WAVE - 1)
+            plan = await self._apply_waves(-HOOK_WAVE - 1)  # the waves that come before the pre hooks
             if not _are_waves_ready(plan):
                 return rollout_outcome(plan)
         elif self._has_earlier_post_hook():
@@ -73,7 +73,7 @@ class StageRunner:
         return await self._run_hooks(self._pre)
 
     def _has_earlier_post_hook(self) -> bool:
-        """Says whether a post hook of an earlier operation may still run. It is for the stages before the post hooks.
+        """Says whether a post hook of an earlier operation may still run.
 
         Such a hook holds back other hooks and the pruning, but not the objects. It runs beside them anyway, and it may
         be a smoke test that hangs because of the version that this operation replaces.

@@ -1,7 +1,7 @@
 """`deploy`: turns a chart, a kustomization or plain files into a source and a Component, and applies them.
 
-The steps are `remote` (download a chart), `packing` (select the files), `bundle` or `git` (build the objects),
-`earlier_values`, `rejected_values` and `data_guard` (compare with the last run), `apply`, and the wait for the result.
+It downloads a chart (`hooks.cli.charts`), builds the objects (`hooks.cli.bundles`, or `git`), compares them with the
+last run (`earlier_values`, `rejected_values` and `data_guard`), applies them, and waits for the result (`waiting`).
 """
 
 import json

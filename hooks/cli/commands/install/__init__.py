@@ -1,7 +1,7 @@
 """`install`: takes a cluster to working operators, or upgrades them. The result is ordinary Helm releases.
 
-Start with `installer`, which has the steps in order. `values` decides the chart values, `installations` finds what the
-cluster has, and `helm` renders the charts and manages the releases.
+Start with `installer`, which has the steps in order. `hooks.cli.installation.releases` decides the chart values, finds
+what the cluster has, and manages the Helm releases.
 
 Because the releases are ordinary ones, users can continue with Helm at any time.
 """

@@ -1,6 +1,6 @@
 """`reconcile`: makes the operator read the cloud, or apply the objects of a Component, and retry now.
 
-For a pipeline, it can first make Flux fetch the source (`sources`), and then wait for the result (`waiting`).
+For a pipeline, it can first make Flux fetch the source (`components.sources`), and then wait (`waiting`).
 """
 
 from argparse import Namespace

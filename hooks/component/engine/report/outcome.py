@@ -47,11 +47,11 @@ _DENIED_NAMESPACE = re.compile(r'User "[^"]+" cannot \w+ resource .* in the name
 RETRY_DELAY = 10.0
 """Seconds until the next attempt after a fault that can end without a change of the Component."""
 CLAIM_POLL_DELAY = 60.0
-"""Seconds until the next pass while an object is kept for a Component. If it takes nothing, it wakes nobody."""
+"""Seconds until the next pass while an object is kept for another Component, which wakes only after taking it."""
 
 
 class Attempt(NamedTuple):
-    """The version of everything that the pass works with."""
+    """The version of the spec, the source and the values that a pass has read."""
 
     digest: str
     source: SourceStatus

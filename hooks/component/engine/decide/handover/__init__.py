@@ -1,8 +1,10 @@
 """Decides how objects pass from one Component (the giver) to another (the taker) without being deleted.
 
-1. Each Component publishes in its status what its new manifests add and drop. `progress` reads that from the others.
-2. The giver keeps a dropped object as long as another Component may take it (`takers`).
-3. The taker adopts what is offered to it, and the giver then forgets the object (`offers`; start there).
+1. A Component shows what its manifests add and drop in its inventory, or in `status.pendingChange` while it cannot
+   update the inventory. `progress` reads that from the other Components.
+2. The giver keeps a dropped object while another Component asks for it or has its manifest, and for a short time
+   while that is unknown (`takers`).
+3. The taker adopts what is offered to it (`offers`; start there). The giver then drops its record of the object.
 
-`controllers.handover` only reads and wakes the other Components.
+`controllers.handover` reads and wakes the other Components, and reports when a dropped Component has handed over.
 """
