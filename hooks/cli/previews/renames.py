@@ -65,7 +65,7 @@ def with_blocked_successors(
                         f"It needs {used}, which {kind} {path_name(old)} still uses. The Component deletes the old "
                         "object only after the new one has been created"
                     )
-                    advice = remedies.MARK_RENAME.advise(old=old["metadata"]["name"])
+                    advice = remedies.MARK_RENAME.advise(value=f": {old['metadata']['name']}")
                     blocked.setdefault((str(kind), path_name(new)), Message(cause, (advice,)))
     return [
         outcome._replace(phase=Phase.CREATING, done=False, message=message)

@@ -18,7 +18,7 @@ from hooks.common.http import AsyncClient, TransportError
 
 SIMULATOR_SCRIPT = """
 import argparse, sys
-from hooks.cli import simulator
+from hooks.cli.commands import simulator
 from hooks.cli.usage import usage_of
 parser = argparse.ArgumentParser()
 usage_of("simulator").add_arguments(parser)

@@ -21,7 +21,7 @@ NAMES_BY_MODULE = {  # for each module of an operator, the names that the comman
 # A script that imports modules of one operator, and prints the packages of `hooks` that are loaded then.
 IMPORT_SCRIPT = """
 import sys
-from hooks.cli import controllers, demo, local, serve
+from hooks.cli.commands import controllers, demo, local, serve
 from hooks.cli.installation.operators import import_operator_module
 for name in sys.argv[2:]:
     import_operator_module(sys.argv[1], name)

@@ -25,7 +25,7 @@ SCRIPT_WITHOUT_EXTRA = """
 import sys
 sys.modules.update(dict.fromkeys(["helm_python", "pathspec", "pyrage", "pysequoia", "cryptography", "bcrypt"]))
 from hooks.__main__ import main
-from hooks.cli import doctor, plan, serve
+from hooks.cli.commands import doctor, plan, serve
 sys.exit(main(["render", "-f", "unused"]))
 """
 
