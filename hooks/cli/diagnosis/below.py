@@ -16,8 +16,9 @@ def last_copy_of(schedule: ObjectView) -> list[ObjectKey]:
 
 
 def _needs_person(obj: ObjectView) -> bool:
-    """Whether a Component is suspended or asks for a confirmation. Its parent can be Ready meanwhile."""
-    return obj.key.is_component and bool(dig(obj.raw, "spec", "suspend") or dig(obj.raw, "status", "unconfirmed"))
+    """Whether a Component is suspended, rolled back or waiting for a consent. Its parent can be Ready meanwhile."""
+    paths = (("spec", "suspend"), ("status", "operation", "rollback"), ("status", "unconfirmed"))
+    return obj.key.is_component and any(dig(obj.raw, *path) for path in paths)
 
 
 class Findings(NamedTuple):

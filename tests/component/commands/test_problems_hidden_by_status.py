@@ -90,3 +90,18 @@ async def test_why_does_not_call_a_parent_fine_while_something_below_it_needs_a_
         output = await pipeline.run("component why root")
         assert "No action is needed" not in output
         assert ("GitRepository default/repo" if problem == "suspended source" else "Component default/shop") in output
+
+
+@pytest.mark.quick
+async def test_why_names_a_rolled_back_child_of_a_ready_parent_until_the_next_commit():
+    files = {"apps/shop.yaml": child("shop", rollback={"history": 3}), "shop/a.yaml": config_map("a")}
+    async with running_pipeline(files) as pipeline:
+        await pipeline.merge({"shop/a.yaml": config_map("a", text="bad")})
+        await pipeline.run("component rollback shop")
+        await asyncio.sleep(30)
+        output = await pipeline.run("component why root")
+        assert output.startswith("Component default/root is Ready")
+        assert "but Component default/shop is Pending (RolledBack)" in output
+        assert "No action is needed" not in output
+        await pipeline.merge({"shop/a.yaml": config_map("a", text="good")})
+        assert "No action is needed" in await pipeline.run("component why root")
