@@ -20,7 +20,7 @@ from hooks.cli.remedies import EXPLAIN, RECONCILE
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
-from hooks.common.text import list_first
+from hooks.common.text import capitalize, list_first
 from hooks.component.engine.decide.other_components.dependencies import unmet_reason
 from hooks.component.engine.decide.other_components.parents import has_rendered, parent_of
 from hooks.component.engine.decide.rollback.history import has_nothing_to_undo, is_upgrading
@@ -51,11 +51,20 @@ async def diagnose(context: SearchContext, obj: ObjectView) -> Diagnosis:
         steps = Message() if causes else _next_steps(obj)
     if obj.is_healthy and not (steps or causes) and isinstance(component, Component):
         steps = await find_unseen_inputs(context, obj, component)
-    diagnosis = diagnosis_of(obj, steps, causes)._replace(summary=summary_of(obj))
+    diagnosis = diagnosis_of(obj, steps, causes)._replace(summary=_summarize(obj, causes))
     if obj.is_healthy:
         diagnosis = diagnosis._replace(is_fine=not (steps or _needs_attention(obj)))
         diagnosis = await context.with_failures_below(obj, diagnosis)
     return diagnosis if obj.deleting else await health_checks.with_checked_objects(context, obj, diagnosis)
+
+
+def _summarize(obj: ObjectView, causes: list[Cause]) -> str:
+    """Leaves out the operator's advice to create a source or a dependency, because the cause below says more."""
+    missing = (cause.key for cause in causes if isinstance(cause, Diagnosis) and cause.phase == NOT_FOUND)
+    names = {f"{key.namespace}/{key.name}" for key in missing}
+    clauses = summary_of(obj).split("; ")
+    kept = [clause for clause in clauses if ": create it, or change " not in clause or names.isdisjoint(clause.split())]
+    return summary_of(obj) if kept == clauses else capitalize("; ".join(kept))
 
 
 def _way_out(obj: ObjectView, component: Component, causes: list[Cause]) -> Message | None:

@@ -105,3 +105,22 @@ async def test_why_names_a_rolled_back_child_of_a_ready_parent_until_the_next_co
         assert "No action is needed" not in output
         await pipeline.merge({"shop/a.yaml": config_map("a", text="good")})
         assert "No action is needed" in await pipeline.run("component why root")
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize(
+    ("spec", "missing"),
+    [
+        ({"sourceRef": {"fluxGitRepository": {"name": "rpeo"}}}, "GitRepository default/rpeo"),
+        ({"sourceRef": {"blueprint": {"name": "rpeo"}}}, "Blueprint default/rpeo"),
+        ({"dependencies": [{"name": "rpeo"}]}, "Component default/rpeo"),
+        ({"valuesFrom": [{"name": "rpeo"}]}, "Secret default/rpeo"),
+    ],
+)
+async def test_why_names_a_missing_object_once(spec, missing):
+    async with running_pipeline({"apps/a.yaml": config_map("a")}) as pipeline:
+        await pipeline.user.apply(child("shop", **spec))
+        await pipeline.user.until_state("Pending", "shop", "rpeo")
+        output = await pipeline.run("component why shop")
+        assert f"{missing} does not exist" in output
+        assert output.count("default/rpeo") == 1
