@@ -65,6 +65,26 @@ async def test_a_volume_waits_until_its_deletion_is_confirmed(capsys):
         await system.delete_and_wait("Project", "shop")  # it has no data any more
 
 
+@pytest.mark.quick
+@pytest.mark.parametrize(("selection", "pause"), [("project/shop", 0), ("project/shop", 2), ("--all", 0)])
+async def test_confirm_waits_for_the_question_about_a_deletion_that_has_just_begun(selection, pause):
+    async with asking_with(PROJECT, VOLUME) as system:
+        await system.delete("Project", "shop")
+        await asyncio.sleep(pause)
+        assert await run_command(system, f"confirm {selection} --yes") == 0
+        await system.until_gone("Project", "shop")
+        assert await system.resources("BlockStorage") == []
+
+
+@pytest.mark.quick
+async def test_confirm_does_not_wait_for_the_end_of_a_long_delay():
+    async with running_system(environ=ASKING | {"ARUBA_DELETION_DELAY": "10m"}) as system:
+        await shop.apply_and_wait(system, PROJECT, VOLUME)
+        await system.delete("BlockStorage", "shop")
+        with pytest.raises(CommandError, match="The deletion is delayed until"):
+            await run_command(system, "confirm blockstorage/shop --yes")
+
+
 @pytest.mark.parametrize("deleted", ["project", "all objects", "all objects, slowly"])
 @pytest.mark.sample(2)
 async def test_one_confirmation_covers_a_project_with_everything_in_it(deleted, capsys):

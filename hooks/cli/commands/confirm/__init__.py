@@ -10,6 +10,7 @@ from argparse import Namespace
 from collections.abc import Sequence
 from functools import partial
 
+from hooks.cli.commands.confirm.delay import may_ask_soon, wait_for_questions
 from hooks.cli.commands.confirm.output import print_answer, print_review, print_reviews_as_json, print_waiting
 from hooks.cli.commands.confirm.review import Review, review_object
 from hooks.cli.objects.arguments import describe_scope, report_errors, run_with_objects
@@ -92,13 +93,13 @@ async def _list_waiting(objects: ObjectClient, namespace: str, args: Namespace) 
 
 async def _review_and_print(objects: ObjectClient, namespace: str, args: Namespace) -> list[Review]:
     reader = CachedReader(objects)
+    selected = await _find_objects(reader, namespace, args)
+    if undecided := [obj for obj in selected if may_ask_soon(obj)]:
+        await wait_for_questions(objects, undecided)
+        reader = CachedReader(objects)
+        selected = await _find_objects(reader, namespace, args)
     if args.all:
-        listing = await list_installed(reader, namespace)
-        if listing.incomplete:
-            raise CommandError(f"cannot find all that is waiting: {listing.problems[0]}")
-        selected = [obj for obj in listing.by_key.values() if is_waiting(obj)]
-    else:
-        selected = await find_named_objects(reader, namespace, args, unique=True)
+        selected = [obj for obj in selected if is_waiting(obj)]
     if not selected:
         raise CommandError(f"nothing waits for a confirmation {describe_scope(namespace)}")
     reviews = [await review_object(reader, obj) for obj in selected]
@@ -106,6 +107,15 @@ async def _review_and_print(objects: ObjectClient, namespace: str, args: Namespa
         for review in reviews:
             print_review(review, args)
     return reviews
+
+
+async def _find_objects(reader: CachedReader, namespace: str, args: Namespace) -> list[ObjectView]:
+    if not args.all:
+        return await find_named_objects(reader, namespace, args, unique=True)
+    listing = await list_installed(reader, namespace)
+    if listing.incomplete:
+        raise CommandError(f"cannot find all that is waiting: {listing.problems[0]}")
+    return list(listing.by_key.values())
 
 
 async def _answer(objects: ObjectClient, reviews: Sequence[Review], *, keep: bool) -> None:
