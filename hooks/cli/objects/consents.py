@@ -5,6 +5,7 @@ The operators decide what needs a consent, and put the `kubectl annotate` comman
 """
 
 from collections.abc import Container, Iterable, Iterator
+from dataclasses import replace
 from typing import NamedTuple
 
 from hooks.aruba.engine.observe.deletion.dependents import WAITING_FOR_OWNER
@@ -12,7 +13,7 @@ from hooks.aruba.engine.read.remembered import WAITING_FOR_SOURCE
 from hooks.aruba.model import annotations as cloud_keys
 from hooks.aruba.model.remedies import KEEP_RESOURCE
 from hooks.cli.objects.views import ObjectKey, ObjectView
-from hooks.common.advice import Advice
+from hooks.common.advice import Advice, Message
 from hooks.common.advice.remedies import CONFIRM
 from hooks.component.model import names as component_keys
 from hooks.component.model.remedies import KEEP_DATA
@@ -68,6 +69,11 @@ def with_confirm_command(all_advice: Iterable[Advice], key: ObjectKey) -> Iterat
             yield advice._replace(command=(*confirm.command, "--keep"))
         elif advice != confirm:
             yield advice
+
+
+def message_with_confirm(obj: ObjectView) -> Message:
+    """Returns the message of an object with the commands that `why` advises."""
+    return replace(obj.message, advice=tuple(with_confirm_command(obj.message.advice, obj.key)))
 
 
 def _read_annotations(advice: Advice, keys: Container[str]) -> Iterator[Annotation]:

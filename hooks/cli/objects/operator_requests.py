@@ -8,6 +8,7 @@ from hooks.aruba.model.annotations import SUSPEND
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.objects.arguments import describe_scope, is_component_plugin
 from hooks.cli.objects.cached_reader import CachedReader
+from hooks.cli.objects.consents import message_with_confirm
 from hooks.cli.objects.lookup import find_named_objects, list_installed
 from hooks.cli.objects.object_client import FIELD_MANAGER, CommandError, ObjectClient
 from hooks.cli.objects.object_tree import sort_owners_first
@@ -53,7 +54,7 @@ async def send_patches(objects: ObjectClient, selected: list[ObjectView], *, sus
 
 
 def print_state(obj: ObjectView, args: Namespace) -> None:
-    message = "" if obj.suspended else for_cluster(obj.message, args)
+    message = "" if obj.suspended else for_cluster(message_with_confirm(obj), args)
     lines = (format_state(obj), *wrap_message(format_revisions(obj.revisions)), *wrap_message(message))
     print(*lines, sep="\n", flush=True)
 

@@ -92,7 +92,10 @@ def add_reuse_options(parser: ArgumentParser) -> None:
     group.add_argument(
         "--reset-values", action="store_true", help="replace the values of the last run, even with --reuse-values"
     )
-    help_text = "continue even if objects with data, such as PersistentVolumeClaims, are deleted as a result"
+    help_text = (
+        "continue even if objects with data, such as PersistentVolumeClaims, are deleted as a result; "
+        "if the Component itself asks before it deletes data, you must still answer with `confirm`"
+    )
     group.add_argument("--delete-data", action="store_true", help=help_text)
 
 

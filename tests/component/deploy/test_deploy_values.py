@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 import yaml
 
 from tests.component.deploy.git_source import GIT_SOURCE, URL, running_source_controller
 from tests.component.deploy.values_chart import CLAIM, chart
 from tests.support.artifacts import pack
+from tests.support.component.commands import Commands
 from tests.support.component.deploying import deploy, deploy_git  # `deploy` returns the exit code
 from tests.support.component.upgrades import PVC
 from tests.support.component.user import config_map, crd_manifest, custom_object
@@ -24,6 +27,7 @@ spec:
   volumeClaimTemplates:
   - {metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
 """
+CONFIRM = "kubectl component confirm app -n default"
 ENABLE_DISK = "--set", "disk.enabled=true,disk.size=1,text=a"
 
 
@@ -100,10 +104,24 @@ async def test_dropping_a_value_with_a_git_source_keeps_the_pvc_until_the_prune_
         assert await deploy_git(flux.user, URL, "--tag", "v2", *ENABLE_DISK) == 0
         assert (await deploy_git(flux.user, URL, "--tag", "v2"), await has_claim(flux.user)) == (0, True)
         printed = capsys.readouterr()
-        assert ("prune: confirm-data" in printed.err, "kubectl annotate" in printed.out) == (True, True)
+        assert ("prune: confirm-data" in printed.err, "kubectl component confirm" in printed.out) == (True, True)
 
 
 async def test_the_namespace_is_created_on_request(user):
     assert await deploy(user, chart(), "-n", "new") == 1
     assert await deploy(user, chart(), "-n", "new", "--create-namespace") == 0
     assert await deploy(user, chart(), "--create-namespace") == 0
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("flags", [(), ("--delete-data",)])
+async def test_the_question_of_the_component_is_left_to_confirm(user, flags, capsys):
+    assert await deploy(user, chart(), *ENABLE_DISK, "--profile", "recommended-v1") == 0
+    assert await deploy(user, chart(), "--set", "disk.enabled=false", *flags) == 0
+    printed = capsys.readouterr()
+    result = printed.out.splitlines()[-1]
+    assert result.startswith("Ready: ")
+    assert re.findall("`(.+?)`", result) == [f"{CONFIRM} --keep", CONFIRM]
+    assert ("--delete-data does not answer" in printed.err) == bool(flags)
+    assert await has_claim(user)
+    assert "kubectl annotate" not in await Commands(user)("component reconcile app")

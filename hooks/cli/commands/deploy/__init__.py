@@ -53,6 +53,7 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.text import list_first
 from hooks.common.times import format_duration
+from hooks.component.model.remedies import CONFIRM_DELETION
 from hooks.component.model.resources import COMPONENT
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import Worker
@@ -249,6 +250,8 @@ async def _follow(bundle: Bundle, component: Raw, args: Namespace, cluster: ApiC
         component, cluster, args.timeout or default_timeout(component), read_source
     )
     key = component_key(namespace, bundle.name)
+    if args.delete_data and any(advice.name == CONFIRM_DELETION.name for advice in message.advice):
+        _print_stderr("note: --delete-data does not answer the Component's own question, so the data is kept for now")
     if code:
         _print_stderr(for_cluster(message.with_advice(key.advise(EXPLAIN)), args))
         return code

@@ -12,6 +12,7 @@ from hooks.cli.components.fetching import SourceState
 from hooks.cli.components.verdict import has_failed, repeats_failed_attempt, rollback_is_next
 from hooks.cli.connection.cluster import ApiClient
 from hooks.cli.objects.component_lookup import component_path
+from hooks.cli.objects.consents import message_with_confirm
 from hooks.cli.objects.object_client import is_request_handled
 from hooks.cli.objects.views import message_of, parse_component
 from hooks.cli.output.formatting import print_line, print_message
@@ -117,7 +118,8 @@ async def wait_for_component(
             continue
         else:
             obj = parse_component(live)
-            state, message = obj.phase, obj.message.with_advice(*(obj.advise_resume() if obj.suspended else ()))
+            state = obj.phase
+            message = message_with_confirm(obj).with_advice(*(obj.advise_resume() if obj.suspended else ()))
             progress.print_changes(live, now)
             if state == State.READY or has_failed(live, timedelta(seconds=now - progress.changed_at)):
                 return 0 if state == State.READY else EXIT_FAILED, message.with_cause(f"{state}: {message.cause}")

@@ -14,6 +14,7 @@ from hooks.cli.connection.cluster import ApiClient
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.objects.arguments import run_with_objects
 from hooks.cli.objects.component_lookup import annotate_component, component_path, find_component, is_component_kind
+from hooks.cli.objects.consents import message_with_confirm
 from hooks.cli.objects.object_client import CommandError, ObjectClient
 from hooks.cli.objects.views import component_key, message_of, parse_component
 from hooks.cli.output.formatting import print_message
@@ -152,7 +153,7 @@ async def _wait_until(
         if raw is None or (isinstance(raw, KubeFailure) and raw.permanent):
             raise CommandError(f"cannot follow the Component: {raw.text if raw else 'it was deleted'}")
         if isinstance(raw, dict) and isinstance(live := read_component(raw), Component):
-            message = for_cluster(message_of(raw), args)
+            message = for_cluster(message_with_confirm(parse_component(raw)), args)
             if is_done(live):
                 progress.print_result(message)
                 return 0
