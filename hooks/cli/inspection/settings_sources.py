@@ -71,6 +71,8 @@ async def read_sources(
     """
     environ, references = read_environment(workload, prefix)
     mounted = tuple(dict.fromkeys(_mounted_objects(workload)))
+    if workload and mounted:  # Pods can mount only the objects of their own Namespace
+        namespace = workload.namespace
     data: dict[str, dict[str, str]] = {"ConfigMap": {}, "Secret": {}}
     read_names, unread, findings, secret_unreadable = [], [], [], False
     for source in mounted or tuple(MountedObject(kind, name) for name in default_names for kind in data):

@@ -434,3 +434,11 @@ async def test_the_age_of_a_connection_state_is_left_out_if_readyz_omits_it(inst
     installation.paths[installed.READYZ]["peers"] = {"cloud": {"state": "ok"}, "vault": {"state": "failing"}}
     output = {item.what for item in await installation.run_doctor()}
     assert {"connection from the operator to cloud: works", "connection from the operator to vault: failing"} <= output
+
+
+async def test_settings_are_not_called_missing_in_a_namespace_that_is_not_the_operators(installation) -> None:
+    volumes = [{"configMap": {"name": "operator-config"}}, {"secret": {"secretName": "operator-config"}}]
+    installation.paths[installed.DEPLOYMENTS] = {"items": [installed.hooks_deployment(volumes=volumes)]}
+    assert problems(await installation.run_doctor("shop")) == []
+    installation.paths[installed.DEPLOYMENTS] = api_error(403)
+    assert all("not checked" in finding.what for finding in problems(await installation.run_doctor("shop")))

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import re
 from datetime import timedelta
 
 import pytest
 
+from hooks.__main__ import main
 from hooks.cli.commands.doctor import find_installed_operators
 from hooks.cli.commands.doctor.component import check_operator
 from hooks.cli.commands.doctor.component_objects import check_components
@@ -238,3 +240,26 @@ async def test_doctor_finds_the_installed_operators_and_reads_their_settings():
     installation.paths[installed.DEPLOYMENTS] = installed.api_error(403)
     _, notes = await read_installed_settings(installation.cluster)
     assert "cannot read the settings" in notes[0]
+
+
+@pytest.mark.parametrize("operator", ["aruba", "component"])
+def test_a_team_member_gets_one_line(operator, monkeypatch, capsys):
+    installation = ComponentInstallation()
+    installation.paths |= {path: installed.api_error(403) for path in installation.paths if path != "/version"}
+    monkeypatch.setattr("hooks.cli.connection.cluster.open_client", lambda _: (installation.client, "shop"))
+    assert main(["doctor", "--operator", operator, "-n", "shop"]) == 0
+    (line,) = capsys.readouterr().out.splitlines()
+    assert "`doctor` needs a cluster administrator" in line
+    assert "`tree` and `why`" in line
+
+
+@pytest.mark.parametrize(
+    "forbidden", [[installed.DEPLOYMENTS], [installed.DEPLOYMENTS, installed.COMPOSITE_CONTROLLERS]]
+)
+async def test_what_cannot_be_read_or_located_is_not_called_missing(forbidden):
+    installation = ComponentInstallation()
+    installation.paths[f"/apis/{API_VERSION}/components"]["items"][0]["status"]["keyFingerprint"] = "used"
+    installation.paths |= dict.fromkeys(forbidden, installed.api_error(403))
+    found = "\n".join([str(item) async for item in check_operator(installation.cluster, installation.client, "shop")])
+    assert "settings not checked" in found
+    assert not re.search("does not exist|not found|no Deployment|service account shop/", found)

@@ -18,7 +18,7 @@ from hooks.aruba.model.groups import GROUPS
 from hooks.cli.checkout.inputs import read_named_files
 from hooks.cli.commands.doctor.downgrade import check_downgrade, shares_any_crd
 from hooks.cli.commands.doctor.downgrade_values import check_dropped_values
-from hooks.cli.commands.doctor.installation import check_any_is_installed
+from hooks.cli.commands.doctor.installation import check_any_is_installed, check_may_read_installation
 from hooks.cli.connection.cluster import ARUBA_API, ApiClient, with_cluster
 from hooks.cli.connection.cluster_flags import with_cluster_flags
 from hooks.cli.inspection.finding import Finding, Level, skip, warn
@@ -44,8 +44,10 @@ def run(args: Namespace) -> int:
     async def report(cluster: ApiClient) -> int:
         checks, as_text = [], args.output == "text"
         charts = [chart for name, chart in CHARTS.items() if args.operator in (None, name)]
-        absent = None if args.back_to else await check_any_is_installed(cluster, charts)
-        async for name, found in _run_all_checks(cluster, args, older_crds, absent):
+        obstacle = None
+        if not args.back_to:
+            obstacle = await check_may_read_installation(cluster) or await check_any_is_installed(cluster, charts)
+        async for name, found in _run_all_checks(cluster, args, older_crds, obstacle):
             finding = for_selected_cluster(found, args)
             checks.append({"operator": name, **_as_json(finding)})
             if as_text:
@@ -53,7 +55,7 @@ def run(args: Namespace) -> int:
         counts = Counter(Level(check["level"]) for check in checks)
         if not as_text:
             print(json.dumps({"checks": checks, "summary": {level: counts[level] for level in Level}}, indent=2))
-        elif absent is None:
+        elif obstacle is None:
             print(_summarize(counts))
         return int(Level.FAIL in counts)
 
@@ -69,11 +71,14 @@ def run(args: Namespace) -> int:
 
 
 async def _run_all_checks(
-    cluster: ApiClient, args: Namespace, older_crds: list[Raw], absent: Finding | None
+    cluster: ApiClient, args: Namespace, older_crds: list[Raw], obstacle: Finding | None
 ) -> AsyncIterator[tuple[str, Finding]]:
-    """Yields each finding with its operator. In the text, a heading precedes the findings of each operator."""
-    if absent:
-        yield args.operator or DEFAULT_OPERATOR, absent
+    """Yields each finding with its operator. In the text, a heading precedes the findings of each operator.
+
+    An `obstacle` makes all checks pointless, so it is the only finding.
+    """
+    if obstacle:
+        yield args.operator or DEFAULT_OPERATOR, obstacle
         return
     seen: set[Finding] = set()
     operators, left_out = ([args.operator], {}) if args.operator else await find_installed_operators(cluster)

@@ -11,12 +11,13 @@ from hooks.cli.commands.doctor.expected import ExpectedManifests
 from hooks.cli.commands.doctor.installation import check_installation
 from hooks.cli.commands.doctor.kind_groups import check_kind_groups, find_enabled_kinds
 from hooks.cli.connection.cluster import ARUBA_API, ApiClient
-from hooks.cli.inspection.finding import Finding, skip
+from hooks.cli.inspection.finding import Finding, not_checked, skip
 from hooks.cli.inspection.permissions import permissions_in
 from hooks.cli.installation.operators import ARUBA
 from hooks.cli.installation.setup import InstallMethod
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import KubeFailure
 from hooks.manifests import metacontroller_rbac, webhooks_rbac
 
 
@@ -47,6 +48,8 @@ async def check_operator(cluster: ApiClient, http: AsyncClient, namespace: str =
         yield finding
     if operator.setup.method is InstallMethod.LOCAL and operator.workload is None:
         yield skip("settings not checked: local mode uses its own settings")
+    elif isinstance(operator.workloads, KubeFailure):
+        yield not_checked("settings", operator.workloads)
     else:
         for finding in await check_aruba_settings(cluster, http, operator.namespace, operator.setup, operator.peers):
             yield finding

@@ -41,8 +41,11 @@ async def check_operator(cluster: ApiClient, http: AsyncClient, namespace: str =
         yield finding
     if installed is None:
         return
-    loaded, findings = await check_settings(cluster, installed.setup)
-    settings = loaded or Settings(namespace=installed.namespace)
+    if isinstance(installed.workloads, KubeFailure):
+        loaded, findings = None, [not_checked("settings", installed.workloads)]
+    else:
+        loaded, findings = await check_settings(cluster, installed.setup)
+    settings = loaded or Settings(namespace=installed.found_namespace or installed.namespace)
     with cluster.progress.display():
         listed = await cluster.list_items(f"/apis/{API_VERSION}/components", slim=True)
     items = listed if isinstance(listed, list) else []
@@ -57,7 +60,10 @@ async def check_operator(cluster: ApiClient, http: AsyncClient, namespace: str =
         if loaded and not loaded.default_service_account:
             findings += await _check_without_default_account(cluster, installed.account, items)
     is_key_used = isinstance(listed, KubeFailure) or any(dig(item, "status", "keyFingerprint") for item in items)
-    findings.append(await _check_random_key(cluster, settings.namespace, is_unused=not is_key_used))
+    is_assumed = not installed.found_namespace
+    findings.append(
+        await _check_random_key(cluster, settings.namespace, is_unused=not is_key_used, is_assumed=is_assumed)
+    )
     is_managing = bool(installed.controllers.base_urls) and settings.mode == "manage"
     findings += check_sap_operator(installed.workloads, items, is_managing)
     if isinstance(listed, KubeFailure):
@@ -143,13 +149,17 @@ async def _check_without_default_account(
     return [warn(text, "set default-service-account (docs/operate/teams-components.md)")]
 
 
-async def _check_random_key(cluster: ApiClient, namespace: str, *, is_unused: bool) -> Finding:
+async def _check_random_key(cluster: ApiClient, namespace: str, *, is_unused: bool, is_assumed: bool) -> Finding:
+    """`is_assumed`: the operator was not found in `namespace`, so its Secret may be in another Namespace."""
     name = f"Secret {namespace}/{KEY_SECRET}"
     raw = await cluster.get(f"/api/v1/namespaces/{namespace}/secrets/{KEY_SECRET}")
     if isinstance(raw, KubeFailure):
         return not_checked(name, raw)
     if raw is None and is_unused:
         return ok(f"{name} is created when a template first uses a random function")
+    if raw is None and is_assumed:
+        text = f"Secret {KEY_SECRET} not checked: the operator's Namespace is not known"
+        return warn(text, f"if the operator does not use {namespace}, pass its Namespace as --namespace")
     if raw is None:
         fix = "if a template has used a random function, restore the Secret: its Component is blocked until then"
         return warn(f"{name} with the key for random functions does not exist", fix)

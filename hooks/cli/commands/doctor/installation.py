@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from http import HTTPStatus
 from typing import NamedTuple
 
 from hooks.cli.commands.doctor import progress
@@ -10,8 +11,8 @@ from hooks.cli.commands.doctor.crds import check_crds
 from hooks.cli.commands.doctor.expected import ExpectedManifests
 from hooks.cli.commands.doctor.rate_limits import KindLoad, check_limits
 from hooks.cli.commands.doctor.webhook_server import ServerReport, check_server
-from hooks.cli.connection.cluster import ApiClient
-from hooks.cli.inspection.finding import Finding, Level, fail, ok, skip, warn
+from hooks.cli.connection.cluster import METACONTROLLER_API, ApiClient
+from hooks.cli.inspection.finding import Finding, Level, fail, not_checked, ok, skip, warn
 from hooks.cli.inspection.metacontroller import MetacontrollerReport, check_metacontroller
 from hooks.cli.inspection.permissions import Permission, check_permissions
 from hooks.cli.inspection.teams import describe_metacontroller
@@ -44,22 +45,36 @@ class InstalledOperator(NamedTuple):
         return self.setup.workload
 
     @property
+    def found_namespace(self) -> str:
+        """The Namespace in which the operator was found, or an empty string. `namespace` may be only assumed."""
+        return _find_namespace(self.servers, self.setup)
+
+    @property
+    def _search_failure(self) -> KubeFailure | None:
+        """The failed read because of which the operator was not found."""
+        return self.workloads if isinstance(self.workloads, KubeFailure) and not self.found_namespace else None
+
+    @property
     def peers(self) -> dict[str, str]:
         return {name: state for server in self.servers for name, state in server.peers.items()}
 
     @property
     def account(self) -> tuple[str, str] | None:
-        """Namespace and name of the webhooks' ServiceAccount; None if they run outside the cluster."""
+        """Namespace and name of the webhooks' ServiceAccount; None if it is unknown, or outside the cluster."""
+        if self._search_failure:
+            return None
         if self.setup.method is InstallMethod.LOCAL or any(server.service is None for server in self.servers):
             return None
         workload = self.workload
-        default = (self.namespace, self.expected.names.service_account)
+        default = (self.found_namespace or self.namespace, self.expected.names.service_account)
         return (workload.namespace, workload.account) if workload else default
 
     async def check_rbac(
         self, cluster: ApiClient, webhooks: Sequence[Permission], metacontroller: Sequence[Permission]
     ) -> list[Finding]:
         """Checks the permissions of the webhooks, and those of Metacontroller if it was found."""
+        if self._search_failure:
+            return [not_checked("permissions of the operator", self._search_failure)]
         if self.account is None:
             return [skip("permissions of the operator not checked: it runs outside the cluster")]
         fix = self.setup.restore_roles()
@@ -112,8 +127,7 @@ async def check_installation(
     setup = setup._replace(workload=next((server.workload for server in servers if server.workload), setup.workload))
     server_findings = [finding for server in servers for finding in server.findings]
     server_findings = server_findings or [skip("webhooks not checked: no CompositeController has their URL")]
-    namespaces = (item.namespace for item in (*(server.service for server in servers), setup.workload) if item)
-    namespace = namespace or next(namespaces, expected.names.namespace)
+    namespace = namespace or _find_namespace(servers, setup) or expected.names.namespace
     parts = [*controllers.findings, *metacontroller.findings, *server_findings]
     is_down = any(finding.level is Level.FAIL for finding in parts)
     findings = [api_ok, *crd_findings, *await _check_ambiguous_names(cluster, expected), *parts]
@@ -122,6 +136,24 @@ async def check_installation(
     return findings, InstalledOperator(
         expected, setup, controllers, workloads, metacontroller, servers, namespace, is_down
     )
+
+
+def _find_namespace(servers: Sequence[ServerReport], setup: OperatorSetup) -> str:
+    parts = (*(server.service for server in servers), setup.workload)
+    return next((part.namespace for part in parts if part), "")
+
+
+async def check_may_read_installation(cluster: ApiClient) -> Finding | None:
+    """Returns the only finding for a user who may read neither of the lists that lead to an operator."""
+    controllers = await cluster.list_items(f"{METACONTROLLER_API}/compositecontrollers", slim=True)
+    if not (_is_forbidden(controllers) and _is_forbidden(await list_workloads(cluster))):
+        return None
+    text = "`doctor` needs a cluster administrator: you have no permission to read the installation"
+    return warn(text, "to check your own objects, use the commands `tree` and `why`")
+
+
+def _is_forbidden(result: object) -> bool:
+    return isinstance(result, KubeFailure) and result.code == HTTPStatus.FORBIDDEN
 
 
 async def check_any_is_installed(cluster: ApiClient, charts: Iterable[OperatorChart]) -> Finding | None:

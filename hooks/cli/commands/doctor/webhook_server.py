@@ -143,7 +143,7 @@ async def _check_endpoints(cluster: ApiClient, service: ServiceAddress, setup: O
 
 def _check_replicas(setup: OperatorSetup, service: ServiceAddress) -> Finding:
     if (workload := setup.workload) is None:
-        return skip(f"the operator's Pods not checked: no Deployment found behind Service {service.path}")
+        return skip(f"the operator's Pods not checked: the Deployment behind Service {service.path} is not known")
     state = f"{workload}, {', '.join(workload.images)}, {workload.ready_replicas} of {workload.replicas} ready"
     if workload.replicas == 0:
         return fail(f"the operator is scaled to 0: {state}", setup.start(workload, "To start it"))
