@@ -39,6 +39,19 @@ def with_rollback(spec: Raw, rollback: Raw | None) -> Raw:
     return spec | {"rollback": rollback} if rollback else {name: spec[name] for name in spec if name != "rollback"}
 
 
+def describe_implied_automatic(requested: Raw | None, spec: Raw, live: Raw | None) -> str | None:
+    """Says so if --history alone turns on automatic rollbacks. `spec` is the one that the run applies."""
+    if not requested or "automatic" in requested:
+        return None
+    if not _is_automatic(spec.get("rollback")) or _is_automatic(dig(live, "spec", "rollback")):
+        return None
+    return "--history also turns on automatic rollbacks of failed upgrades. To turn them off, add --no-auto-rollback"
+
+
+def _is_automatic(rollback: Raw | None) -> bool:
+    return rollback is not None and rollback.get("history") != 0 and rollback.get("automatic") is not False
+
+
 def describe_unstored(live: Raw) -> str | None:
     """Says what to do if the operator could not store the last revision. The Component's message has the cause."""
     entries = dig(live, "status", "history") if keeps_history(live) else None

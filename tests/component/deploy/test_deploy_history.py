@@ -61,3 +61,18 @@ async def test_a_chart_with_tests_gets_a_note(hook, prints_note, capsys):
     async with running_user() as user:
         assert await deploy(user, PackedFiles("a chart", encoded)) == 0
     assert ("kubectl component test app -n default" in capsys.readouterr().err) is prints_note
+
+
+@pytest.mark.quick
+async def test_a_note_says_when_the_option_history_turns_on_automatic_rollbacks(user, capsys):
+    for flags, has_note in (
+        ("", False),
+        ("--history 3 -o yaml", True),
+        ("--history 3", True),
+        ("--history 4", False),  # they are on already
+        ("--no-auto-rollback", False),
+        ("--history 3", False),
+        ("--history 3 --auto-rollback", False),
+    ):
+        assert await deploy(user, ONE_CONFIG_MAP, *flags.split()) == 0
+        assert ("turns on automatic rollbacks" in capsys.readouterr().err) == has_note, flags
