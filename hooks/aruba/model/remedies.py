@@ -36,7 +36,7 @@ DELETE_ON_PURPOSE = Remedy(
     "delete-on-purpose",
     "The operator has blocked a deletion that may be a mistake, or that may destroy more than the object's own cloud "
     "resource.",
-    "To delete {target} and any data in it on purpose{consequence}",
+    "To delete {target}{data} on purpose{consequence}",
     annotations={keys.ALLOW_DELETE: "{name}", CONFIRMED_DATA: None},
     once=True,
     destroys_data=True,
@@ -44,7 +44,7 @@ DELETE_ON_PURPOSE = Remedy(
 DELETE_PROTECTED = Remedy(
     "delete-protected",
     "A deletion is blocked because an object has deletion protection.",
-    "To delete {target} and any data in it",
+    "To delete {target}{data}",
     annotations={keys.PROTECTION: "false"},
     destroys_data=True,
 )
@@ -52,7 +52,7 @@ DELETE_KEPT = Remedy(
     "delete-kept",
     "A deletion is blocked because it would also destroy a cloud resource that was adopted, has the delete policy "
     "`orphan`, or is not managed by the operator. The advice names the object on which you can allow this.",
-    "To delete {target} with all data in it",
+    "To delete {target}{data}",
     annotations={keys.DELETE_POLICY: "delete"},
     destroys_data=True,
 )
@@ -60,14 +60,14 @@ DELETE_AMBIGUOUS = Remedy(
     "delete-ambiguous",
     "You have deleted an object. The operator has found a cloud resource that may belong to the object, but cannot "
     "prove that it does.",
-    "To delete {id} and any data in it, if it belongs to this object",
+    "To delete {id}{data}, if it belongs to this object",
     annotations={keys.RESOURCE_ID: "{id}", keys.DELETE_POLICY: "delete"},
     destroys_data=True,
 )
 RESUME_DELETION = Remedy(
     "resume-deletion",
     "A deletion is blocked because the object is suspended, or is in the mode `observe`.",
-    "To delete {target} and any data in it",
+    "To delete {target}{data}",
     annotations={"{key}": "{value}"},
     once=True,
     destroys_data=True,
@@ -215,7 +215,7 @@ MANAGE_HERE = Remedy(
 DELETE_FROM_HERE = Remedy(
     "delete-from-here",
     "You have deleted an object that another installation of the operator manages.",
-    "To delete {target} and any data in it from here",
+    "To delete {target}{data} from here",
     annotations={keys.INSTALLATION: THIS},
     first="stop the other installation",
     once=True,

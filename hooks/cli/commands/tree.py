@@ -173,7 +173,8 @@ def _describe_attempts(nodes: list[TreeNode]) -> Iterator[Message]:
         if attempted := obj.revisions.shortened().attempted:
             names.setdefault(attempted, []).append(str(obj.key))
     for revision, keys in names.items():
-        yield Message(f"The source {revision} is attempted, but not yet applied, by {list_first(keys)}.")
+        verb = "has" if len(keys) == 1 else "have"
+        yield Message(f"{list_first(keys)} {verb} not finished applying version {revision} of the source.")
 
 
 def _describe_edits(edits: dict[ObjectKey, LiveEdits]) -> Iterator[Message]:

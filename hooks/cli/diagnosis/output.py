@@ -79,14 +79,14 @@ def as_paragraphs(
     requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis], with_flags: WithFlags
 ) -> Iterator[Paragraph]:
     """Yields each object once, with its causes below it, and then what to do. Advice that destroys data ends it."""
-    advised: dict[Advice, None] = {}
+    advised: dict[Advice, int] = {}  # with its depth. Less indentation would make it look like the recommendation
     for part in _walk(requested, diagnoses):
         if isinstance(part, Paragraph):
             yield part
             continue
         item, depth = part
         new = [advice for advice in with_confirm_command(_all_advice(item), item.key) if advice not in advised]
-        advised |= dict.fromkeys(new)
+        advised |= dict.fromkeys(new, depth)
         edits = item.live_edits or LiveEdits()
         # Below a failure, what could not be checked would only distract from the cause.
         texts = (item.remark, *edits.describe(), *(edits.doubts if item.ready or edits.edits else ()))
@@ -95,8 +95,9 @@ def as_paragraphs(
             yield Paragraph(Message("", (with_flags(advice),)), depth)
         if not item.causes:
             yield Paragraph(Message(split_response(item.message.cause)[1]), depth)
-    for advice in (advice for advice in advised if advice.destroys_data):
-        yield Paragraph(Message("", (with_flags(advice),)), 0)
+    for advice, depth in advised.items():
+        if advice.destroys_data:
+            yield Paragraph(Message("", (with_flags(advice),)), depth)
 
 
 def _all_advice(item: Diagnosis) -> tuple[Advice, ...]:

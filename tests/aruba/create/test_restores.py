@@ -17,6 +17,7 @@ from tests.support.checks import (
     assert_no_rejected_writes,  # rejected by the cloud
     whole_message,
 )
+from tests.support.cloud_commands import run_command
 from tests.support.cloud_plans import exit_codes, plan_report
 from tests.support.faults import DelayedEvents
 from tests.support.manifests import cloud_object, ref
@@ -195,6 +196,25 @@ async def test_a_restore_that_is_deleted_and_applied_again_needs_a_new_consent(v
         await give_consent(system, message)
         await until_restore_has_reason(system, "Available")
         assert len(await restore_requests(system)) == 2
+
+
+@pytest.mark.quick
+async def test_an_undeleted_volume_mentions_a_consent_by_name_only_if_it_has_one():
+    async with running_system() as system:
+        await create_backup_and_target(system, deletion_protection="true")
+        await system.delete(VOLUME, "scratch")
+        await system.until_reason(VOLUME, "scratch", "DeletionBlocked")
+        assert await run_command(system, "undelete blockstorage/scratch") == 0
+        await system.apply(restore())
+        message = await until_restore_has_reason(system, "ConsentMissing")
+        assert "which does not allow this restore. Nothing was sent" in message
+        await system.annotate(VOLUME, "scratch", allow_restore="undo")
+        await asyncio.sleep(LONG_WAIT)
+        message = await until_restore_has_reason(system, "ConsentMissing")
+        assert "must have the UID of this object instead of its name" in message
+        assert await restore_requests(system) == []
+        await give_consent(system, message)
+        await until_restore_has_reason(system, "Available")
 
 
 async def test_a_copy_of_a_finished_restore_does_not_run_on_a_new_volume():

@@ -475,3 +475,15 @@ async def test_confirm_also_allows_a_restore_and_why_advises_it(capsys):
         await run_command(system, "confirm volumerestore/shop --yes")
         assert "To overwrite the data of BlockStorage" in capsys.readouterr().out
         await system.until(system.all_active, within=600)
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize(("kind", "data"), [("BlockStorage", " and any data in it"), ("KeyPair", "")])
+async def test_the_choice_to_delete_is_indented_like_the_others_and_mentions_only_possible_data(kind, data, capsys):
+    async with running_system() as system:
+        await system.apply_until_active(*kinds.prerequisites(kind), kinds.subject(kind))
+        await system.annotate(kind, "shop", deletion_protection="true")
+        await system.delete(kind, "shop")
+        await system.until_reason(kind, "shop", "DeletionBlocked")
+        await run_command(system, f"why {kind.lower()}/shop")
+        assert capsys.readouterr().out.splitlines()[-2] == f"  To delete {kind} default/shop{data}, run:"

@@ -45,7 +45,7 @@ async def test_each_view_shows_the_applied_commit_and_the_attempted_one_if_it_di
             )
         tree = await pipeline.run("component tree shop")
         assert f"[{good}] " in tree
-        assert f"The source {bad} is attempted, but not yet applied, by Component default/shop" in tree
+        assert f"Component default/shop has not finished applying version {bad} of the source" in tree
 
 
 @pytest.mark.core

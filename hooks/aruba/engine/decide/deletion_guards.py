@@ -28,7 +28,12 @@ from hooks.aruba.engine.observe.deletion.deleted_together import UserFate, await
 from hooks.aruba.engine.observe.deletion.dependents import WAITING_FOR_OWNER, has_cascade_started
 from hooks.aruba.engine.observe.deletion.facts import DeletionFacts, Descendant, deletion_requested_at
 from hooks.aruba.engine.observe.deletion.unmanaged import UnmanagedContents
-from hooks.aruba.engine.observe.shared_advice import advise_deletion, advise_resumption, advise_take_over
+from hooks.aruba.engine.observe.shared_advice import (
+    advise_deletion,
+    advise_destroying,
+    advise_resumption,
+    advise_take_over,
+)
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.owners import Ancestor
@@ -67,7 +72,9 @@ def check_tenant(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
 
 def check_own_protection(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     if ctx.policies.protected and _would_destroy(ctx, facts):
-        yield Objection("this object is protected", advice=(remedies.DELETE_PROTECTED.advise(ctx.subject),))
+        yield Objection(
+            "this object is protected", advice=(advise_destroying(remedies.DELETE_PROTECTED, ctx.as_object),)
+        )
 
 
 def check_deletion_delay(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
@@ -150,7 +157,7 @@ def check_scheduled_copy(ctx: Context, facts: DeletionFacts) -> Iterator[Objecti
     protected, namespace_deleting, with_source = facts.scheduled
     if protected and not ctx.policies.protected and PROTECTION not in ctx.parent.metadata.annotations:
         cause = f"it is a scheduled copy of {protected}, which is protected"
-        yield Objection(cause, advice=(remedies.DELETE_PROTECTED.advise(ctx.subject),))
+        yield Objection(cause, advice=(advise_destroying(remedies.DELETE_PROTECTED, ctx.as_object),))
     with_project = any(owner.verified and has_cascade_started(owner.object.status) for owner in ctx.ancestors)
     if namespace_deleting and not (with_project or with_source):
         cause = "it is a scheduled copy, which the deletion of its Namespace does not destroy while the Project remains"
@@ -245,7 +252,7 @@ def check_protected_descendants(ctx: Context, facts: DeletionFacts) -> Iterator[
     for descendant in facts.descendants:
         if descendant.policies.protected:
             remark = descendant.policies.invalid_remark(PROTECTION)
-            advice = remedies.DELETE_PROTECTED.advise(descendant.object.subject)
+            advice = advise_destroying(remedies.DELETE_PROTECTED, descendant.object)
             yield Objection(f"{descendant.object} is protected{remark}", advice=(advice,))
 
 
@@ -259,7 +266,7 @@ def check_kept_descendants(ctx: Context, facts: DeletionFacts) -> Iterator[Objec
         if must_remain and loses_owner and not descendant.policies.protected:
             cause = f"{DELETE_POLICY} is orphan" if descendant.policies.deletion == "orphan" else "it was adopted"
             cause += descendant.policies.invalid_remark(DELETE_POLICY)
-            advice = remedies.DELETE_KEPT.advise(descendant.object.subject)
+            advice = advise_destroying(remedies.DELETE_KEPT, descendant.object)
             yield Objection(f"the resource of {descendant.object} must be kept, because {cause}", advice=(advice,))
 
 
@@ -284,9 +291,7 @@ def check_blocked_descendants(ctx: Context, facts: DeletionFacts) -> Iterator[Ob
             yield Objection(f"another installation manages {descendant.object}", advice=(step,))
         elif descendant.policies.suspended or (descendant.policies.observing and not ctx.policies.observing):
             state, key = ("suspended", SUSPEND) if descendant.policies.suspended else ("only observed", MODE)
-            yield Objection(
-                f"{descendant.object} is {state}", advice=(advise_resumption(descendant.object.subject, key),)
-            )
+            yield Objection(f"{descendant.object} is {state}", advice=(advise_resumption(descendant.object, key),))
 
 
 def _object_to_users(
@@ -345,7 +350,7 @@ def check_unmanaged_data(ctx: Context, facts: DeletionFacts) -> Iterator[Objecti
         can_skip = not contents.kind.collection.tag_in_name
         if can_skip and own_deletion_policy(contents.container.meta) == "delete":
             continue
-        advice = (remedies.DELETE_KEPT.advise(contents.container.subject),) if can_skip else ()
+        advice = (advise_destroying(remedies.DELETE_KEPT, contents.container),) if can_skip else ()
         if contents.rows:
             names = list_first([repr(row.get("name")) for row in contents.rows])
             reason = f"{collection.capitalize()}Exist"

@@ -9,6 +9,13 @@ from hooks.common.advice import Advice, Message, ObjectName, Remedy, Subject
 from hooks.common.kube_types.objects import raw_at
 
 
+def advise_destroying(remedy: Remedy, target: OtherObject, **values: str) -> Advice:
+    """Returns advice that deletes a resource. It mentions no data for a kind such as a firewall rule."""
+    may_lose_data = target.kind.may_contain_data or target.kind.stateless
+    data = " and any data in it" if may_lose_data else ""
+    return remedy.advise(target.subject, data=data, **values)
+
+
 def advise_deletion(ctx: Context, target: OtherObject, result: str = "") -> Advice:
     """Returns how to allow a deletion, with all that it destroys besides the resource."""
     kind = target.kind
@@ -16,7 +23,7 @@ def advise_deletion(ctx: Context, target: OtherObject, result: str = "") -> Advi
     has_backups = any(holder.risk and not holder.increments for holder in kind.held_by)
     if has_backups or any(user.source for user in ctx.catalog.users(kind)):
         consequence += ", at the risk of losing its backups"
-    return remedies.DELETE_ON_PURPOSE.advise(target.subject, consequence=consequence + result)
+    return advise_destroying(remedies.DELETE_ON_PURPOSE, target, consequence=consequence + result)
 
 
 def advise_take_over(new: Subject, old: ObjectName) -> Advice:
@@ -38,9 +45,9 @@ def with_other_name(ctx: Context, message: Message) -> Message:
     return message.with_advice(advise_new_resource(ctx, name_is_taken=True))
 
 
-def advise_resumption(subject: Subject, key: str) -> Advice:
+def advise_resumption(target: OtherObject, key: str) -> Advice:
     """Returns how to let a deletion continue. A value on the object overrides its Namespace and the settings."""
-    return remedies.RESUME_DELETION.advise(subject, key=key, value=ALLOWED_VALUES[key][0])
+    return advise_destroying(remedies.RESUME_DELETION, target, key=key, value=ALLOWED_VALUES[key][0])
 
 
 def advise_undelete(ctx: Context, other: OtherObject, remedy: Remedy | None = None) -> tuple[Advice, ...]:

@@ -11,7 +11,7 @@ from hooks.aruba.engine.observe.deletion.dependents import CONFIRMATION_REQUIRED
 from hooks.aruba.engine.observe.deletion.facts import deletion_requested_at
 from hooks.aruba.engine.observe.lookup.invocation import RUNNING
 from hooks.aruba.engine.observe.observation import ResourceState
-from hooks.aruba.engine.observe.shared_advice import advise_undelete
+from hooks.aruba.engine.observe.shared_advice import advise_destroying, advise_undelete
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.remembered import BLOCKED, WAITING_FOR_SOURCE
@@ -137,7 +137,7 @@ def _report_waiting(assessment: Assessment) -> PassReport | RetryLater:
         text = f"The deletion is blocked. {describe_ambiguity(assessment, live).cause}"
         ambiguous = _report(assessment, Reason.SHALL_SYNCHRONIZE, text, "Ambiguous", after=requeue.MAX_WAIT)
         ids = assessment.observation.candidates[:MAX_LISTED] or (live.id,)
-        advice = tuple(remedies.DELETE_AMBIGUOUS.advise(assessment.subject, id=item) for item in ids)
+        advice = tuple(advise_destroying(remedies.DELETE_AMBIGUOUS, assessment.as_object, id=item) for item in ids)
         return _or_keep(assessment, ambiguous._replace(stalled=True, advice=advice))
     if assessment.situation.dependents is DependentState.IN_USE:
         users = assessment.dependents.outside_users or assessment.dependents.users

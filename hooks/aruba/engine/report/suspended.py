@@ -3,7 +3,7 @@
 from hooks.aruba.engine.act import requests
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import Step
-from hooks.aruba.engine.observe.shared_advice import advise_resumption
+from hooks.aruba.engine.observe.shared_advice import advise_destroying, advise_resumption
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.report.errors import current_phase, current_reason
 from hooks.aruba.engine.report.progress import PassReport
@@ -23,7 +23,7 @@ def report_suspended(assessment: Assessment) -> PassReport:
     if assessment.goal is Goal.KEEP:
         phase = current_phase(assessment)
         return PassReport(phase, Reason.SYNCHRONIZED, SUSPENDED, "Suspended", requeue_after=requeue.MAX_WAIT)
-    advice = advise_resumption(assessment.subject, SUSPEND)
+    advice = advise_resumption(assessment.as_object, SUSPEND)
     return _report_deletion_waits(assessment, f"{SUSPENDED}. The deletion is blocked", "Suspended", advice)
 
 
@@ -35,7 +35,7 @@ def report_managed_elsewhere(assessment: Assessment) -> PassReport:
         "and deletes nothing"
     )
     if assessment.goal is not Goal.KEEP:
-        delete = remedies.DELETE_FROM_HERE.advise(assessment.subject)
+        delete = advise_destroying(remedies.DELETE_FROM_HERE, assessment.as_object)
         return _report_deletion_waits(assessment, text, "ManagedElsewhere", delete)._replace(stalled=True)
     phase = current_phase(assessment)
     report = PassReport(phase, current_reason(assessment, phase), text, "ManagedElsewhere", stalled=True)

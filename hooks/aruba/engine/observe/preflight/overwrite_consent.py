@@ -62,10 +62,16 @@ def check_consent(ctx: Context, target: OtherObject) -> Violation | None:
     if mark is CreateMark.EXPIRED or (own_entry(ctx) in overwriters(target) and mark is not CreateMark.REFUSED):
         return may_have_run_violation(ctx)
     caveat = _reason_to_require_uid(ctx, target)
-    if _consents(ctx, target, by_uid=bool(caveat)):
+    by_uid = bool(caveat) or not _has_complete_history(target)
+    if _consents(ctx, target, by_uid):
         return None
+    if not caveat and _consents(ctx, target, by_uid=False):
+        caveat = (
+            f": {ALLOW_RESTORE} must have the UID of this object instead of its name, because the {target.kind} was "
+            "adopted, undeleted, restored or replaced"
+        )
     text = f"This would overwrite all data of {target}, which does not allow this restore{caveat}. Nothing was sent"
-    return Violation(NO_CONSENT, text, NO_CONSENT, _advise_consent(ctx, target, by_uid=bool(caveat)))
+    return Violation(NO_CONSENT, text, NO_CONSENT, _advise_consent(ctx, target, by_uid))
 
 
 def _own_name(ctx: Context, other: OtherObject) -> str:
@@ -169,19 +175,22 @@ async def _list_guarded_siblings(
 
 
 def _reason_to_require_uid(ctx: Context, target: OtherObject) -> str:
-    """Returns why the consent must name this object's UID, or an empty string if its name is enough.
+    """Returns why this restore may have run before, or an empty string.
 
-    A name can return from Git or a backup, so it is valid only once, and only if the target has a complete history.
+    A name can return from Git or a backup, so it is valid only once. After that, the consent must be the UID.
     """
     earlier = {item.partition(" ")[0] for item in overwriters(target) if item != own_entry(ctx)}
     if is_copy(ctx.parent.metadata) or own_entry(ctx).partition(" ")[0] in earlier:
         return ": an earlier object with this name or manifest already used the consent"
     if annotation := next((name for name in (MOVED_FROM, RESOURCE_ID) if name in ctx.parent.metadata.annotations), ""):
         return f": the annotation {annotation} says that this restore may have run before"
-    created = target.status.get("origin") == "Created" and parse_time(target.recorded_value(CREATE_PENDING))
-    if not created or target.recorded_value(OWNER_TAG):
-        return ": it was adopted, restored or replaced, so a consent by name may be out of date"
     return ""
+
+
+def _has_complete_history(target: OtherObject) -> bool:
+    """Whether the target has a record of all its restores. Otherwise a consent by name may already have been used."""
+    created = target.status.get("origin") == "Created" and parse_time(target.recorded_value(CREATE_PENDING))
+    return bool(created) and not target.recorded_value(OWNER_TAG)
 
 
 def may_have_run_violation(ctx: Context) -> Violation:
