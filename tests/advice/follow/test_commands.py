@@ -691,7 +691,7 @@ async def dropped_values(remedy, _tool: Tool) -> AsyncIterator[ScriptedProblem]:
         async def is_deployed() -> bool:
             return "Ready: " in printed[0] and bool(await user.get(PVC, "data")) != remedy.destroys_data
 
-        yield ScriptedProblem(message, take_take_manual_steps=repeat, check=is_deployed)
+        yield ScriptedProblem(message, take_manual_steps=repeat, check=is_deployed)
 
 
 @asynccontextmanager
