@@ -11,7 +11,15 @@ validation:
   anchors: warn
 hooks: [tools/docs/site/build.py]
 plugins:
-  - search: {lang: [en, it]}
+  - search:
+      # The separator applies to pages and to queries. Each word of a query matches as a prefix, which bypasses the theme's own
+      # filters for stop words and endings: "in" would find "install". So the separator has three parts: punctuation, stop words
+      # and endings. With these, "how to destroy" finds `prevent_destroy`, and "deletion" finds "delete".
+      separator: "[\\s\\-_,:;!?=\\[\\](){}\"'`/.|*]+|&[a-z]+;\
+        |\\b(?:[Aa]n?|[Ii]|[Hh]ow|[Ww]hat|[Cc]an|[Dd]o|does|and|are|as|at|be|by|for|from|if|in|is|it|my|not|of|on|or|the|to|when|with)\\b\
+        |(?<=[a-z]{4})(?:ing|ion|ed|e|s)+\\b"
+      # With the default of 1000, one word in a heading outweighs a section that has all words of the query.
+      fields: {title: {boost: 30}}
 extra_css: [site.css]
 theme:
   name: material

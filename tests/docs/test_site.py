@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from tools.docs.site.markup import indent_lists, label_cells, mark_copyable_commands
-from tools.docs.site.navigation import expand_nav, search_weight
+from tools.docs.site.navigation import expand_nav
 from tools.docs.site.sources import collect_pages, find_external_urls
 
 
@@ -54,9 +54,3 @@ def test_the_copy_button_copies_commands_without_prompts_and_output():
         '<pre><code data-copy="a \\\n  &quot;b&quot;\nc &lt;&lt;END\n$ d\nEND">'
     )
     assert "data-copy" not in mark_copyable_commands("<pre><code>price: $ 5\n</code></pre>")
-
-
-def test_the_sites_search_ranks_guides_above_other_pages():
-    pages = "operate/install.md", "reference/commands.md", "it/local-mode.md", "background/aruba-api.md"
-    guide, reference, *others = map(search_weight, pages)
-    assert guide > reference > max(others)

@@ -48,7 +48,8 @@ _EXAMPLES = {
     "BlockStorage": PageExample(
         "shop-web1-data",
         "This creates an empty volume of 20 GB, which a server attaches through `dataVolumeReferences`. Deleting the"
-        " object deletes the data, unless you [protect it](../../cloud/deletion.md#protect-a-resource)."
+        " object deletes the data, unless you"
+        " [protect it](../../cloud/deletion.md#protect-a-resource-prevent_destroy-in-terraform)."
         "\n\nYou can [increase `sizeGB` later](../../cloud/servers.md#grow-a-disk), but"
         " [Aruba's sources disagree](../../background/aruba-api.md#14-reports-from-the-live-cloud) on whether the live"
         " cloud can grow a volume.",
@@ -66,7 +67,7 @@ _EXAMPLES = {
     "DBaaSDatabase": PageExample(
         "shop",
         "This creates the empty database `shop` on the server `shop-dbaas`. Deleting the object drops the database,"
-        " unless you [protect it](../../cloud/deletion.md#protect-a-resource).",
+        " unless you [protect it](../../cloud/deletion.md#protect-a-resource-prevent_destroy-in-terraform).",
     ),
     "DBaaSUser": PageExample(
         "shop",
@@ -119,7 +120,7 @@ FIELD_LINKS = {
     "BackupSchedule.timeZone": "#spectimezone",
     "BackupSchedule.keep": "#speckeep",
     "BackupSchedule.template": "#spectemplate",
-    "BackupSchedule.template.spec.retentionDays": "../../cloud/backups.md#how-schedules-work",
+    "BackupSchedule.template.spec.retentionDays": "../../cloud/backups.md#schedules-and-the-retention-of-backups",
     "BlockStorage.sizeGB": "../catalog.md#storage",
     "BlockStorage.type": "../catalog.md#storage",
     "BlockStorage.billingPeriod": "../catalog.md#storage",

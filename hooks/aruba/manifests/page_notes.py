@@ -118,7 +118,7 @@ operator first sets `deletion-protection` on the old volume, unless that volume 
     "spec.userData and spec.userDataFrom": """
 Write plain text, which the operator encodes in base64. We have not tested this encoding against the real cloud. User
 data never appears in a status, a log, an Event or the output of `plan`. If it contains passwords,
-[pass it from a Secret](../../cloud/servers.md#pass-user-data-from-a-secret).
+[pass it from a Secret](../../cloud/servers.md#pass-user-data-from-a-secret-to-cloud-init).
 """,
 }
 _REGISTRY = {

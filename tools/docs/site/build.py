@@ -10,7 +10,8 @@ from mkdocs.structure.files import File, Files, InclusionLevel
 from mkdocs.structure.pages import Page
 
 from tools.docs.site.markup import indent_lists, label_cells, mark_copyable_commands
-from tools.docs.site.navigation import expand_nav, search_weight
+from tools.docs.site.navigation import expand_nav
+from tools.docs.site.search import search_settings, weigh_sections
 from tools.docs.site.sources import collect_pages, find_external_urls
 
 
@@ -26,7 +27,7 @@ def on_files(files: Files, config: MkDocsConfig) -> Files:
 
 
 def on_page_markdown(markdown: str, page: Page, **_: object) -> str:
-    page.meta.setdefault("search", {"boost": search_weight(page.file.src_uri)})  # source files exclude themselves
+    page.meta.setdefault("search", search_settings(page.file.src_uri))  # source files exclude themselves
     return indent_lists(markdown)
 
 
@@ -38,3 +39,7 @@ def on_post_page(output: str, page: Page, config: MkDocsConfig) -> str:
     if urls := find_external_urls(output):
         raise PluginError(f"{page.file.src_uri} loads {urls[0]} from another host. Put the file into docs/")
     return output.replace('<html lang="en"', '<html lang="it"') if page.url.startswith("it/") else output
+
+
+def on_post_build(config: MkDocsConfig) -> None:
+    weigh_sections(Path(config.site_dir) / "search" / "search_index.json")

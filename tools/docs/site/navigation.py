@@ -34,11 +34,3 @@ def _replace_patterns(item: Any, matches: dict[str, list[str]]) -> Any:
     for child in item:
         expanded += matches.get(child, [child]) if isinstance(child, str) else [_replace_patterns(child, matches)]
     return expanded
-
-
-def search_weight(page: str) -> float:
-    """Puts guides first among the results of a search. Most who search want to do something, and read English."""
-    if page.startswith(("start/", "cloud/", "apps/", "operate/", "troubleshooting.md", "incident.md")):
-        return 2
-    is_for_contributors = page.startswith(("background/", "contributing/", "repository/C", "repository/tests/"))
-    return 0.02 if is_for_contributors or page.startswith("it/") else 1
