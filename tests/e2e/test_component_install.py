@@ -83,9 +83,9 @@ async def test_the_guides_install_restrict_upgrade_and_uninstall(tmp_path: Path)
         assert "component" not in remaining
 
 
-async def _deploy_first_component(env: InstallEnvironment, omitted: str = "") -> None:
+async def _deploy_first_component(env: InstallEnvironment) -> None:
     await follow_page(env, HELM_GUIDE, ["Install with Helm/3. Prepare a Namespace for Components"])
-    await follow_page(env, INSTALL_GUIDE, ["Deploy a first Component"], edit=lambda _, text: text.replace(omitted, ""))
+    await follow_page(env, INSTALL_GUIDE, ["Deploy a first Component"])
 
 
 async def _check_restricted_operator(env: InstallEnvironment) -> None:
@@ -152,7 +152,7 @@ async def test_the_released_version_is_upgraded_in_place(tmp_path: Path, commit:
         await env.sh(
             f"helm install {RELEASE} {old}/helm/component-operator -f component-values.yaml -f old.yaml --wait"
         )
-        await _deploy_first_component(env, omitted="profile: recommended-v1")  # no release knows this field
+        await _deploy_first_component(env)
         env.write("chart.yaml", CHART)
         await env.sh("kubectl apply -f chart.yaml")
         await env.sh("kubectl -n shop wait --for=condition=Ready components --all --timeout=120s")
