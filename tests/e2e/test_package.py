@@ -85,9 +85,7 @@ def test_the_package_from_a_git_url_starts_local_mode_and_deploys_a_chart(tmp_pa
 async def test_both_operators_are_installed_from_the_wheel(tmp_path: Path) -> None:
     python = install(tmp_path / "venv", build_wheel(tmp_path))
     async with install_environment(tmp_path) as env:  # a new cluster with a simulated node and cloud
-        await env.sh(
-            "rm -r bin helm crds schemas metacontroller component-operator"
-        )  # only the wheel may provide these files
+        await env.sh("rm -r bin helm crds metacontroller component-operator")  # only the wheel may provide these files
         env.environ = env.environ | {"PATH": f"{python.parent}:{env.environ['PATH']}", "PYTHONPATH": ""}
         env.write("cloud.yaml", env.with_simulator_url("{}"))  # chart values with only the simulator's URLs
         await env.sh("kubectl create namespace aruba-system")

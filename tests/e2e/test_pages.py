@@ -20,6 +20,7 @@ MODULES_BY_PAGE = {
         "test_install",
         "helm_installation",
         "test_component_install",
+        "component_installation",
         "test_kustomize",
     ),
     "docs/operate/uninstall.md": ("test_install", "helm_installation", "test_component_install", "test_upgrade"),
