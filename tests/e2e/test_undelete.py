@@ -43,7 +43,8 @@ async def test_an_undeleted_project_keeps_its_resources_and_can_be_deleted_later
         await env.sh("kubectl annotate -f tree.yaml arubacloud.com/deletion-protection- arubacloud.com/suspend=true")
         await env.sh("kubectl delete -f tree.yaml --wait=false && kubectl delete namespace shop --wait=false")
         await env.until_prints("kubectl create configmap probe -n shop --dry-run=server", "terminated")
-        assert "the Namespace of Project shop/shop is being deleted" in await env.sh(f"! {UNDELETE} project/shop -n shop 2>&1")
+        refusal = await env.sh(f"! {UNDELETE} project/shop -n shop 2>&1")
+        assert "the Namespace of Project shop/shop is being deleted" in refusal
         assert await env.cloud_writes() == writes
         await env.sh("kubectl annotate -f tree.yaml arubacloud.com/suspend-")  # `undelete` has changed nothing
         await env.sh("kubectl wait --for=delete projects.arubacloud.com/shop -n shop --timeout=90s")

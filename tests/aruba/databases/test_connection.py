@@ -245,12 +245,13 @@ async def test_an_observed_or_suspended_object_writes_no_secret(policy: dict[str
 
 
 @with_cluster_kinds
-async def test_without_the_permission_for_secrets_the_message_names_the_command() -> None:
+async def test_without_the_permission_for_secrets_the_message_names_the_role() -> None:
     async with running_system() as system:
         await create_cluster(system)
         forbid(system, matching(path="/secrets"))  # these requests to Kubernetes get a 403
         await system.patch(KAAS, "shop", {"spec": WITH_SECRET})
-        assert "kubectl create rolebinding" in await until_reason_message(system, KAAS, "SecretUnavailable")
+        message = await until_reason_message(system, KAAS, "SecretUnavailable")
+        assert "bind the ClusterRole aruba-cloud-operator-secrets" in message  # the refusal names no ServiceAccount
         await system.patch(KAAS, "shop", {"spec": {"connectionSecret": None}})
         assert not await until_reason_message(system, KAAS, "Available")
 

@@ -80,7 +80,7 @@ async def test_a_takeover_that_would_change_something_is_suspended(user):
         ([release_secret(revision=1, state="uninstalled")], 0, "it is uninstalled"),
         # A damaged record.
         ([release_secret(revision=1, state="deployed") | {"data": {"release": "AAAA"}}], 1, "is not a valid record"),
-        ([release_secret(1, "deployed", HELM_CHART | chart(a='{{ include "of.library" . }}'))], 1, "--chart CHART"),
+        ([release_secret(1, "deployed", HELM_CHART | chart(a='{{ include "of.library" . }}'))], 1, "in --chart"),
         (
             [release_secret(revision=1, state="deployed"), blueprint("app", INSTALLED_CONFIG_MAP)],
             1,

@@ -41,6 +41,8 @@ def test_the_values_file_of_an_older_release_renders_the_same_objects(tmp_path, 
     reused = shutil.copytree(chart, tmp_path / "new" / chart.name)
     shutil.copy(extract_release(commit, tmp_path, file) / file, reused)
     values = merged(values, CURRENT_LOGIN_URL) if chart == CHART else values
+    requests = {"cpu": "50m", "memory": "200Mi"}  # older releases reserved more, and their values keep doing so
+    values = merged(values, {"controller": {"manager": {"resources": {"requests": requests}}}})
     assert render(values, chart=reused) == render(values if chart == CHART else values | NO_HTTP_SOURCES, chart=chart)
 
 
