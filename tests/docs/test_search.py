@@ -10,7 +10,7 @@ import yaml
 
 from tests.docs.markdown import prose
 from tests.support.pages import REPO_ROOT
-from tools.docs.site.search import search_settings, weigh_sections
+from tools.docs.site.search import complete_index, search_settings
 from tools.docs.site.sources import collect_pages
 
 
@@ -35,13 +35,47 @@ def test_only_the_lists_of_tests_and_of_pages_are_left_out():
     assert {page for page in pages if search_settings(page).get("exclude")} == test_lists | {"contents.md"}
 
 
-def test_a_task_ranks_above_its_steps_and_the_introduction_of_its_page(tmp_path):
+def completed(tmp_path, *sections: tuple[str, str, str]) -> list[dict]:
+    """Returns the sections of an index, each given as its location, heading and text, with what the build adds."""
     index_file = tmp_path / "index.json"
+    docs = [{"location": location, "title": title, "text": text, "boost": 3} for location, title, text in sections]
+    index_file.write_text(json.dumps({"config": {"fields": {"title": {}}}, "docs": docs}))
+    complete_index(index_file)
+    index = json.loads(index_file.read_text())
+    assert set(index["config"]["fields"]) == {"title", "page", "keywords"}
+    return index["docs"]
+
+
+def test_a_task_ranks_above_its_steps_and_the_introduction_of_its_page(tmp_path):
     locations = "a.html#restore", "a.html#1-restore-the-key", "a.html"
-    index_file.write_text(json.dumps({"docs": [{"location": location, "boost": 3} for location in locations]}))
-    weigh_sections(index_file)
-    task, *others = (section["boost"] for section in json.loads(index_file.read_text())["docs"])
+    task, *others = (section["boost"] for section in completed(tmp_path, *((place, "", "") for place in locations)))
     assert task == 3 > max(others)
+
+
+def test_a_section_is_found_by_the_title_of_its_page(tmp_path):
+    sections = completed(tmp_path, ("a.html", "Helm charts", ""), ("a.html#hooks", "Hooks", ""))
+    assert [section["page"] for section in sections] == ["", "Helm charts"]
+
+
+@pytest.mark.parametrize(
+    ("heading", "keywords"),
+    [
+        ("Reboot it", "restart"),
+        ("A preboot check", ""),
+        ("spec.reapplyInterval", "reapply Interval"),
+        ("Commands and their equivalents", "flux diff plan"),
+        ("Commands", ""),
+    ],
+)
+def test_a_section_is_found_by_the_words_of_other_tools(tmp_path, heading, keywords):
+    (section,) = completed(tmp_path, ("a.html", heading, "<code>flux diff</code> is <code>plan</code>"))
+    assert section["keywords"] == keywords
+
+
+def test_each_synonym_belongs_to_a_heading():
+    synonyms = yaml.safe_load((REPO_ROOT / "tools/docs/site/synonyms.yaml").read_text())
+    headings = "\n".join(re.findall(r"^#{1,3} .+", "\n".join(collect_pages(REPO_ROOT).values()), re.MULTILINE)).lower()
+    assert [start for start in synonyms if start not in headings] == []
 
 
 @pytest.mark.parametrize(

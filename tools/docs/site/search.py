@@ -6,6 +6,8 @@ import json
 import re
 from pathlib import Path
 
+import yaml
+
 _LISTS = ("repository/tests/", "contents.md")
 """These pages name every subject without explaining it, so they would match most queries."""
 _GUIDES = ("start/", "cloud/", "apps/", "operate/", "troubleshooting.md", "incident.md")
@@ -29,7 +31,7 @@ def search_settings(page: str) -> dict[str, float]:
     if page.startswith(_LISTS):
         return {"exclude": True}
     if page.startswith(_GUIDES):
-        return {"boost": 3}
+        return {"boost": 2}
     if page.startswith(_LONG_TABLES):
         return {"boost": 0.5}
     if page.startswith(_FOR_CONTRIBUTORS + _REPETITIONS):
@@ -37,17 +39,37 @@ def search_settings(page: str) -> dict[str, float]:
     return {"boost": 1}
 
 
-def weigh_sections(index_file: Path) -> None:
-    """Prefers the sections that name a task. The theme has only one weight for all sections of a page."""
+def complete_index(index_file: Path) -> None:
+    """Gives each section its own weight, and two fields that the search matches but does not show.
+
+    The theme has only one weight for all sections of a page, and finds a section only by its own words. With the
+    title of its page, "Helm hooks" finds the section "Hooks" of "Helm charts".
+    """
     index = json.loads(index_file.read_text("utf-8"))
+    synonyms = yaml.safe_load(Path(__file__).with_name("synonyms.yaml").read_text("utf-8"))
+    titles = {section["location"]: section["title"] for section in index["docs"]}
+    index["config"]["fields"] |= {"page": {"boost": 3}, "keywords": {"boost": 8}}
     for section in index["docs"]:
-        section["boost"] *= _section_weight(section["location"])
+        page, _, anchor = section["location"].partition("#")
+        section["boost"] *= _section_weight(anchor)
+        section["page"] = titles[page] if anchor else ""
+        section["keywords"] = " ".join(_keywords(section["title"], section["text"], synonyms))
     index_file.write_text(json.dumps(index, separators=(",", ":")), "utf-8")
 
 
-def _section_weight(location: str) -> float:
-    anchor = location.partition("#")[2]
+def _keywords(heading: str, text: str, synonyms: dict[str, str]) -> list[str]:
+    """Returns the synonyms of a heading, the words of its field names, and the terms in a table of equivalents."""
+    keywords = [words for start, words in synonyms.items() if re.search(rf"\b{re.escape(start)}", heading.lower())]
+    for name in re.findall(r"\b[a-z]+(?:[A-Z][a-z]+)+\b", heading):
+        keywords += re.findall(r"[A-Z]?[a-z]+", name)
+    if "equivalents" in heading:
+        keywords += re.findall(r"<code>(.+?)</code>", text)
+    return keywords
+
+
+def _section_weight(anchor: str) -> float:
+    """Prefers the sections that name a task."""
     if not anchor:
-        return 0.5  # the theme more than doubles the score of a page's introduction
+        return 0.3  # the theme more than doubles the score of a page's introduction
     is_step = re.match(r"\d+-|check-the-|clean-up|undo$", anchor)
     return 0.6 if is_step else 1
