@@ -200,7 +200,8 @@ def describe_short_retention(schedule: Schedule) -> str:
     """Returns a message if the cloud would delete copies that the schedule should keep."""
     if not schedule.retention_days or schedule.retention_days >= schedule.needed_days:
         return ""
+    retention = "one day" if schedule.retention_days == 1 else f"{schedule.retention_days} days"
     return (
-        f"The cloud deletes each copy after {schedule.retention_days} days, but {schedule.spec.keep} copies need "
+        f"The cloud deletes each copy after {retention}, but {schedule.spec.keep} copies need "
         f"{schedule.needed_days} days: raise or remove spec.template.spec.retentionDays"
     )

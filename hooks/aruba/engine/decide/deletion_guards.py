@@ -354,9 +354,8 @@ def check_unmanaged_data(ctx: Context, facts: DeletionFacts) -> Iterator[Objecti
         if contents.rows:
             names = list_first([repr(row.get("name")) for row in contents.rows])
             reason = f"{collection.capitalize()}Exist"
-            yield Objection(
-                f"{subject} has {collection} that no object manages ({names})", reason=reason, advice=advice
-            )
+            what = collection if collection.endswith("s") else f"a {contents.kind}"
+            yield Objection(f"{subject} has {what} that no object manages ({names})", reason=reason, advice=advice)
         elif contents.failure is not None:
             text = f"cannot list the {collection} of {target}: {contents.failure.text}"
             yield Objection(text, failure=contents.failure, advice=advice if _is_only_listing(contents) else ())
