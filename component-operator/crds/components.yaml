@@ -498,13 +498,14 @@ spec:
                   type: object
                   properties:
                     install:
-                      description: 'Retries of the installation. Default: 0.'
+                      description: 'Retries of the installation, or -1 for no limit. Default: 0.'
                       type: integer
                       format: int32
                       minimum: -1
                       maximum: 100
                     upgrade:
-                      description: 'Retries of each upgrade. An automatic rollback follows the last one. Default: spec.rollback.retries.'
+                      description: 'Retries of each upgrade, or -1 for no limit. An automatic rollback follows the last
+                        one. Default: spec.rollback.retries.'
                       type: integer
                       format: int32
                       minimum: -1
@@ -517,9 +518,9 @@ spec:
                   pattern: ^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$
                 wait:
                   description: 'If false, objects that are not ready hold back no later wave, no pruning and no dependent
-                    Component. The Component also passes a dependency that has applied its version, but is not ready. Jobs,
-                    Helm hooks, CRDs and data are still waited for, and the Component is Ready only when all its objects
-                    are. Default: true.'
+                    Component. Nor does the Component wait for a dependency that has applied its version and is not ready.
+                    It still waits for Jobs, Helm hooks, CRDs and data, and it is Ready only when all its objects are. Default:
+                    true.'
                   type: boolean
                 healthCheckExprs:
                   description: CEL expressions that replace the built-in readiness rules for a kind.

@@ -261,12 +261,12 @@ class RollbackSpec(ApiModel):
 
 
 class Retries(ApiModel):
-    """How often a failed Helm hook, test or temporary Job runs again without a command. -1 means without a limit."""
+    """How often a failed Helm hook, test or temporary Job runs again without a command."""
 
     install: Annotated[int, Field(ge=-1, le=100)] = 0
-    """Retries of the installation. Default: 0."""
+    """Retries of the installation, or -1 for no limit. Default: 0."""
     upgrade: Annotated[int, Field(ge=-1, le=100)] | None = None
-    """Retries of each upgrade. An automatic rollback follows the last one. Default: spec.rollback.retries."""
+    """Retries of each upgrade, or -1 for no limit. An automatic rollback follows the last one. Default: spec.rollback.retries."""  # noqa: E501 - one text, shown whole by kubectl explain
 
 
 class ComponentSpec(ApiModel):
@@ -356,8 +356,8 @@ class ComponentSpec(ApiModel):
     wait: bool | None = None
     """If false, objects that are not ready hold back no later wave, no pruning and no dependent Component.
 
-    The Component also passes a dependency that has applied its version, but is not ready. Jobs, Helm hooks, CRDs and
-    data are still waited for, and the Component is Ready only when all its objects are. Default: true.
+    Nor does the Component wait for a dependency that has applied its version and is not ready. It still waits for Jobs,
+    Helm hooks, CRDs and data, and it is Ready only when all its objects are. Default: true.
     """
     healthCheckExprs: Annotated[tuple[HealthCheck, ...], Field(max_length=50)] | None = None
     """CEL expressions that replace the built-in readiness rules for a kind."""

@@ -23,7 +23,7 @@ ignor: disable exclude skip
 is not ready: failed error debug
 jobs and database: run before deployment
 keep a resource: retain state rm
-keep objects: disable skip prune pruning retain orphan
+keep objects: disable skip prevent prune pruned pruning retain orphan
 larger volumes: pvc
 log in: ssh login
 make a snapshot: take create
@@ -36,7 +36,7 @@ prun: garbage collection
 re-create: recreate immutable force replace
 readiness: health check wait
 reboot: restart
-rebuild: taint recreate replace reinstall
+rebuild: taint force recreate replace reinstall
 reconcil: sync trigger manually
 remov: delete destroy uninstall
 rename: move moved
