@@ -133,7 +133,8 @@ async def auth_provider_problem(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
 
     async def message() -> Message:
         printed = await env.sh(f"aruba-hooks doctor --kubeconfig {kubeconfig[0]} || true")
-        assert "auth-provider" in printed or "the Kubernetes API responds" in printed
+        has_logged_in = "you have no permission to read the installation" in printed  # the account has no roles
+        assert "auth-provider" in printed or has_logged_in
         return parse_advice(printed, [shared.START_PROXY])
 
     async def run(line: str) -> None:
