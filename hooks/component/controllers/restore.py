@@ -61,7 +61,8 @@ async def restore_status(
     owner, resources = await read_owner_and_kinds(component, target.client, ports.kube, deadline)
     former = owner_id(record.cluster, component.namespace, component.name)
     live: dict[Key, Raw] = {}
-    for one in {owner.label: owner, former.label: former}.values():
+    # The former owner comes first, because an interrupted pass may still change an object's owner between the reads.
+    for one in {former.label: former, owner.label: owner}.values():
         found = await read_live_objects(items, {}, one, resources, target.client, deadline)
         live |= {key: obj for key, obj in found.items() if is_owned_by(obj, one) and not is_deleting(obj)}
     is_installed = _is_installed(items, live)

@@ -12,6 +12,7 @@ import pytest
 import yaml
 
 from hooks.component.controllers import storing
+from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import ROLLBACK
 from hooks.component.model.redaction import Redactor
 from hooks.component.names import KEY_SECRET
@@ -23,6 +24,7 @@ from tests.support.component.faults import refuse
 from tests.support.component.running import running_components
 from tests.support.component.runs import RunRecorder, hook_job, job, with_ttl
 from tests.support.component.user import config_map
+from tests.support.faults import KUBE_FOR_HOOKS, inject, matching
 from tests.support.rendering import chart
 from tests.support.types import Object
 
@@ -233,6 +235,26 @@ async def test_a_plain_restore_changes_nothing_and_runs_nothing(has_key) -> None
         assert "hook" in runs.take_started()
         await user.remove()
         assert [secret["metadata"]["name"] for secret in await user.list_secrets()] == [KEY_SECRET]
+        runs.close()
+
+
+@pytest.mark.quick
+async def test_a_restore_finds_a_workload_that_an_interrupted_pass_takes_over_between_two_reads() -> None:
+    async with running_components() as old:
+        await old.user().install_files(full_chart(1))
+        before, backup = await contents(old.user()), await back_up(old)
+    async with running_components() as new:
+        user, runs = new.user(), RunRecorder(new)
+        owner = owner_id("another-cluster", "default", "app")
+
+        async def take_over_after_read(app, *request) -> None:
+            await app(*request)
+            await user.patch("Deployment", "web", {"metadata": owner.metadata})
+
+        with inject(new.net, KUBE_FOR_HOOKS, take_over_after_read, matching("GET", "/deployments$")):
+            await restore(new, backup)
+            await user.until_status("Ready")
+        assert (await contents(user), runs.take_started()) == (before, [])
         runs.close()
 
 
