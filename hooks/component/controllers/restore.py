@@ -62,9 +62,10 @@ async def restore_status(
     former = owner_id(record.cluster, component.namespace, component.name)
     live: dict[Key, Raw] = {}
     # The former owner comes first, because an interrupted pass may still change an object's owner between the reads.
-    for one in {former.label: former, owner.label: owner}.values():
-        found = await read_live_objects(items, {}, one, resources, target.client, deadline)
-        live |= {key: obj for key, obj in found.items() if is_owned_by(obj, one) and not is_deleting(obj)}
+    possible_owners = [owner] if former.label == owner.label else [former, owner]
+    for candidate in possible_owners:
+        found = await read_live_objects(items, {}, candidate, resources, target.client, deadline)
+        live |= {key: obj for key, obj in found.items() if is_owned_by(obj, candidate) and not is_deleting(obj)}
     is_installed = _is_installed(items, live)
     inventory = [item for item in items if is_installed and _has_run(item, record) and item.key not in live]
     # In the same cluster, the objects were left behind on purpose, so they must not be pruned.
