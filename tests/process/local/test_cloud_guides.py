@@ -110,6 +110,24 @@ def test_a_server_is_rebooted_by_its_power_state(reader: GuideReader) -> None:
     assert reader.resource_ids() == before
 
 
+@with_kubectl_and_in_component()
+def test_a_data_volume_is_attached_and_detached(reader: GuideReader) -> None:
+    follow_tutorial(reader, "1.", "2.", "3.", "4.")
+    before = reader.resource_ids()
+    get_attached = "kubectl get cloudserver web-1 -o jsonpath='{.status.dataVolumeIDs[*]}'"
+
+    reader.follow_page(SERVERS, "Attach or detach a data volume/Attach")
+    (volume,) = reader.resource_ids() - before
+    assert reader.run(get_attached) == volume
+
+    reader.follow_page(SERVERS, "Attach or detach a data volume/Detach")
+    assert reader.run(get_attached) == ""
+    assert reader.resource_ids() == before | {volume}
+
+    reader.follow_page(SERVERS, "Attach or detach a data volume/Clean up")
+    assert reader.resource_ids() == before
+
+
 def test_one_database_of_a_protected_server_is_deleted_after_a_confirmation(reader: GuideReader) -> None:
     follow_tutorial(reader, "1.", "2.")
     reader.follow_page("docs/cloud/database.md", "1.", "2.")

@@ -3,11 +3,14 @@
 adopt: import existing take over
 after a push: webhook receiver
 application: app
+attach: add mount second
+autoscaler: hpa
 back up: backup
 backup: back up
 build the images: private registry air gapped
 change the password: rotate
 changes and drift: cloud detect refresh
+charts and oci: private helm repository credentials
 create the database: user grant
 delet: destroy remove
 delete a resource: keep disk server
@@ -16,6 +19,7 @@ elasticip: static public floating ip address
 exclud: disable ignore skip
 existing objects: already exists
 firewall: port security group
+get the kubeconfig: download credentials
 grow: increase expand resize size
 hangs: finalizer stuck
 hook failed: helmrelease error
@@ -51,7 +55,7 @@ spec.missingnamespacespolicy: create automatically
 spec.namespace: target
 spec.requeueinterval: reconcile sync frequency
 spec.timeout: increase
-split: move
+split: move between kustomizations
 stuck in terminating: not deleted
 tenan: account
 tree: list inventory managed resources

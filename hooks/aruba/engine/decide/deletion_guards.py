@@ -354,7 +354,7 @@ def check_unmanaged_data(ctx: Context, facts: DeletionFacts) -> Iterator[Objecti
         if contents.rows:
             names = list_first([repr(row.get("name")) for row in contents.rows])
             reason = f"{collection.capitalize()}Exist"
-            what = collection if collection.endswith("s") else f"a {contents.kind}"
+            what = collection if collection.endswith("s") else f"a {contents.kind}"  # the API's `kmip` is singular
             yield Objection(f"{subject} has {what} that no object manages ({names})", reason=reason, advice=advice)
         elif contents.failure is not None:
             text = f"cannot list the {collection} of {target}: {contents.failure.text}"
