@@ -18,6 +18,7 @@ from hooks.component.controllers.reconcile import apply_component
 from hooks.component.controllers.stores.cascade import Propagation
 from hooks.component.engine.decide.handover.progress import is_dropped
 from hooks.component.engine.decide.other_components.dependencies import ComponentName, dependency_names
+from hooks.component.engine.act.forecast import RemovalForecast
 from hooks.component.engine.decide.pruning.data_loss import NO_LOSS, DataLoss
 from hooks.component.engine.decide.pruning.inventory_verdicts import find_verdicts
 from hooks.component.engine.decide.pruning.keep_or_delete import Deletion, Verdict, consent_token, delete_policies
@@ -274,7 +275,8 @@ class ComponentRun:
         kinds = await self._read_kinds(observed.target)
         remaining = await self._read_dropped(observed.target)
         snapshot = await self._read_snapshot(remaining, kinds)
-        deletions = await self._decide_deletions(snapshot, remaining, observed.target) if snapshot else {}
+        forecast = await self._forecast_removal(snapshot, remaining, observed.target) if snapshot else None
+        deletions = forecast.deletions.objects if forecast else {}
         planned.changes += self._left_behind
         unchecked = observed.target.state.unchecked
         planned.changes += summarize_writes(self.writes, self._records, unchecked, deletions, kinds)
@@ -283,8 +285,8 @@ class ComponentRun:
             planned.data_held = _find_held_data(outcome, deletions, planned.changes)
         planned.changes = self._mark_delayed(planned.changes)
         unchanged = _without_changed(observed.unready, planned.changes)
-        if snapshot and not self.is_deleted:
-            planned.changes = self._mark_waiting(planned.changes, unchanged, snapshot)
+        if forecast and not self.is_deleted:
+            planned.changes = self._mark_waiting(planned.changes, unchanged, forecast.snapshot)
         self._report_progress(planned, outcome, deletions)
         self._report_waits(planned, {key: text for key, text in unchanged.items() if not is_explained(key)})
         planned.acting_as = self._describe_identity()
@@ -404,9 +406,9 @@ class ComponentRun:
     def _deleted(self) -> dict[Key, Raw]:
         return {write.key: write.before for write in self.writes if write.before and not write.after}
 
-    async def _decide_deletions(
+    async def _forecast_removal(
         self, snapshot: Snapshot, remaining: Mapping[Key, Raw], target: ShadowCluster
-    ) -> Mapping[Key, Deletion]:
+    ) -> RemovalForecast:
         """Asks the engine about the objects that the plan has deleted, and about the dropped objects that remain."""
         deadline, keys = self._context.deadline(), {*remaining, *self._deleted}
         records = [item for key, item in self._items.items() if key in keys]
@@ -416,7 +418,7 @@ class ComponentRun:
             preview = await preview_snapshot(records, snapshot, access, kept=self._context.kept)
         except RequestFailed as error:
             raise NoPlanError(error.failure.text) from None
-        return preview.forecast.deletions.objects
+        return preview.forecast
 
     def _describe_remaining(
         self, outcome: Outcome, remaining: Mapping[Key, Raw], deletions: Mapping[Key, Deletion]

@@ -7,6 +7,7 @@ the true state of those objects.
 from collections.abc import Collection, Iterable, Mapping
 
 from hooks.component.engine.decide.applying.past_readiness import has_been_ready
+from hooks.component.engine.decide.pruning.inventory_verdicts import decide_deletions
 from hooks.component.engine.decide.pruning.removal_waits import find_awaited
 from hooks.component.engine.decide.steps import Plan, Snapshot
 from hooks.component.engine.observe.kstatus import in_progress
@@ -35,8 +36,8 @@ def mark_waiting_removals(
     inventory = {**records, **{item.key: item for item in unready}, **dropped, **held_back}
     plan = Plan(tuple(inventory.values()), all_written=not snapshot.waits)
     awaited = find_awaited(plan, [*starting, *held_back.values()], snapshot)
-    if starting and snapshot.policies.keeps_history:  # data stays as long as the upgrade can be rolled back
-        awaited = {key: starting[0].key for key in deleted if key in snapshot.live and snapshot.has_data(key)} | awaited
+    postponed = deleted & _find_postponed(inventory, awaited, snapshot, is_finished=not starting)
+    awaited = dict.fromkeys(postponed, starting[0].key if starting else first.key) | awaited
 
     def mark(change: ObjectChange) -> ObjectChange:
         if change.key not in awaited or change.verb not in (ChangeVerb.DELETE, ChangeVerb.HOLD):
@@ -45,3 +46,12 @@ def mark_waiting_removals(
         return change._replace(remarks=(*change.remarks, f"waits until {cause} is ready"))
 
     return list(map(mark, changes))
+
+
+def _find_postponed(
+    inventory: Mapping[Key, Item], awaited: Mapping[Key, Key], snapshot: Snapshot, is_finished: bool
+) -> set[Key]:
+    """Also finds the data that stays while the upgrade can be rolled back, and what a waiting object needs."""
+    policies = snapshot.policies._replace(finished=is_finished)
+    deletions = decide_deletions(inventory, snapshot._replace(awaited=awaited, policies=policies))
+    return {key for key, deletion in deletions.objects.items() if deletion.is_postponed}

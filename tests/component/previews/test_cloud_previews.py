@@ -280,3 +280,23 @@ async def test_a_plan_says_which_removal_waits_for_a_stuck_object(monkeypatch: p
         await user.until_status("Processing", "BlockStorage default/former")
         await user.clock.sleep(120)
         assert "deletionTimestamp" not in (await user.live("BlockStorage", "former"))["metadata"]
+
+
+@pytest.mark.core
+async def test_a_plan_says_that_a_network_waits_with_the_data_that_a_rollback_may_need(monkeypatch) -> None:
+    stuck, history = cloud_manifest("ElasticIP", "next", projectReference="missing"), {"history": 3, "automatic": False}
+    async with running_with_cloud(monkeypatch) as platform:
+        user = platform.user
+        await user.install(*NETWORK, dbaas(), rollback=history)
+        await user.set_manifests(*NETWORK, dbaas(), stuck)
+        await user.until_status("Processing", "ElasticIP default/next is not ready")
+        await user.clock.sleep(5)
+
+        output = await plan(user, blueprint("app", PROJECT, stuck), component("app", rollback=history))
+        waiting = {change.key.kind for change in output.changes if "waits until ElasticIP" in " ".join(change.remarks)}
+        assert waiting == {"DBaaS", "VPC", "Subnet", "SecurityGroup"}
+
+        await user.set_manifests(PROJECT, stuck)
+        await user.clock.sleep(120)
+        for kind in waiting:
+            assert "deletionTimestamp" not in (await user.live(kind, "shop"))["metadata"]
