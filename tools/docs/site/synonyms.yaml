@@ -19,10 +19,10 @@ elasticip: static public floating ip address
 exclud: disable ignore skip
 existing objects: already exists
 firewall: port security group
-get the kubeconfig: download credentials
 grow: increase expand resize size
 hangs: finalizer stuck
 hook failed: helmrelease error
+how a server is replaced: create before destroy
 ignor: disable exclude skip
 is not ready: failed error debug
 jobs and database: run before deployment
@@ -36,6 +36,7 @@ object: resource
 pinning: branch tag commit semver specific
 power: stop start shut down
 preview: plan
+preview a pull request: see before merge
 prun: garbage collection
 re-create: recreate immutable force replace
 readiness: health check wait
@@ -45,14 +46,16 @@ reconcil: sync trigger manually
 remov: delete destroy uninstall
 rename: move moved
 resize: change instance type flavor size
-retry: retries remediation
+retry: retries remediation exhausted
 roll back: rollback revert undo helm release
+roll back automatically: rollback failure remediation
 scale and upgrade: kubernetes version add node pool
 schedule: automatic cron nightly
 secret values: sensitive password
 server: instance vm machine
 spec.missingnamespacespolicy: create automatically
 spec.namespace: target
+spec.path: exclude ignore files sourceignore
 spec.requeueinterval: reconcile sync frequency
 spec.timeout: increase
 split: move between kustomizations
