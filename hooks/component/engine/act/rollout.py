@@ -272,8 +272,11 @@ class Rollout(NamedTuple):
             planned = planner(snapshot)
 
     async def _find_takers(self, plan: Plan, snapshot: Snapshot) -> Takers:
-        """A rollback waits for no other Component, because no commit has moved what it prunes."""
-        if self.read_takers is None or snapshot.policies.rolls_back or not (plan.prunes or plan.prunes_ahead):
+        """A rollback has no `read_takers`, because no commit has moved what it prunes.
+
+        The child of a parent that is rolled back has one, because it still follows the commits of its own source.
+        """
+        if self.read_takers is None or not (plan.prunes or plan.prunes_ahead):
             return snapshot.takers
         existing = (item.key for item in find_dropped(plan.inventory, snapshot))
         keys = find_movable((key for key in existing if not is_deleting(snapshot.live[key])), snapshot.dependents)
