@@ -44,6 +44,9 @@ async def repair_running_version(
     if unstored := [str(item.key) for item in missing if item.key not in dependents]:
         cause = f"the Secret {release_secret_name(component.name)} has no usable manifests of that version"
         problem = f"Missing from the running version: {list_first(unstored)}. No repair is possible, because {cause}"
+    if dependents:  # an object that another Component has taken over is not among the live ones, but is not missing
+        existing = await read_live_objects((), dependents, owner, resources, target.client, deadline)
+        dependents = {key: obj for key, obj in dependents.items() if key not in existing}
     created: list[str] = []
     if dependents:
         version = component.status.operation.version if component.status.operation else ""

@@ -6,6 +6,7 @@ import asyncio
 
 import pytest
 
+from hooks.component.model.names import ROLLBACK
 from tests.support.component.app import deployment
 from tests.support.component.git_team import child, folder, git_team
 from tests.support.component.rollbacks import claim
@@ -64,6 +65,36 @@ async def test_objects_leave_a_child_that_the_same_commit_removes(tmp_path, old,
     async with git_team(tmp_path, repository(old)) as team:
         await assert_moves(team, repository(new, without=("left", "inner")), new.replace("apps", "root"))
         assert await team.user.get("Component", "left") is None
+
+
+@pytest.mark.core
+async def test_objects_move_between_the_children_of_a_parent_that_is_rolled_back(tmp_path):
+    rejected = {"apps": (config_map("rejected"),)}
+    async with git_team(tmp_path, repository("left")) as team:
+        await team.user.patch("Component", "root", {"spec": {"rollback": {"history": 3}}})
+        await team.merge(repository("left", extra={"apps": (config_map("good"),)}))
+        good = (await team.status("root"))["history"][-1]["revision"]
+        await team.merge(repository("left", extra=rejected))
+        await team.user.patch("Component", "root", {"metadata": {"annotations": {ROLLBACK: str(good)}}})
+        await team.user.patch("Component", "right", {"spec": {"suspend": True}})
+        await team.user.until_gone("ConfigMap", "rejected")
+        uids = moved_uids(await team.uids())
+
+        await team.merge(repository("right", extra=rejected))
+        assert (await team.states())["root"] == "RolledBack"
+        assert moved_uids(await team.uids()) == uids
+
+        await team.user.patch("Component", "right", {"spec": {"suspend": None}})
+        await asyncio.sleep(60)
+        assert moved_uids(await team.uids()) == uids
+        assert "db" in {item["name"] for item in (await team.status("right"))["inventory"]}
+
+
+@pytest.mark.core
+async def test_a_removed_grandchild_does_not_claim_to_repair_what_it_has_handed_over(tmp_path):
+    async with git_team(tmp_path, repository("inner"), root_prune="confirm-data") as team:
+        await team.merge(repository("apps", without=("left", "inner")))
+        assert "repaired" not in await team.message("inner")
 
 
 async def test_a_removed_child_that_hands_over_only_a_part_of_its_data_needs_a_confirmation(tmp_path):

@@ -45,7 +45,14 @@ async def read_relatives(
     listed = await list_kinds(wanted, namespaces, resources, client, deadline)
     found = await gather_or_fail(map(get_namespace, namespaces))
     objects = {**listed.objects, **{Key.of(obj): obj for obj in found if obj}}
+    members = {key: child for key, child in members.items() if not _has_left(objects.get(key), child)}
     return listed._replace(objects=objects, members=members)
+
+
+def _has_left(obj: Raw | None, child: Key) -> bool:
+    """Says whether another Component has taken the object. A child that cannot render its source keeps the record."""
+    parts = owner_of(obj).split("/") if obj else []
+    return len(parts) == 3 and parts[1:] != [child.namespace, child.name]
 
 
 async def list_kinds(
@@ -144,8 +151,10 @@ async def _read_members(
         for key in _deleted_with(obj):
             if key in members or not (key[:2] == COMPONENT_KIND or key[:2] in kinds.related):
                 continue
-            members[key] = component
             child = await _get(COMPONENT, key, client, deadline) if key[:2] == COMPONENT_KIND else None
+            if _has_left(child, component):
+                continue
+            members[key] = component
             if child is not None:
                 pending.append((key, child))
     return members

@@ -4,6 +4,7 @@ import pytest
 
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.results import RequestFailed
+from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.observe.relatives import read_relatives
 from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import KINDS, by_key, component, live, record
@@ -17,7 +18,8 @@ from tests.unit.component.engine.prepared_cluster import (
 )
 from tests.unit.component.stores.prepared_stores import REMOTE
 
-NETWORK = live("Network")
+GRANDCHILD, TAKER = owner_id("cluster", "home", "grandchild"), owner_id("cluster", "home", "taker")
+NETWORK = live("Network", owner=GRANDCHILD)
 USER = live("Server", spec={"network": "a"}, owner=None, namespace="away")
 
 
@@ -70,3 +72,12 @@ async def test_the_objects_of_a_grandchild_are_checked_if_they_would_be_deleted_
     relatives = await read(child, PreparedCluster(grandchild, NETWORK, USER))
     assert (Key.of(NETWORK) in relatives.members) == is_deleted
     assert relatives.objects.keys() == ({Key.of(NETWORK), Key.of(USER)} if is_deleted else set())
+
+
+@pytest.mark.parametrize("taken", ["Network", "Component"])
+async def test_what_another_component_has_taken_is_not_deleted_with_the_child_that_still_records_it(taken):
+    network = live("Network", owner=TAKER) if taken == "Network" else NETWORK
+    grandchild = component(record(network), name="grandchild", **(TAKER.metadata if taken == "Component" else {})).raw
+    child = component(record(grandchild), name="child").raw
+    relatives = await read(child, PreparedCluster(grandchild, network, USER))
+    assert relatives.members.keys() == ({Key.of(grandchild)} if taken == "Network" else set())
