@@ -50,6 +50,8 @@ def suspension(difference: Difference, situation: Situation) -> bool:
     takers = {key for key in observer.unready() for owner in suspended if f"by {owner}." in observer.message(key)}
     waiting = observer.with_owners(suspended | users | takers)
     has_note = "suspended" in difference.prediction.text
+    if difference.kind is Kind.WRONG_WAIT and difference.subject in observer.live:
+        return has_note and not suspended.isdisjoint(observer.with_owners([difference.subject]))
     return difference.kind is Kind.NOT_READY and difference.subject in waiting and has_note
 
 
@@ -110,12 +112,14 @@ def answer_during_a_stuck_upgrade(difference: Difference, situation: Situation) 
 def obstacle_below_a_kept_project(difference: Difference, situation: Situation) -> bool:
     """An obstacle among a child's objects shows only after the parent has left its Project behind.
 
-    The list calls that data uncertain, and nothing is deleted before the next question.
+    The list calls that data uncertain, or omits it if it is protected. Nothing is deleted before the next question.
     """
     entries = _last_repository(situation).values()
     keeps_project = any(entry.kind == "Project" and entry.policy is Policy.ORPHAN for entry in entries)
     is_blocked = situation.observer.unready().get(difference.subject) == "DeletionBlocked"
-    return difference.kind is Kind.NO_EFFECT and keeps_project and is_blocked and bool(difference.prediction.possible)
+    if not (difference.kind is Kind.NO_EFFECT and keeps_project and is_blocked):
+        return False
+    return bool(difference.prediction.possible) or " is protected by " in situation.observer.message(difference.subject)
 
 
 def child_of_a_pruned_owner(difference: Difference, situation: Situation) -> bool:
