@@ -9,7 +9,7 @@ import asyncio
 
 import pytest
 
-from hooks.component.model.names import CONFIRM, OWNER_ID  # CONFIRM: the annotation for a user's consent
+from hooks.component.model.names import CONFIRM, OWNER_ID, ROLLBACK  # CONFIRM: the annotation for a user's consent
 from tests.component.charts.older_release import fingerprints, recorded_objects, restore_objects
 from tests.support.component.app import WIDGET_GROUP, confirm_as_advised, widget
 from tests.support.component.rollbacks import WITH_QUICK_ROLLBACK, claim, roll_back
@@ -98,6 +98,20 @@ async def test_an_object_that_is_created_once_is_kept_until_its_template_is_remo
 
     await user.deploy_files(rest, values={"n": 2}, **WITH_QUICK_ROLLBACK)
     await user.until_gone(PVC, "data")
+
+
+@pytest.mark.quick
+async def test_a_rollback_and_its_end_do_not_delete_data_that_only_a_lookup_has_removed(user) -> None:
+    files = chart(a=config_map("a", text="v{{ .Values.n }}"), data=unless_exists("Secret", "switch", claim("data")))
+    await user.install_files(files, values={"n": 1}, **WITH_QUICK_ROLLBACK)
+    await user.install_files(files, as_revision=2, values={"n": 2}, **WITH_QUICK_ROLLBACK)
+    await user.apply({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "switch"}})
+    await user.until_status("Ready", "need your confirmation", within=900)
+    await roll_back(user)
+    await user.patch("Component", "app", {"metadata": {"annotations": {ROLLBACK: None}}})
+    await user.until_status("Ready")
+    await asyncio.sleep(60)
+    assert await live_uid(user, PVC, "data")
 
 
 async def test_a_chart_recognizes_its_own_object_by_the_metadata_of_helm(user) -> None:

@@ -75,8 +75,13 @@ def _former_names(dependent: Dependent, previous: Mapping[Key, Item], kinds: Kin
 
 
 def _is_brought_back(previous: Item | None, live: Raw | None, policies: DeletePolicies) -> bool:
-    """Says whether a rollback creates an object that the source lacks. Nobody has asked to delete its new data."""
-    return policies.rolls_back and not (previous and previous.is_needed) and (live is None or is_deleting(live))
+    """Says whether a rollback applies an object that the source lacks, and whose data nobody has asked to delete.
+
+    Either the rollback creates the object with new data, or only a lookup had removed it from the manifests.
+    """
+    if not policies.rolls_back or (previous and previous.is_needed):
+        return False
+    return live is None or is_deleting(live) or bool(previous and previous.vanished)
 
 
 def without_rollback_marks(records: dict[Key, Item]) -> dict[Key, Item]:
