@@ -399,6 +399,7 @@ class ComponentRun:
         owner = await or_failure(read_owner(component, self._context.kube, self._context.deadline()))
         if isinstance(owner, KubeFailure):
             raise NoPlanError(owner.text)
+        component = component._replace(default_prune=self._context.ports.options().prune)
         snapshot = Snapshot(dependents, written | live, owner, self.is_deleted, (), self._context.kube.now())
         return snapshot._replace(policies=delete_policies(component, kinds), waits=waits_for_readiness(self.raw))
 

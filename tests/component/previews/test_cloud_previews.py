@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from argparse import Namespace
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -300,3 +301,16 @@ async def test_a_plan_says_that_a_network_waits_with_the_data_that_a_rollback_ma
         await user.clock.sleep(120)
         for kind in waiting:
             assert "deletionTimestamp" not in (await user.live(kind, "shop"))["metadata"]
+
+
+@pytest.mark.core
+async def test_a_plan_lists_the_source_of_a_kept_backup_that_waits_because_of_the_installations_setting() -> None:
+    backup = cloud_manifest("Backup", "copy", {"arubacloud.com/delete-policy": "orphan"}, volumeReference="data")
+    async with running_both_operators(prune="confirm-deletion") as platform:
+        user = platform.user
+        await user.install(PROJECT, disk(), backup)
+        await user.set_manifests(PROJECT)
+        await user.until_status("Ready", "need your confirmation")
+
+        output = await plan(user, component("app"), prune="confirm-deletion")
+        assert json.loads(output.json)["risks"] == {"holdsData": ["BlockStorage default/data"]}
