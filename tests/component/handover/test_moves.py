@@ -67,7 +67,7 @@ async def test_objects_leave_a_child_that_the_same_commit_removes(tmp_path, old,
         assert await team.user.get("Component", "left") is None
 
 
-@pytest.mark.core
+@pytest.mark.quick
 async def test_objects_move_between_the_children_of_a_parent_that_is_rolled_back(tmp_path):
     rejected = {"apps": (config_map("rejected"),)}
     async with git_team(tmp_path, repository("left")) as team:
@@ -90,7 +90,7 @@ async def test_objects_move_between_the_children_of_a_parent_that_is_rolled_back
         assert "db" in {item["name"] for item in (await team.status("right"))["inventory"]}
 
 
-@pytest.mark.core
+@pytest.mark.quick
 async def test_a_removed_grandchild_does_not_claim_to_repair_what_it_has_handed_over(tmp_path):
     async with git_team(tmp_path, repository("inner"), root_prune="confirm-data") as team:
         await team.merge(repository("apps", without=("left", "inner")))
