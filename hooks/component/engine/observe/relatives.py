@@ -31,10 +31,11 @@ async def read_relatives(
 ) -> Relatives:
     """Reads the related kinds, the Namespaces with their settings, and the inventories of child Components."""
     components = {key: obj for key, obj in candidates.items() if key[:2] == COMPONENT_KIND}
-    members = await _read_members(components, kinds, client, deadline)
-    keys = [key for key in (*candidates, *members) if key[:2] in kinds.related]
+    records = await _read_members(components, kinds, client, deadline)
+    recorded = dict(records)
+    keys = [key for key in (*candidates, *recorded) if key[:2] in kinds.related]
     deleted = {key[:2] for key in keys}
-    wanted = kinds.dependents_of(deleted) | ({key[:2] for key in members} & kinds.related)
+    wanted = kinds.dependents_of(deleted) | ({key[:2] for key in recorded} & kinds.related)
     wanted |= {target_kind(kind, parent) for kind in deleted for parent in kinds[kind].partOf if parent.content}
     keys += (parent for key, obj in candidates.items() for parent in content_parents(key, obj, kinds))
     namespaces = sorted({key.namespace for key in keys} - {""})
@@ -45,7 +46,7 @@ async def read_relatives(
     listed = await list_kinds(wanted, namespaces, resources, client, deadline)
     found = await gather_or_fail(map(get_namespace, namespaces))
     objects = {**listed.objects, **{Key.of(obj): obj for obj in found if obj}}
-    members = {key: child for key, child in members.items() if not _has_left(objects.get(key), child)}
+    members = {key: child for key, child in records if not _has_left(objects.get(key), child)}
     return listed._replace(objects=objects, members=members)
 
 
@@ -142,20 +143,25 @@ async def _get(resource: ApiResource, key: Key, client: ClusterClient, deadline:
 
 async def _read_members(
     components: Mapping[Key, Raw], kinds: Kinds, client: ClusterClient, deadline: Deadline
-) -> dict[Key, Key]:
-    """Follows the inventories of child Components downwards. One that cannot be read checks its objects itself."""
-    members: dict[Key, Key] = {}
+) -> list[tuple[Key, Key]]:
+    """Follows the inventories of child Components downwards. One that cannot be read checks its objects itself.
+
+    Returns each object with the child that records it. After a move, two children may record the same object.
+    """
+    members: list[tuple[Key, Key]] = []
+    visited: set[Key] = set()
     pending = list(components.items())
     while pending:
         component, obj = pending.pop()
         for key in _deleted_with(obj):
-            if key in members or not (key[:2] == COMPONENT_KIND or key[:2] in kinds.related):
+            if key in visited or not (key[:2] == COMPONENT_KIND or key[:2] in kinds.related):
                 continue
             child = await _get(COMPONENT, key, client, deadline) if key[:2] == COMPONENT_KIND else None
             if _has_left(child, component):
                 continue
-            members[key] = component
+            members.append((key, component))
             if child is not None:
+                visited.add(key)
                 pending.append((key, child))
     return members
 

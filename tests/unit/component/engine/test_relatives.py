@@ -81,3 +81,12 @@ async def test_what_another_component_has_taken_is_not_deleted_with_the_child_th
     child = component(record(grandchild), name="child").raw
     relatives = await read(child, PreparedCluster(grandchild, network, USER))
     assert relatives.members.keys() == ({Key.of(grandchild)} if taken == "Network" else set())
+
+
+@pytest.mark.parametrize("names", [("grandchild", "taker"), ("taker", "grandchild")])
+async def test_an_object_that_two_children_record_is_deleted_with_its_owner(names):
+    network = live("Network", owner=TAKER)
+    inner = {name: component(record(network), name=name).raw for name in names}
+    child = component(*map(record, inner.values()), name="child").raw
+    relatives = await read(child, PreparedCluster(*inner.values(), network))
+    assert relatives.members[Key.of(network)] == Key.of(inner["taker"])
