@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple
@@ -72,7 +73,8 @@ def test_a_certificate_for_another_host_is_rejected(tls_vault: TlsVault) -> None
 def test_http_instead_of_https_is_reported(tls_vault: TlsVault) -> None:
     result = look_up(tls_vault, "ca.crt", tls_vault.bao.url.replace("https", "http"))
     assert result.outcome is LookupOutcome.DOWN
-    assert "HTTP request to an HTTPS server" in result.text
+    # The server closes the connection without reading the request, so its answer may be lost.
+    assert re.search("HTTP request to an HTTPS server|the connection failed", result.text)
 
 
 def test_a_changed_ca_file_applies_to_the_next_call(tls_vault: TlsVault, tmp_path: Path) -> None:
