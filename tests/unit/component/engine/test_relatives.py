@@ -90,3 +90,10 @@ async def test_an_object_that_two_children_record_is_deleted_with_its_owner(name
     child = component(*map(record, inner.values()), name="child").raw
     relatives = await read(child, PreparedCluster(*inner.values(), network))
     assert relatives.members[Key.of(network)] == Key.of(inner["taker"])
+
+
+async def test_the_search_ends_at_a_component_that_records_itself():
+    grandchild = component(record(component(name="grandchild").raw), name="grandchild").raw
+    child = component(record(grandchild), name="child").raw
+    relatives = await read(child, PreparedCluster(grandchild))
+    assert relatives.members == {Key.of(grandchild): Key.of(child)}
