@@ -17,16 +17,8 @@ from collections.abc import Iterable, Mapping
 
 from tests.support.releases import LATEST_RELEASE
 
-_REQUESTS = "defaults > controller > manager > resources > requests"
-
 CORRECTIONS: dict[str, list[str]] = {
-    "0aaf1e3a": [
-        # The Pods reserved several times what they use. The upgrade notes name the new requests.
-        f"helm/aruba-cloud-operator > {_REQUESTS} > cpu: was '100m', is '25m'",
-        f"helm/aruba-cloud-operator > {_REQUESTS} > memory: was '192Mi', is '128Mi'",
-        f"helm/component-operator > {_REQUESTS} > cpu: was '200m', is '100m'",
-        f"helm/component-operator > {_REQUESTS} > memory: was '384Mi', is '256Mi'",
-    ],
+    "ff77afbb": [],
 }
 
 

@@ -21,6 +21,7 @@ RELEASES = (
     "caff5dd",  # adds facts as conditions, and advice in the status
     "145470f",  # adds rebuilds and release Secrets
     "0aaf1e3a",  # adds the command confirm, and the confirmation of deletions
+    "ff77afbb",  # adds consent that names its data, and the preview of rollbacks
 )
 """The commits of all releases, oldest first. After a release, append its commit. No test needs another change."""
 LATEST_RELEASE = RELEASES[-1]
