@@ -1,1 +1,1 @@
-"""Programs that compare our operators with Helm, Flux and Renovate. `make help` names the target of each."""
+"""Programs that compare our operators with Helm, Flux, Argo CD and Renovate. `make help` names their targets."""

@@ -57,14 +57,14 @@ async def _check_objects(context: SearchContext, obj: ObjectView, findings: _Fin
         if rule is None or key.cluster or entry.is_dropped or entry.reason == "Hook" or not entry.started:
             continue
         raw = await context.reader.get(key)
-        if isinstance(raw, KubeFailure) and not _uses_checks(obj):
+        if isinstance(raw, KubeFailure) and not _waits_for_checks(obj):
             findings.unread.append(str(key))
         if not isinstance(raw, dict) or is_deleting(raw):
             continue
         found = _assess(context, key, raw, rule)
         if not found.ready:
             phase = "Failed" if found.has_failed_check else NOT_READY
-            steps = _next_steps(obj, Candidate(key, raw), counts_as_ready=entry.ready)
+            steps = _next_steps(obj, Candidate(key, raw), found, counts_as_ready=entry.ready)
             findings.problems[key] = Diagnosis(key, phase, message=Message(capitalize(found.text)), steps=steps)
 
 
@@ -79,9 +79,14 @@ def _rules_for(obj: ObjectView) -> Mapping[tuple[str, str], Rule]:
     return {kind: rule for kind, rule in bundled_rules().items() if kind not in own}
 
 
-def _uses_checks(obj: ObjectView) -> bool:
+def _waits_for_checks(obj: ObjectView) -> bool:
     spec = spec_of(obj)
     return bool(spec and spec.bundledHealthChecks)
+
+
+def _reports_failures(obj: ObjectView) -> bool:
+    spec = spec_of(obj)
+    return spec is None or spec.bundledHealthChecks is not False
 
 
 def _assess(context: SearchContext, key: ObjectKey, raw: Raw, rule: Rule) -> ReadinessResult:
@@ -93,9 +98,9 @@ def _assess(context: SearchContext, key: ObjectKey, raw: Raw, rule: Rule) -> Rea
     return found if isinstance(found, ReadinessResult) else in_progress(found.text)
 
 
-def _next_steps(component: ObjectView, obj: Candidate, *, counts_as_ready: bool) -> Message:
+def _next_steps(component: ObjectView, obj: Candidate, found: ReadinessResult, *, counts_as_ready: bool) -> Message:
     describe = remedies.DESCRIBE.advise(obj.subject)
-    if not _uses_checks(component):
+    if not (_waits_for_checks(component) or (found.has_failed_check and _reports_failures(component))):
         return Message("", (describe, remedies.USE_HEALTH_CHECKS.advise(component.subject, patch=_PATCH)))
     if counts_as_ready and component.is_healthy:
         return Message(f"{component.key} shows this after its next reconciliation.", (describe,))

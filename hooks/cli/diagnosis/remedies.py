@@ -21,8 +21,8 @@ DESCRIBE = Remedy(
 )
 USE_HEALTH_CHECKS = Remedy(
     "use-health-checks",
-    "`why` finds a failed or unready object of another operator, such as an aborted Rollout. The Component does not "
-    "report that correctly, because it does not use the bundled health checks.",
+    "`why` finds a failed or unready object of another operator, such as a paused Rollout. The Component does not "
+    "report that, because it does not wait for the bundled health checks, or has switched them off.",
     "To make the status of {target} show such problems, with spec.bundledHealthChecks",
     "kubectl patch {object} --type=merge -p {patch}",
     edits_spec=True,

@@ -61,7 +61,7 @@ def add_arguments(parser: ArgumentParser) -> None:
     add_git_options(parser)
     keep_abbreviations(parser)
     help_text = (
-        "wait for Rollouts, routes and other common custom objects, and fail if they fail (spec.bundledHealthChecks); "
+        "wait until Rollouts, routes and other common custom objects are healthy (spec.bundledHealthChecks); "
         "remembered for later runs"
     )
     parser.add_argument("--health-checks", action="store_true", help=help_text)

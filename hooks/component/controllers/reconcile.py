@@ -42,6 +42,7 @@ from hooks.component.engine.report.outcome import (
     fault_result,
     not_started,
     request_refused,
+    with_reported_state,
     with_stale_source,
 )
 from hooks.component.model.status import State
@@ -57,7 +58,7 @@ async def reconcile_component(
         return await delete_component(_with_settings(component, ports), ports, deadline)
     outcome = await apply_component(component, ports, deadline, subscribe)
     await withdraw_consents(component, outcome, ports, deadline)
-    return await trim_history(component, outcome, ports, deadline)
+    return with_reported_state(await trim_history(component, outcome, ports, deadline))
 
 
 async def apply_component(

@@ -21,12 +21,18 @@ class Rule(NamedTuple):
     field: str = ""
     """The rule's place in the Component's spec, for messages. It is empty for a bundled rule."""
 
+    @property
+    def decides_readiness(self) -> bool:
+        """A rule without `current` only reports failures, and kstatus decides what is waited for."""
+        return "current" in self.expressions
+
 
 def rules_of(spec: ComponentSpec | None) -> Mapping[GroupKind, Rule]:
-    """Returns the rules that decide the readiness of a Component's objects."""
-    if spec and spec.bundledHealthChecks:
-        return {**bundled_rules(), **own_rules(spec)}
-    return own_rules(spec)
+    """Returns the rules that apply to a Component's objects."""
+    choice = spec.bundledHealthChecks if spec else None
+    if choice is None:
+        return {**_failure_rules(), **own_rules(spec)}
+    return {**bundled_rules(), **own_rules(spec)} if choice else own_rules(spec)
 
 
 def kinds_that_can_fail(spec: ComponentSpec | None) -> set[GroupKind]:
@@ -43,6 +49,16 @@ def bundled_rules() -> Mapping[GroupKind, Rule]:
     text = files(__package__).joinpath("health_checks.yaml").read_text(encoding="utf-8")
     checks = map(HealthCheck.model_validate, yaml.safe_load(text))
     return {check.group_kind: _as_rule(check) for check in checks}
+
+
+@cache
+def _failure_rules() -> Mapping[GroupKind, Rule]:
+    """Returns the bundled rules without `current`. To wait for it could deadlock waves that work without the rules."""
+    return {
+        kind: Rule({name: text for name, text in rule.expressions.items() if name != "current"})
+        for kind, rule in bundled_rules().items()
+        if "failed" in rule.expressions
+    }
 
 
 def _as_rule(check: HealthCheck, field: str = "") -> Rule:

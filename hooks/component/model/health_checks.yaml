@@ -1,5 +1,6 @@
-# Health checks for kinds whose status kstatus misjudges. `why` always uses them, and a Component uses them if it has
-# `spec.bundledHealthChecks: true`. To adapt a rule, copy it into `spec.healthCheckExprs`.
+# Health checks for kinds whose status kstatus misjudges. A Component uses `failed` by default, and also waits for
+# `current` if it has `spec.bundledHealthChecks: true`. `why` always uses both. To adapt a rule, copy it into
+# `spec.healthCheckExprs`. `python -m comparisons.health_checks` compares the rules with Argo CD's.
 #
 # `failed` stops pipelines and starts rollbacks. So it is true only if the object's controller has given up or has
 # refused the spec, and never while the object merely waits for another object.
@@ -9,15 +10,20 @@
 
 # Argo Rollouts: CalculateRolloutPhase and GetRolloutPhase in utils/rollout/rolloututil.go.
 # A missing Service or AnalysisTemplate also makes a Rollout Degraded, but only until that object exists.
+# Versions before 1.0 have no phase, and their `observedGeneration` can be a hash of ten characters.
 - apiVersion: argoproj.io/v1alpha1
   kind: Rollout
   inProgress: >-
-    (has(status.observedGeneration) && string(status.observedGeneration) != string(metadata.generation))
+    (has(status.observedGeneration) && string(status.observedGeneration).matches('^[0-9]{1,8}$')
+    && string(status.observedGeneration) != string(metadata.generation))
     || (has(status.workloadObservedGeneration) && has(metadata.annotations)
     && 'rollout.argoproj.io/workload-generation' in metadata.annotations
     && status.workloadObservedGeneration != metadata.annotations['rollout.argoproj.io/workload-generation'])
   failed: >-
-    status.phase == 'Degraded' && !(has(status.message) && status.message.matches('^InvalidSpec.*not found'))
+    has(status.phase)
+    ? status.phase == 'Degraded' && !(has(status.message) && status.message.matches('^InvalidSpec.*not found'))
+    : status.conditions.exists(c, c.reason in ['RolloutAborted', 'ProgressDeadlineExceeded']
+    || (c.reason == 'InvalidSpec' && !c.message.contains('not found')))
   current: status.phase == 'Healthy'
 
 # Sealed Secrets: updateSealedSecretsStatusConditions in pkg/controller/controller.go.
@@ -37,7 +43,8 @@
     has(status.parents) && status.parents.exists(p, p.conditions.exists(c,
     (!has(c.observedGeneration) || c.observedGeneration == metadata.generation)
     && c.type == 'Accepted' && c.status == 'False' && c.reason in
-    ['NotAllowedByListeners', 'NoMatchingListenerHostname', 'NoMatchingParent', 'UnsupportedValue', 'IncompatibleFilters']))
+    ['NotAllowedByListeners', 'NoMatchingListenerHostname', 'NoMatchingParent', 'UnsupportedValue', 'IncompatibleFilters',
+    'InvalidConfiguration']))
   current: >-
     !has(spec.parentRefs)
     || (spec.parentRefs.all(ref, status.parents.exists(p, p.parentRef.name == ref.name && p.conditions.exists(c,

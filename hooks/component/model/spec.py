@@ -362,10 +362,11 @@ class ComponentSpec(ApiModel):
     healthCheckExprs: Annotated[tuple[HealthCheck, ...], Field(max_length=50)] | None = None
     """CEL expressions that replace the built-in readiness rules for a kind."""
     bundledHealthChecks: bool | None = None
-    """If true, the operator's own health checks decide the readiness of common kinds of other operators.
+    """Selects how the operator's own health checks apply to common kinds of other operators.
 
-    These include Argo's Rollout, SealedSecret and the Gateway API's routes. An entry in healthCheckExprs replaces the
-    check for its kind. Default: false.
+    These include Argo's Rollout, SealedSecret and the Gateway API's routes. By default, a failed object turns the
+    Component to Error, but holds back no wave. If true, the Component also waits until such objects are healthy. If
+    false, the checks are off. An entry in healthCheckExprs replaces the check for its kind.
     """
     argoOrder: bool | None = None
     """If true, Argo CD's hooks and sync waves decide the waves, and its hook Jobs run whenever any manifest changes.

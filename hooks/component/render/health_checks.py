@@ -49,7 +49,8 @@ class _CompiledRule:
             try:
                 value = program.execute(live)
             except Exception as error:  # noqa: BLE001 - the library raises many types
-                cause = _describe_error(error, program, f"{self._field}.{name}")
+                # For a bundled rule, the cause is a status of another shape, which must not stop the Component.
+                cause = _describe_error(error, program, f"{self._field}.{name}") if self._field else ""
                 return self._in_progress(live, f"{name} cannot be evaluated: {cause}")
             if not isinstance(value, bool):
                 raise BadInput(f"{self._field}.{name} does not evaluate to true or false: use a comparison")

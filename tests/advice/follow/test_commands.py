@@ -208,7 +208,7 @@ async def outdated_pod(problem: Problem) -> None:
 
 async def aborted_rollout(problem: Problem) -> None:
     await other_operators.install_kind(problem.user)
-    await problem.install(other_operators.rollout())
+    await problem.install(other_operators.rollout(), bundledHealthChecks=False)
     await other_operators.report_rollout(problem.user, "Degraded")
 
 

@@ -26,7 +26,7 @@ async def install_rollout(user, *others, **spec):
 
 @pytest.mark.quick
 async def test_why_finds_an_aborted_rollout_and_the_choice_makes_it_an_error_until_it_recovers(user) -> None:
-    await install_rollout(user)
+    await install_rollout(user, bundledHealthChecks=False)
     await report_rollout(user, "Degraded")
     kubectl = Commands(user)
     text = await kubectl("component why app")
@@ -49,18 +49,65 @@ async def test_why_finds_an_aborted_rollout_and_the_choice_makes_it_an_error_unt
     assert "Problems below it" not in await kubectl("component why app")
 
 
+@pytest.mark.quick
+async def test_by_default_a_failure_is_an_error_until_it_ends_and_starts_no_operation(user) -> None:
+    await install_rollout(user, rollback={"history": 2}, timeout="20s")
+    before = await user.status()
+    await report_rollout(user, "Degraded")
+    assert await user.until_status("Error/Error", within=35) == f"Rollout default/web failed: {ABORTED}"
+    kubectl = Commands(user)
+    text = await kubectl("component why app")
+    assert (text.count(ABORTED), CHOICE in text) == (1, False)
+    await asyncio.sleep(60)
+    await user.until_status("Error/Error", within=1)
+
+    await report_rollout(user, "Paused")
+    await user.until_status("Ready", within=11)
+    after = await user.status()
+    assert (after["operation"], after["history"]) == (before["operation"], before["history"])
+
+
+@pytest.mark.quick
+async def test_by_default_a_failure_holds_back_no_wave_and_no_pruning_and_is_not_rolled_back(user) -> None:
+    def sealed(version: int) -> str:
+        return manifest("SealedSecret", "login", "bitnami.com/v1", {"version": version})
+
+    await install_kind(user, "SealedSecret")
+    await user.install(sealed(1), config_map("old"), rollback={"history": 2})
+    await write_status(user, "SealedSecret", "login", conditions=[{"type": "Synced", "status": "False"}])
+    await user.until_status("Error/Error", within=35)
+
+    await user.set_manifests(sealed(2), config_map("key", apply_order=1))
+    await user.until_live("ConfigMap", "key")
+    await user.until_gone("ConfigMap", "old")
+    await user.until_status("Processing", "it had failed before the last change")
+    await user.until_status("Error/Error", "SealedSecret default/login failed")
+    await asyncio.sleep(60)
+    assert (await user.live("SealedSecret", "login"))["spec"] == {"version": 2}
+    assert (await user.status())["operation"]["stage"] == "Done"
+
+
+@pytest.mark.quick
+async def test_by_default_a_failure_is_no_error_while_a_later_wave_may_mend_it(user) -> None:
+    await install_kind(user)
+    await user.deploy(rollout(), deployment("web"), config_map("fix", apply_order=1))
+    await report_rollout(user, "Degraded")
+    await user.until_status("Processing", f"Rollout default/web failed: {ABORTED}")
+
+
 @pytest.mark.core
 @pytest.mark.parametrize(("spec", "state"), [({}, "Error"), ({"requeueInterval": "5m"}, "Ready")])
 async def test_a_later_failure_is_noticed_soon_unless_the_component_has_its_own_interval(user, spec, state) -> None:
-    await install_rollout(user, bundledHealthChecks=True, **spec)
+    await install_rollout(user, **spec)
     await asyncio.sleep(5)
     await report_rollout(user, "Degraded")
     await asyncio.sleep(35)
     assert (await user.status())["state"] == state
 
 
-async def test_reconcile_stops_at_once_and_an_event_quotes_the_object(user) -> None:
-    await install_rollout(user, bundledHealthChecks=True)
+@pytest.mark.parametrize("spec", [{}, {"bundledHealthChecks": True}])
+async def test_reconcile_stops_at_once_and_an_event_quotes_the_object(user, spec) -> None:
+    await install_rollout(user, **spec)
     await report_rollout(user, "Degraded")
     kubectl, began = Commands(user), user.clock.monotonic()
     assert "after its next reconciliation" in " ".join((await kubectl("component why app")).split())
@@ -146,7 +193,7 @@ async def test_why_finds_the_failed_object_beside_the_workload_that_waits_for_it
     await user.deploy(manifest("SealedSecret", "login", "bitnami.com/v1"), deployment("web"))
     failure = {"type": "Synced", "status": "False", "message": "no key could decrypt secret"}
     await write_status(user, "SealedSecret", "login", conditions=[failure])
-    await user.until_status("Processing", "Deployment default/web is not ready")
+    assert "Deployment default/web is not ready" in await user.until_status("Error/Error", "login failed: no key")
     causes = await Commands(user).root_causes("component why app")
     assert causes["SealedSecret/login"]["message"] == "No key could decrypt secret"
     assert "Deployment/web" in causes
@@ -156,7 +203,7 @@ async def test_why_finds_the_failed_object_beside_the_workload_that_waits_for_it
 async def test_why_looks_into_children_and_says_what_it_cannot_read(user) -> None:
     await install_kind(user)
     await user.apply(blueprint("child", rollout()))
-    await user.install(yaml.safe_dump(component("child")))
+    await user.install(yaml.safe_dump(component("child", bundledHealthChecks=False)))
     await report_rollout(user, "Degraded")
     kubectl = Commands(user)
     assert "Component default/child" in (await kubectl.root_causes("component why app"))["Rollout/web"]["advice"]

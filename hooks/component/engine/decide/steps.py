@@ -149,6 +149,14 @@ class Snapshot(NamedTuple):
         return counts_as_data(self.live[key], self.policies.kinds, self.pvcs_of(key))
 
 
+class ReportedFailure(NamedTuple):
+    """The failure of an object that holds back nothing by itself, but keeps the Component from being Ready."""
+
+    message: Message
+    may_recover: bool
+    """The object had failed before the last change, and its grace period is still running."""
+
+
 class Plan(NamedTuple):
     """The next inventory, and either the next steps or what prevents them. With neither, all is done."""
 
@@ -199,6 +207,7 @@ class Plan(NamedTuple):
     """The objects that the pruning has still to delete, apart from those that wait for a confirmation."""
     has_failure: bool = False
     """One of the waits is for a failed Job, or for an object that has failed its health check."""
+    reported_failures: tuple[ReportedFailure, ...] = ()
     held_back: Message = Message()
     """Says which objects come only after the waits, and why."""
     unready: tuple[Item, ...] = ()

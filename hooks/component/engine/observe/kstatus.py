@@ -34,6 +34,8 @@ class ReadinessResult(NamedTuple):
     text: str = ""
     by_check: bool = False
     """The expressions of a health check have given this result."""
+    reported_failure: str = ""
+    """The failure that a health check has found, if that check does not decide the readiness."""
 
     @property
     def ready(self) -> bool:

@@ -86,7 +86,13 @@ def assess_with_check(live: Raw, rule: Rule, result: ReadinessResult, now: datet
     if _is_always_ready(live):
         return CURRENT
     is_numeric = isinstance(dict_at(live, "status").get("observedGeneration"), int)
-    if outdated := check_generation(live if is_numeric else {"metadata": live["metadata"]}):
+    outdated = check_generation(live if is_numeric else {"metadata": live["metadata"]})
+    if not rule.decides_readiness:
+        found = assess_readiness(live, now)
+        if outdated or not result.has_failed_check or isinstance(found, HintFault):
+            return found
+        return found._replace(reported_failure=result.text)
+    if outdated:
         return outdated
     if result.ready and (too_early := _check_age(live, now)):
         return too_early

@@ -117,6 +117,8 @@ class Progress(NamedTuple):
     """The manifests are applied, and the error is only about objects that they no longer have."""
     has_only_older_faults: bool = False
     """All objects that it waits for were already not ready before the upgrade, which leaves them unchanged."""
+    reported_state: State | None = None
+    """The state that follows from failures that are only reported. It is set last, so that no decision sees it."""
 
 
 class Outcome(NamedTuple):
@@ -266,18 +268,49 @@ def rollout_outcome(plan: Plan) -> Outcome:
         count = sum(item.is_needed for item in plan.inventory)
         text = "The manifests have no objects" if not count else f"All objects are ready ({count})"
         outcome = Outcome(State.READY, Reason.READY, Message(text), NextPass(CLAIM_POLL_DELAY if plan.claims else None))
+        if failures := tuple(failure.message for failure in plan.reported_failures):
+            outcome = outcome._replace(message=sentences(join_messages(failures)), waits=_divide_waits(failures))
     else:
         progress = Progress(
             is_pruning_blocked=plan.blocked and (plan.waves_ready or plan.has_succeeded),
             has_only_older_faults=plan.has_only_older_faults and not plan.faults,
         )
-        outcome = _unfinished_outcome(State.PROCESSING, Reason.PROCESSING, plan).merge(progress)
+        outcome = _unfinished_outcome(State.PROCESSING, Reason.PROCESSING, _with_failures_first(plan)).merge(progress)
         waiting = {item.key for item in plan.inventory if item.phase is Phase.SCHEDULED_FOR_DELETION}
         outcome = _with_removals(outcome, "Not removed yet", waiting.intersection(plan.removals))
     if kept := _describe_kept_data(plan):
         outcome = outcome.with_sentences(after=kept)._replace(kept_data=kept, unconfirmed=plan.unconfirmed)
     changes = StatusChanges(inventory=plan.inventory, existing=plan.existing, left_resources=plan.left_resources)
-    return outcome._replace(claims=plan.claims, changes=changes)
+    return outcome._replace(claims=plan.claims, changes=changes).merge(Progress(reported_state=_reported_state(plan)))
+
+
+def _with_failures_first(plan: Plan) -> Plan:
+    """Lists the reported failures before the waits, which often follow from them."""
+    if not plan.waits:
+        return plan
+    failures = [failure.message for failure in plan.reported_failures]
+    failed_objects = {failure.objects for failure in failures}
+    return plan._replace(waits=(*failures, *(wait for wait in plan.waits if wait.objects not in failed_objects)))
+
+
+def _reported_state(plan: Plan) -> State | None:
+    """While later waves or hooks are still to come, they may mend a failed object, unless they wait for that object."""
+    awaited = {wait.objects for wait in plan.waits}
+    for failure in plan.reported_failures:
+        if not failure.may_recover and (not plan.held_back or failure.message.objects in awaited):
+            return State.ERROR
+    return State.PROCESSING if plan.reported_failures else None
+
+
+def with_reported_state(outcome: Outcome) -> Outcome:
+    """Lets the reported failures decide the state of a pass that is Ready, or that only waits for objects."""
+    state = outcome.progress.reported_state
+    is_waiting = outcome.reason is Reason.PROCESSING and outcome.progress.waits_for_objects
+    if state is None or not (is_waiting or outcome.state is State.READY):
+        return outcome
+    if not is_waiting:
+        outcome = retry_soon(outcome.without_timeout())
+    return outcome._replace(state=state, reason=Reason.ERROR if state is State.ERROR else Reason.PROCESSING)
 
 
 def with_waiting_removals(outcome: Outcome, inventory: Iterable[Item], wanted: Container[Key], until: str) -> Outcome:

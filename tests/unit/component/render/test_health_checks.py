@@ -85,6 +85,7 @@ ROUTE_CASES = [
     (parents(public=[ACCEPTED], former=[REFUSED | OLD]), CURRENT, ""),
     (parents(public=[NO_BACKEND, REFUSED]), FAILED, "NotAllowedByListeners: no listener allows it"),
     (parents(public=[ACCEPTED], inner=[REFUSED]), FAILED, "no listener allows it"),
+    (parents(public=[REFUSED | {"reason": "InvalidConfiguration"}]), FAILED, "InvalidConfiguration"),
     (parents(public=[ACCEPTED, NO_BACKEND]), WAITING, "BackendNotFound: no Service"),
     (parents(public=[REFUSED | {"reason": "NoReadyListeners"}]), WAITING, "NoReadyListeners"),
     (parents(public=[ACCEPTED, condition("PartiallyInvalid", message="Dropped Rule 1")]), WAITING, "Dropped Rule"),
@@ -108,6 +109,9 @@ CASES = {
         (rollout("Degraded", 'RolloutAborted: secret "a" not found'), FAILED, "RolloutAborted"),
         (rollout("Degraded", "InvalidSpec: spec.strategy is required"), FAILED, "spec.strategy"),
         (rollout("Degraded", 'InvalidSpec: service "a" not found'), WAITING, "not found"),
+        (conditions(condition("Progressing", "False", "RolloutAborted"), observedGeneration="5d41c"), FAILED, "Abort"),
+        (conditions(condition("InvalidSpec", "True", "InvalidSpec", "no strategy")), FAILED, "no strategy"),
+        (conditions(condition("InvalidSpec", "True", "InvalidSpec", "service not found")), WAITING, "not found"),
         (rollout("Degraded", "RolloutAborted", "1"), WAITING, OUTDATED),
         (rollout("Healthy", generation="1"), WAITING, OUTDATED),
     ],
@@ -232,8 +236,29 @@ def test_the_other_hints_add_to_a_bundled_rule_but_not_to_an_own_rule():
     assert assess_own(live("Rollout", rollout("Healthy"), hint)).ready
 
 
-def test_the_bundled_rules_apply_only_by_choice_and_an_own_rule_replaces_one():
+def test_the_bundled_rules_wait_only_by_choice_and_an_own_rule_replaces_one():
     own = {"sourceRef": {}, "healthCheckExprs": [{"apiVersion": "argoproj.io/v1", "kind": "Rollout", "current": "a"}]}
     rules = {("argoproj.io", "Rollout"): Rule({"current": "a"}, "spec.healthCheckExprs[0]")}
-    assert rules_of(ComponentSpec.model_validate(own)) == rules
+    by_default = rules_of(ComponentSpec.model_validate(own))
+    assert {kind: rule for kind, rule in by_default.items() if rule.decides_readiness} == rules
+    assert rules_of(ComponentSpec.model_validate(own | {"bundledHealthChecks": False})) == rules
     assert rules_of(ComponentSpec.model_validate(own | {"bundledHealthChecks": True})) == bundled_rules() | rules
+
+
+@pytest.mark.parametrize(
+    ("kind", "status", "has_failed"),
+    [
+        *((kind, status, readiness == FAILED) for kind, cases in CASES.items() for status, readiness, _ in cases),
+        *((kind, status, False) for kind in GROUPS for status in (None, {"conditions": [{}], "phase": 1})),
+        ("SealedSecret", synced("False", generation=3), False),
+    ],
+)
+def test_by_default_a_rule_reports_a_failure_and_leaves_the_readiness_to_kstatus(kind, status, has_failed):
+    obj, rule = live(kind, status), rules_of(None).get((GROUPS[kind], kind))
+    if rule is None:
+        assert not has_failed
+        return
+    [reply] = evaluate(([rule], [(0, check_input(obj))]))
+    found = assess_with_check(obj, rule, check_result(reply), NOW)
+    assert bool(found.reported_failure) is has_failed
+    assert found._replace(reported_failure="") == assess_readiness(obj, NOW)

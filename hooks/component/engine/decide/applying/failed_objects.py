@@ -5,6 +5,9 @@ That normally happens at once, as for a Job. But the object is never replaced, b
 An object that had failed before a change was written gets a grace period, in which its controller can react. Its
 generation cannot tell whether it has: the fix may be in another object, such as the Gateway of a route, and some
 controllers report no generation. Without the grace period, a pipeline would report the hotfix as failed.
+
+Without `spec.bundledHealthChecks`, a bundled rule only *reports* a failure. The waves, the hooks, the pruning and the
+rollback proceed as if the rule did not exist, because any of them may be what the failed object needs.
 """
 
 from collections.abc import Iterable
@@ -12,10 +15,11 @@ from collections.abc import Iterable
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.release.operation import began_under_older_rules
 from hooks.component.engine.decide.rollback.history import FAILURE_GRACE
-from hooks.component.engine.decide.steps import Plan, Snapshot
+from hooks.component.engine.decide.steps import Plan, ReportedFailure, Snapshot
 from hooks.component.engine.observe.kstatus import ReadinessResult
 from hooks.component.model.kinds import JOB
-from hooks.component.model.status import Item, Operation, Phase, Readiness
+from hooks.component.model.messages import object_wait
+from hooks.component.model.status import Item, Key, Operation, Phase, Readiness
 
 
 def note_earlier_failures(plan: Plan, snapshot: Snapshot) -> Plan:
@@ -37,7 +41,43 @@ def note_earlier_failures(plan: Plan, snapshot: Snapshot) -> Plan:
 
 def _has_failed(live: Raw, snapshot: Snapshot) -> bool:
     found = snapshot.readiness(live, snapshot.now)
-    return isinstance(found, ReadinessResult) and found.has_failed_check
+    return isinstance(found, ReadinessResult) and fails_check(found)
+
+
+def fails_check(found: ReadinessResult) -> bool:
+    return found.has_failed_check or bool(found.reported_failure)
+
+
+def describe_earlier_failure(failure: str) -> str:
+    return f"it had failed before the last change: {failure}"
+
+
+def note_reported_failures(plan: Plan, snapshot: Snapshot) -> Plan:
+    """Adds the failures that are only reported to a plan that has nothing more to write."""
+    if plan.steps:
+        return plan
+    failures: list[ReportedFailure] = []
+    records: dict[Key, Item] = {}
+    for item in plan.inventory:
+        if cause := _find_reported_failure(item, snapshot):
+            may_recover = may_still_recover(item, plan.inventory, snapshot)
+            state, cause = ("is not ready", describe_earlier_failure(cause)) if may_recover else ("failed", cause)
+            failures.append(ReportedFailure(object_wait(item.key, f"{item.key} {state}: {cause}", cause), may_recover))
+            readiness = Readiness.IN_PROGRESS if may_recover else Readiness.FAILED
+            records[item.key] = item.model_copy(update={"status": readiness})
+    if not failures:
+        return plan
+    inventory = tuple(records.get(item.key, item) for item in plan.inventory)
+    return plan._replace(inventory=inventory, reported_failures=tuple(failures))
+
+
+def _find_reported_failure(item: Item, snapshot: Snapshot) -> str:
+    """An object that has yet to get its manifest, or that is to be deleted, does not count."""
+    if item.key[:2] not in snapshot.checked_kinds or item.phase not in (Phase.CREATING, Phase.UPDATING, Phase.READY):
+        return ""
+    live = snapshot.live.get(item.key)
+    found = snapshot.readiness(live, snapshot.now) if live and item.key in snapshot.dependents else None
+    return found.reported_failure if isinstance(found, ReadinessResult) else ""
 
 
 def may_still_recover(item: Item, inventory: Iterable[Item], snapshot: Snapshot) -> bool:

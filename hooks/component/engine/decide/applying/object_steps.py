@@ -5,7 +5,11 @@ from collections.abc import Iterable
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
-from hooks.component.engine.decide.applying.failed_objects import may_still_recover
+from hooks.component.engine.decide.applying.failed_objects import (
+    describe_earlier_failure,
+    fails_check,
+    may_still_recover,
+)
 from hooks.component.engine.decide.applying.jobs import (
     PURGE_PHASES,
     has_run,
@@ -287,9 +291,9 @@ class ObjectPlanner(PlanBuilder):
         if isinstance(found, HintFault):
             self._faults.append(about(key, f"{key}: {found.text}"))
             return
-        may_recover = found.has_failed_check and may_still_recover(item, self._records.values(), self._snapshot)
-        if may_recover:
-            found = in_progress(f"it had failed before the last change: {found.text}")
+        may_recover = fails_check(found) and may_still_recover(item, self._records.values(), self._snapshot)
+        if may_recover and found.has_failed_check:
+            found = in_progress(describe_earlier_failure(found.text))
         self._update_record(key, status=found.readiness, due=False, failedBefore=may_recover)
         if found.ready:
             self._update_record(key, phase=Phase.READY, readyWith=None, wasUnready=False)
@@ -301,12 +305,12 @@ class ObjectPlanner(PlanBuilder):
         else:
             cause = self._snapshot.related.pod_causes.get(key) or _cause_without_advice(live) or found.text
             # The message lists only the first objects, and the others often wait for a failed one.
-            has_failed = found.readiness is Readiness.FAILED
-            position = self._failed_waits if has_failed else len(self._waits)
+            is_failed = found.readiness is Readiness.FAILED
+            position = self._failed_waits if is_failed else len(self._waits)
             state = "failed" if found.has_failed_check else "is not ready"
             self._waits.insert(position, object_wait(key, f"{key} {state}: {cause}", cause))
             self._has_failure |= found.has_failed_check
-            self._failed_waits += has_failed
+            self._failed_waits += is_failed
         self._unready.append(self._records[key])
 
     def _purge(self, dependent: Dependent, item: Item, live: Raw | None) -> None:

@@ -12,7 +12,7 @@ from itertools import groupby
 
 from hooks.common.advice import Message
 from hooks.common.text import list_first
-from hooks.component.engine.decide.applying.failed_objects import note_earlier_failures
+from hooks.component.engine.decide.applying.failed_objects import note_earlier_failures, note_reported_failures
 from hooks.component.engine.decide.applying.jobs import has_run
 from hooks.component.engine.decide.applying.new_schemas import find_ready_crds, is_defined_by
 from hooks.component.engine.decide.applying.not_waiting import advise_not_waiting, can_be_passed, has_unfinished_job
@@ -56,7 +56,8 @@ def plan_waves(inventory: Sequence[Item], snapshot: Snapshot) -> Plan:
         return planner.build(store=True)
     if labels := (*label_children(records.values(), snapshot), *_take_offered(records, snapshot)):
         return planner.build()._replace(steps=labels)
-    return note_earlier_failures(_plan_writes(planner, records, snapshot), snapshot)
+    plan = note_earlier_failures(_plan_writes(planner, records, snapshot), snapshot)
+    return note_reported_failures(plan, snapshot)
 
 
 def _plan_writes(planner: _WavePlanner, records: dict[Key, Item], snapshot: Snapshot) -> Plan:
