@@ -560,9 +560,10 @@ spec:
                       - kind
                       - current
                 bundledHealthChecks:
-                  description: 'If true, the operator''s own health checks decide the readiness of common kinds of other
-                    operators. These include Argo''s Rollout, SealedSecret and the Gateway API''s routes. An entry in healthCheckExprs
-                    replaces the check for its kind. Default: false.'
+                  description: Selects how the operator's own health checks apply to common kinds of other operators. These
+                    include Argo's Rollout, SealedSecret and the Gateway API's routes. By default, a failed object turns
+                    the Component to Error, but holds back no wave. If true, the Component also waits until such objects
+                    are healthy. If false, the checks are off. An entry in healthCheckExprs replaces the check for its kind.
                   type: boolean
                 argoOrder:
                   description: 'If true, Argo CD''s hooks and sync waves decide the waves, and its hook Jobs run whenever
