@@ -10,7 +10,7 @@ import asyncio
 import io
 import re
 from base64 import b64encode
-from collections.abc import AsyncIterator, Callable, Iterable, Mapping
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Mapping
 from contextlib import asynccontextmanager
 from contextvars import ContextVar
 from functools import cache
@@ -407,11 +407,18 @@ class _LoopGuard:
 
 
 @asynccontextmanager
-async def running_system(**options: Any) -> AsyncIterator[System]:
-    """Starts a complete system and stops it at the end. Fails if the webhooks are called in an endless loop."""
+async def running_system(
+    before_start: Callable[[System], Awaitable[None]] | None = None, **options: Any
+) -> AsyncIterator[System]:
+    """Starts a complete system and stops it at the end. Fails if the webhooks are called in an endless loop.
+
+    `before_start` runs when the CRDs exist, before the first pass.
+    """
     system = System(**options)
     guard = system.net.handle_async_request = _LoopGuard(system)  # type: ignore[method-assign]
     await system.prepare()
+    if before_start:
+        await before_start(system)
     system.metacontroller_task = asyncio.ensure_future(system.metacontroller.run())
     try:
         async with asyncio.timeout(300):

@@ -131,10 +131,17 @@ class ComponentSystem(FakeCluster, Waiting):
 
 
 @asynccontextmanager
-async def running_components(**settings: Any) -> AsyncIterator[ComponentSystem]:
-    """Starts the operator and all that it needs, and stops it in order at the end."""
+async def running_components(
+    before_start: Callable[[ComponentSystem], Awaitable[None]] | None = None, **settings: Any
+) -> AsyncIterator[ComponentSystem]:
+    """Starts the operator and all that it needs, and stops it in order at the end.
+
+    `before_start` runs when the CRDs exist, before the first pass.
+    """
     cluster = ComponentSystem(**settings)
     await cluster.prepare()
+    if before_start:
+        await before_start(cluster)
     running = asyncio.ensure_future(cluster.metacontroller.run())
     try:
         async with asyncio.timeout(300):
