@@ -215,7 +215,7 @@ def _compare_values(ctx: Context, live: Live, desired: Values, actual: Values) -
     foreign = tuple(_foreign_items(kind, live, actual))
     needed = (reference for reference in references.objects if not kind.by_name[reference.field].only_for_create)
     ids_known = all(reference.id for reference in needed) and not references.update_waits
-    desired_digest = spec_digest(kind, desired) if ids_known else ""
+    desired_digest = _desired_digest(ctx, desired) if ids_known else ""
     differing = _find_differing(ctx, desired, actual, desired_digest)
     moved, wrong_parents = tuple(_moved_references(ctx)), tuple(_wrong_parents(ctx, live))
     if not differing:
@@ -239,6 +239,19 @@ def _compare_values(ctx: Context, live: Live, desired: Values, actual: Values) -
         waits=tuple(_attach_blockers(ctx, differing, actual)),
         digest=desired_digest,
     )
+
+
+def _desired_digest(ctx: Context, desired: Values) -> str:
+    """Returns the digest of the spec, or the stored one if that stands for the same spec.
+
+    The first release has stored the digest of a spec without `tags` as that of an empty list. Another digest would
+    count as an edit, which undoes drift that must only be reported.
+    """
+    applied = ctx.previous.applied_spec
+    current = spec_digest(ctx.kind, desired)
+    if current == applied or desired.get("tags") is not None:
+        return current
+    return applied if spec_digest(ctx.kind, {**desired, "tags": frozenset()}) == applied else current
 
 
 def _find_differing(ctx: Context, desired: Values, actual: Values, desired_digest: str) -> list[FieldSpec]:
