@@ -72,6 +72,10 @@ coverage: $(VENV)/.test ## show which lines and branches the quick tests miss, i
 
 MINUTES ?= 15
 
+.PHONY: freeze
+freeze: $(VENV)/.test ## run a new release once, and write what it stores to tests/compat/frozen/data
+	@$(RUN) -m tests.compat.frozen.record
+
 .PHONY: mutate
 mutate: $(VENV)/.test ## plant bugs in the changed lines of hooks, and list those that the quick tests miss: [SINCE=COMMIT] [FILES=PATHS] [TESTS=PATHS] [MINUTES=15]
 	@$(RUN) -m tools.mutate --files $(FILES) --tests $(TESTS) --since="$(SINCE)" --minutes="$(MINUTES)" --workers=$(QUICK_WORKERS)

@@ -7,6 +7,7 @@ import re
 from tests.compat.trees import by_kind_and_name
 from tests.support.checks import is_active_and_ready
 from tests.support.manifests import name_of
+from tests.support.schedules import SCHEDULE
 from tests.support.system import System
 from tests.support.types import Object
 
@@ -14,13 +15,13 @@ LASTING_STATUS_FIELD = re.compile(r"^origin$|IDs?$|[aA]ddress")
 DIGEST_FIELDS = ("appliedSpec", "builtFrom")
 
 
-async def read_lasting_fields(system: System) -> dict[str, Object]:
+def lasting_fields(items: list[Object]) -> dict[str, Object]:
     """Returns the UID and spec of each object, and the fields of its status that identify its resource.
 
     An object at rest must also keep its digests, because the operator takes another digest for an edit.
     """
     fields = {}
-    for key, item in by_kind_and_name(await system.objects()).items():
+    for key, item in by_kind_and_name(items).items():
         stored = item.get("status", {})
         status = {name: value for name, value in stored.items() if value and LASTING_STATUS_FIELD.search(name)}
         if is_active_and_ready(item):
@@ -51,7 +52,22 @@ async def until_active(system: System, *items: Object) -> None:
     await system.until(all_active)
 
 
-async def find_writes(system: System, since: int) -> list[str]:
-    """Returns a break for each write to the cloud after the call with this number. The lines contain no IDs."""
-    requests = [f"{call['method']} {call['path']}" for call in await system.writes(since)]
-    return [f"cloud: needless {re.sub(r'[0-9a-f]{24}', 'ID', request)}" for request in requests]
+async def until_phase(system: System, kind: str, name: str, *phases: str) -> None:
+    async def has_phase() -> bool:
+        return (await system.status(kind, name)).get("phase") in phases
+
+    await system.until(has_phase)
+
+
+async def run_schedule(system: System, request: str) -> str:
+    """Asks the schedule `leap-day` for a run, waits until the new copy is Active, and returns its name."""
+    earlier = (await system.status(SCHEDULE, "leap-day")).get("lastCopy")
+    await system.annotate(SCHEDULE, "leap-day", run_at=request)
+
+    async def new_copy() -> str | None:
+        latest = (await system.status(SCHEDULE, "leap-day")).get("lastCopy")
+        return latest if latest != earlier else None
+
+    name = await system.until(new_copy)
+    await until_phase(system, "Snapshot", name, "Active")
+    return name

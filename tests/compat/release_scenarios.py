@@ -16,7 +16,6 @@ from pathlib import Path
 from typing import Any
 
 from hooks.component.model.names import CONFIRM, RECONCILE_AT
-from hooks.fakes.kubernetes.kinds.readiness import READY_AFTER
 from hooks.fakes.kubernetes.registry.store import StoreEvent
 from tests.compat.trees import Tree
 from tests.compat.upgrade import UpgradeCluster, upgrade_cluster
@@ -30,8 +29,6 @@ TIMEOUT = 180.0
 
 class Stage(Enum):
     RELEASED = auto()
-    STOPPED = auto()
-    """No operator runs, so the checkout finds a change in its very first pass."""
     UPGRADED = auto()
     CHECKED = auto()
     """The checkout has stopped, after `doctor --back-to` has run."""
@@ -114,13 +111,6 @@ class App:
         if not (await self.status()).get("release"):
             await self.user.annotate("Component", self.name, {RECONCILE_AT: "store"})
         await self.until(lambda status: status.get("release", {}).get("target"))
-
-    async def until_exists(self, kind: str, name: str) -> None:
-        await self.user.until(lambda: self.user.get(kind, f"{self.name}-{name}"), TIMEOUT)
-
-    async def finish(self, kind: str, name: str) -> None:
-        """Lets a Job succeed, or a Deployment become ready."""
-        await self.user.annotate(kind, f"{self.name}-{name}", {READY_AFTER: "0s"})
 
     async def passwords(self) -> dict[str, str]:
         secret = await self.user.live("Secret", f"{self.name}-db")

@@ -28,7 +28,7 @@ from tests.e2e.controlplane.cluster import apply
 from tests.e2e.metacontroller import COLLECTION_PATHS
 from tests.process.local.system import RealTimeSystem
 from tests.process.serve.process import ServeProcess
-from tests.support.component.user import User
+from tests.support.component.app import AppUser
 from tests.support.system import CLOUD, KUBE, System
 from tests.support.types import Object
 
@@ -45,7 +45,7 @@ class UpgradeCluster(RealTimeSystem):
         self.kubernetes = KubernetesApi(SystemClock(), system_random())
         self.net = Loopback({CLOUD: self.simulator.app, KUBE: self.kubernetes.app})
         super().__init__(self._client(CLOUD), self._client(KUBE), io.StringIO())
-        self.user = User(self.kube, self.clock)
+        self.user = AppUser(self.kube, self.clock, lambda: "\n".join(self.serve.lines[-10:]), restart_hooks=None)
         self.operator_name = operator
         self.folder = folder
         self.kubeconfig = folder / "kubeconfig"
@@ -53,6 +53,8 @@ class UpgradeCluster(RealTimeSystem):
         self.closed_url = ""
         """The URL of a reserved port on which nothing listens."""
         self.serve: ServeProcess | None = None
+        self.tree: Tree | None = None
+        """The version that was started last."""
 
     def _client(self, host: str, manager: str = "kubectl") -> LeanClient:
         return LeanClient(transport=self.net, base_url=f"http://{host}", headers={"User-Agent": manager}, timeout=None)
@@ -77,6 +79,7 @@ class UpgradeCluster(RealTimeSystem):
     async def running(self, tree: Tree, keeps_crds: bool = False) -> AsyncIterator[None]:
         """Runs this version of the operator during the block, with all its kinds. A downgrade keeps the newer CRDs."""
         async with AsyncExitStack() as stack:
+            self.tree = tree
             self.serve = self._start_webhooks(tree)
             stack.push_async_callback(asyncio.to_thread, self.serve.stop)
             urls = await asyncio.to_thread(self.serve.wait_until_serving)
@@ -94,9 +97,10 @@ class UpgradeCluster(RealTimeSystem):
 
     def _start_webhooks(self, tree: Tree) -> ServeProcess:
         groups = [file.parent.name for file in tree.root.glob("crds/*/kustomization.yaml")]
+        arguments = ["--operator=component"] if self.operator_name == "component" else []  # the first release lacks it
         return ServeProcess(
             Path(mkdtemp(dir=self.folder)),
-            f"--operator={self.operator_name}",
+            *arguments,
             config={"hook-auth": "none"},
             secret={},
             kubeconfig=self.kubeconfig,
@@ -113,8 +117,9 @@ class UpgradeCluster(RealTimeSystem):
         return await asyncio.to_thread(tree.run_script, "run_commands.py", request)
 
     async def describe(self) -> str:
-        reader = self.user if self.operator_name == "component" else super()
-        return "\n".join([await reader.describe(), *self.serve.lines[-10:]])
+        if self.operator_name == "component":
+            return await self.user.describe()
+        return "\n".join([await super().describe(), *self.serve.lines[-10:]])
 
 
 @asynccontextmanager

@@ -23,7 +23,7 @@ RELEASES = (
     "0aaf1e3a",  # adds the command confirm, and the confirmation of deletions
     "ff77afbb",  # adds consent that names its data, and the preview of rollbacks
 )
-"""The commits of all releases, oldest first. After a release, append its commit. No test needs another change."""
+"""The commits of all releases, oldest first. After a release, append its commit, and run `make freeze`."""
 LATEST_RELEASE = RELEASES[-1]
 RELEASES_WITH_COMPONENTS = RELEASES[1:]
 
@@ -40,7 +40,6 @@ WITH_PROMISED_IMPORT_PATHS = RELEASES[2]
 BEFORE_RELEASE_SECRETS = RELEASES[4]
 BEFORE_SPEC_DEFAULT = RELEASES[5]
 BEFORE_SEPARATE_TENANTS = RELEASES[5]
-BEFORE_DATABASE_SERVER_EDITS = RELEASES[5]
 
 
 def extract_release(commit: str, folder: Path, *paths: str) -> Path:

@@ -1,24 +1,25 @@
-"""An upgrade with the release's samples of all kinds changes neither them nor what programs read about them."""
+"""An upgrade changes nothing that programs read: routes, metrics, exit codes and the output of commands."""
 
 from __future__ import annotations
 
 import json
 
 import pytest
+import yaml
 
-from hooks.aruba.schedules.model import SCHEDULE
+from hooks.component.model.names import RECONCILE_AT
 from hooks.fakes.kubernetes import kubeconfig
-from tests.compat.breaks import find_losses
-from tests.compat.cloud_state import find_writes, read_lasting_fields, reconcile_now, until_active
+from tests.compat.cloud_state import reconcile_now, run_schedule, until_active
 from tests.compat.corrections import assert_no_breaks
 from tests.compat.outputs import find_output_breaks, read_outputs
 from tests.compat.trees import by_kind_and_name
 from tests.compat.upgrade import UpgradeCluster, upgrade_cluster
-from tests.support.console import last_call_number
-from tests.support.manifests import name_of, ref, vpc
+from tests.support.component.user import blueprint, component, config_map
+from tests.support.manifests import ref, vpc
 from tests.support.samples import sample_secrets
 from tests.support.schedules import schedule
 from tests.support.types import Object
+from tests.support.waiting import REAL_TIMEOUT
 
 pytestmark = [pytest.mark.sweep, pytest.mark.core, pytest.mark.real_time]
 
@@ -46,7 +47,7 @@ OTHER_COMMANDS = (
 )
 
 
-async def test_samples_secrets_schedules_and_outputs_are_the_same_after_an_upgrade(release, checkout, tmp_path):
+async def test_the_outputs_of_the_aruba_operator_are_the_same_after_an_upgrade(release, checkout, tmp_path):
     samples = release.manifests("docs/reference/samples/*.yaml")
     async with upgrade_cluster("aruba", tmp_path) as cluster:
         write_input_files(cluster, samples)
@@ -59,28 +60,38 @@ async def test_samples_secrets_schedules_and_outputs_are_the_same_after_an_upgra
             await cluster.apply_until_active(*samples)
             source = {"volumeReference": {"name": VOLUME}}
             await cluster.apply(schedule("leap-day", "Snapshot", source, schedule="0 3 29 2 *", keep=2))
-            first_copy = await run_schedule(cluster, "first")
+            await run_schedule(cluster, "first")
             released_outputs = await read_outputs(cluster, release, working, others)
-        objects = await read_lasting_fields(cluster)
-        assert objects[f"BlockStorage/{VOLUME}"]["status"]["appliedSpec"]
-        secrets = await read_secrets(cluster)
-        last_call = await last_call_number(cluster)
 
         async with cluster.running(checkout):
             await reconcile_now(cluster, samples, "upgraded")
             await until_active(cluster, *samples)
             outputs = await read_outputs(cluster, checkout, working, others)
-            breaks = await find_writes(cluster, last_call)
-            breaks += find_losses("objects", objects, await read_lasting_fields(cluster))
-            breaks += find_losses("Secrets", secrets, await read_secrets(cluster))
-            breaks += find_output_breaks(released_outputs, outputs)
-            assert_no_breaks(breaks)
+        assert_no_breaks(find_output_breaks(released_outputs, outputs))
 
-            # The schedule keeps two copies, and counts the copy that the release has made.
-            await run_schedule(cluster, "second")
-            assert await cluster.get("Snapshot", first_copy)
-            await run_schedule(cluster, "third")
-            await cluster.until_gone("Snapshot", first_copy)
+
+async def test_the_outputs_of_the_component_operator_are_the_same_after_an_upgrade(release, checkout, tmp_path):
+    edited = [blueprint("app", config_map("settings", text="edited")), component("app")]
+    (tmp_path / "edited.yaml").write_text(yaml.safe_dump_all(edited))
+    working = ("render -f edited.yaml", "plan -f edited.yaml -o json", "controllers --operator component")
+    others = ("finalizers", "render -f missing.yaml")
+    async with upgrade_cluster("component", tmp_path) as cluster:
+        user = cluster.user
+        async with cluster.running(release):
+            await user.apply(blueprint("app", config_map("settings")), component("app"))
+            await user.until_status("Ready", within=REAL_TIMEOUT)
+            released_outputs = await read_outputs(cluster, release, working, others)
+
+        async with cluster.running(checkout):
+            await user.annotate("Component", "app", {RECONCILE_AT: "upgraded"})
+            await user.until_live("Component", "app", has_been_reapplied, REAL_TIMEOUT)
+            outputs = await read_outputs(cluster, checkout, working, others)
+        assert_no_breaks(find_output_breaks(released_outputs, outputs))
+
+
+def has_been_reapplied(item: Object) -> bool:
+    status = item["status"]
+    return status.get("lastHandledReconcileAt") == "upgraded" and status["state"] == "Ready"
 
 
 def write_input_files(cluster: UpgradeCluster, samples: list[Object]) -> None:
@@ -103,20 +114,3 @@ async def create_project_in_console(cluster: UpgradeCluster) -> str:
     address = {"kind": "ElasticIP", "name": "by-hand", "tags": [], "projectId": project["id"], "properties": properties}
     await cluster.admin("POST", "resources", address)
     return project["id"]
-
-
-async def read_secrets(cluster: UpgradeCluster) -> Object:
-    secrets = (await cluster.kube.get("/api/v1/secrets")).json()["items"]
-    return {name_of(secret): secret.get("data", {}) for secret in secrets}
-
-
-async def run_schedule(cluster: UpgradeCluster, request: str) -> str:
-    """Asks the schedule for a run, and returns the name of the new copy."""
-    earlier = (await cluster.status(SCHEDULE.kind, "leap-day")).get("lastCopy")
-    await cluster.annotate(SCHEDULE.kind, "leap-day", run_at=request)
-
-    async def new_copy() -> str | None:
-        latest = (await cluster.status(SCHEDULE.kind, "leap-day")).get("lastCopy")
-        return latest if latest != earlier else None
-
-    return await cluster.until(new_copy)
