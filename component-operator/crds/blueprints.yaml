@@ -49,8 +49,8 @@ spec:
                     type: string
                   nullable: true
                 secretFilesDigest:
-                  description: Digest of the additional files in the Secret blueprint-files-NAME. The command deploy --secret-files
-                    sets it.
+                  description: Digest of the additional files in the Secret blueprint-files-NAME. The command deploy sets
+                    it.
                   type: string
                 archive:
                   description: Additional files as a gzipped tar archive in base64. The command deploy uses it for large

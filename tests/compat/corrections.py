@@ -18,7 +18,10 @@ from collections.abc import Iterable, Mapping
 from tests.support.releases import LATEST_RELEASE
 
 CORRECTIONS: dict[str, list[str]] = {
-    "ff77afbb": [],
+    "ff77afbb": [
+        # `deploy` stores sensitive files in a Secret by default.
+        "commands > deploy: lost '--secret-files'",
+    ],
 }
 
 

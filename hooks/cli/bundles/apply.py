@@ -43,11 +43,6 @@ class LiveDeployment(NamedTuple):
     component: Raw | None
 
 
-async def has_secret_files(name: str, namespace: str, cluster: ApiClient) -> bool:
-    """Whether the last run has kept files in a Secret. Raises `DeployError`."""
-    return bool(dig(await get_named(cluster, BLUEPRINT, namespace, name), "spec", "secretFilesDigest"))
-
-
 async def read_live(
     bundle: Bundle, namespace: str, cluster: ApiClient, templates_chosen: bool, notify: Notify
 ) -> LiveDeployment:
@@ -184,8 +179,14 @@ class _FilesSecretWriter:
 
     async def dry_run(self) -> None:
         """Checks before any write that the Secret can be written. Raises `DeployError`."""
-        if self._desired:
+        if not self._desired:
+            return
+        try:
             await send_write(self._cluster, await self._build_write(self._desired, []), dryRun="All")
+        except DeployError as error:
+            raise error.followed_by(
+                f"Nothing was applied, because the sensitive files need the Secret {self._name}"
+            ) from None
 
     async def update(self, blueprint: Raw, previous: Raw | None, notify: Notify) -> None:
         """Writes the Secret, or deletes it if the Blueprint no longer needs it. Raises `DeployError`."""

@@ -123,7 +123,7 @@ async def send_write(cluster: ApiClient, write: WriteRequest, **query: str) -> R
     if 'unknown field "spec.binaryFiles"' in text:
         text = "the operator in this cluster is too old for binary files: upgrade it and its CRDs"
     elif 'unknown field "spec.secretFilesDigest"' in text:
-        text = "the operator in this cluster is too old for --secret-files: upgrade it and its CRDs"
+        text = "the operator in this cluster is too old to read sensitive files from a Secret: upgrade it and its CRDs"
     elif 'unknown field "spec.archive"' in text:
         text = "the operator in this cluster is too old for compressed files: upgrade it and its CRDs"
     elif response.status_code == 409 or PATCH_MISMATCH in text:

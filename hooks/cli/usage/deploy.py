@@ -37,11 +37,8 @@ def add_arguments(parser: ArgumentParser) -> None:
         "render the files as Go templates (default: only if SOURCE is a chart or contains a .component-config.yaml)"
     )
     parser.add_argument("--templates", action=BooleanOptionalAction, help=help_text)
-    help_text = (
-        "store sensitive files in a Secret, and not in the Blueprint object that stores the other files; "
-        "remembered for later runs"
-    )
-    parser.add_argument("--secret-files", action=BooleanOptionalAction, help=help_text)
+    help_text = "store sensitive files in the Blueprint object like all other files, and not in a Secret"
+    parser.add_argument("--no-secret-files", action="store_true", help=help_text)
     parser.add_argument("--service-account", metavar="NAME", help="apply the objects as this ServiceAccount")
     add_history_options(parser)
     help_text = "time for the objects to become ready (spec.timeout, default: 10m); remembered for later runs"

@@ -11,7 +11,7 @@ class BlueprintSpec(ApiModel):
     binaryFiles: dict[str, str] | None = None
     """Base64 content of other files, by path: packed subcharts, images, and text that is not UTF-8."""
     secretFilesDigest: str | None = None
-    """Digest of the additional files in the Secret blueprint-files-NAME. The command deploy --secret-files sets it."""
+    """Digest of the additional files in the Secret blueprint-files-NAME. The command deploy sets it."""
     archive: str | None = None
     """Additional files as a gzipped tar archive in base64. The command deploy uses it for large sources."""
 

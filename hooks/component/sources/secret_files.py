@@ -1,4 +1,4 @@
-"""The Secret that holds those files of a Blueprint that its readers must not see. `deploy --secret-files` writes it.
+"""The Secret that holds those files of a Blueprint that its readers must not see. `deploy` writes it.
 
 The name of the Secret follows from that of the Blueprint, and its type is special. So a Blueprint cannot make the
 operator read any other Secret.

@@ -27,7 +27,7 @@ async def existing_keys(user, *keys):
 async def test_remove_lists_what_it_deletes_and_needs_consent_for_data(user):
     claims = (claim(name) for name in ("cache", "orders"))
     files = packed_manifests(config_map("a"), json.dumps(secret("db", password="made-up")), *claims)
-    await deploy(user, files, "--secret-files")  # `deploy app`, which stores files in a Secret with this option
+    await deploy(user, files)  # `deploy app`, which stores sensitive files in a Secret
     await user.patch(PVC, "orders", {"metadata": {"annotations": operator_annotations({"delete_policy": "orphan"})}})
     # Without an owner, the Secret with the files is not garbage-collected, so `remove` itself must delete it.
     await user.patch("Secret", "blueprint-files-app", {"metadata": {"ownerReferences": None}})

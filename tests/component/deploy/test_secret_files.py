@@ -1,4 +1,4 @@
-"""Tests `deploy --secret-files`, which stores files in a Secret instead of the Blueprint."""
+"""Tests that `deploy` stores sensitive files in a Secret instead of the Blueprint."""
 
 from __future__ import annotations
 
@@ -39,11 +39,11 @@ async def text_readable_by_viewers(user):
 
 @pytest.mark.quick
 async def test_files_move_into_the_secret_stay_there_and_move_back_only_on_request(user, capsys):
-    assert await deploy(user, files_with("first-made-up"), "--history", "3") == 0  # the exit code
+    assert await deploy(user, files_with("first-made-up"), "--history", "3", "--no-secret-files") == 0  # the exit code
     assert "warning: db.yaml contains a Secret with unencrypted data" in capsys.readouterr().err
     await user.annotate("Blueprint", "app", {LAST_APPLIED: "first-made-up"})  # as `kubectl apply` leaves it
     before = (await user.live("Secret", "db"))["metadata"]["resourceVersion"]
-    assert await deploy(user, files_with("first-made-up"), "--secret-files") == 0
+    assert await deploy(user, files_with("first-made-up")) == 0
     assert (await user.live("Secret", "db"))["metadata"]["resourceVersion"] == before
     assert await deploy(user, files_with("second-made-up")) == 0
     assert (await live_password(user), "warning" in capsys.readouterr().err) == ("second-made-up", False)
@@ -58,7 +58,7 @@ async def test_files_move_into_the_secret_stay_there_and_move_back_only_on_reque
 
 @pytest.mark.quick
 async def test_nothing_is_pruned_if_the_secret_with_the_files_is_missing_or_does_not_match(user):
-    await deploy(user, files_with("made-up"), "--secret-files")
+    await deploy(user, files_with("made-up"))
     await user.patch("Component", "app", {"spec": {"digest": None, "requeueInterval": "5s"}})  # unpins the files
     kept = await user.live("Secret", FILES_SECRET)
     await user.patch("Secret", FILES_SECRET, {"data": {"files": "e30="}})  # `{}` in base64
@@ -69,7 +69,7 @@ async def test_nothing_is_pruned_if_the_secret_with_the_files_is_missing_or_does
     )
     await user.apply(secret(FILES_SECRET) | {"data": kept["data"]})
     await user.until_status("Error", "does not have the type")
-    assert await deploy(user, files_with("another"), "--secret-files") == 1, "it replaces no foreign Secret"
+    assert await deploy(user, files_with("another")) == 1, "it replaces no foreign Secret"
     # An older CRD or operator does not know secretFilesDigest. An invalid path in spec.files then prevents a prune.
     assert "not a valid path" in decode_files(
         BlueprintSpec(files=(await user.live("Blueprint", "app"))["spec"]["files"])
@@ -80,7 +80,7 @@ async def test_nothing_is_pruned_if_the_secret_with_the_files_is_missing_or_does
 
 
 async def test_another_namespace_cannot_use_the_secret_and_it_is_deleted_with_the_blueprint(user):
-    await deploy(user, files_with("made-up"), "--secret-files")
+    await deploy(user, files_with("made-up"))
     other = component("other", sourceRef={"blueprint": {"name": "app", "namespace": "default"}})
     other["metadata"]["namespace"] = "blue"
     await user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "blue"}}, other)
@@ -98,6 +98,6 @@ async def test_neither_a_plan_nor_a_message_shows_the_content_of_secret_files(us
     output = await plan(user, bundle.secret(namespace=None), *bundle.objects(namespace=None))
     assert (output.verbs, "made-up" in output.text) == ({"a": "create", "db": "create"}, False)  # planned actions
     failing = {".env": "TOKEN=made-up-token", "b.yaml": '{{ fail (readFile ".env" | toString) }}'}
-    assert await deploy(user, files_with("made-up", **failing), "--secret-files") == 1
+    assert await deploy(user, files_with("made-up", **failing)) == 1
     assert "(hidden)" in await user.message()
     assert "made-up" not in await text_readable_by_viewers(user)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from argparse import ArgumentParser, Namespace
-from functools import partial
 
 from hooks.cli.bundles.bundle import PackedFiles, build_bundle
 from hooks.cli.bundles.secret_scan import find_secrets
@@ -23,8 +22,10 @@ async def deploy(user: User, packed: PackedFiles, *words: str) -> int:
     """Runs `deploy app` with these files and further command-line words, and returns the exit code."""
     args = parse_arguments(".", *words)
     found = find_secrets(packed.files, templates=True)
-    build = partial(build_bundle, "app", packed, merge_values([], args.set, [], []), command._spec_fields(args))
-    inputs = command.DeployInputs(build(found if args.secret_files else ()), found, partial(build, found))
+    values, fields = merge_values([], args.set, [], []), command._spec_fields(args)
+    inputs = command.DeployInputs(
+        build_bundle("app", packed, values, fields, () if args.no_secret_files else found), found
+    )
     return await command.deploy_inputs(inputs, args, ApiClient(user.client, user.clock), InProcessWorker)
 
 

@@ -135,7 +135,7 @@ def test_a_number_that_helm_would_print_differently_gets_a_note(deploy):
         ("git@127.0.0.1:web.git --tag v1", "ssh://git@HOST/PATH"),
         ("app --branch main", "need the URL of a Git repository"),
         ("https://127.0.0.1:1/web --tag v1 --path ../a", "outside the repository"),
-        ("https://127.0.0.1:1/web --tag v1 --secret-files", "do not apply to a Git repository"),
+        ("https://127.0.0.1:1/web --tag v1 --no-secret-files", "do not apply to a Git repository"),
         ("app --history 0 --auto-rollback", "needs a history"),
     ],
 )

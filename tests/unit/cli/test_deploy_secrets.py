@@ -167,7 +167,7 @@ def deploy(tmp_path, monkeypatch, capsys):
         (CHART | {".env": "DB_PASSWORD=made-up\n", "tls.key": "made-up"}, [".env", "tls.key"], ".helmignore"),
     ],
 )
-def test_deploy_warns_and_the_flag_secret_files_moves_them_into_a_secret_without_changing_the_render(
+def test_deploy_moves_sensitive_files_into_a_secret_without_changing_the_render(
     deploy, capsys, files, secret_files, ignore_file
 ):
     def rendered(output):
@@ -178,19 +178,19 @@ def test_deploy_warns_and_the_flag_secret_files_moves_them_into_a_secret_without
             for item in yaml.safe_load_all(capsys.readouterr().out)
         ]
 
-    plain, stderr = deploy(files)
+    plain, stderr = deploy(files, "--no-secret-files")
     *warnings, advice = stderr.splitlines()
     assert [line.split()[2] for line in warnings] == secret_files  # the file in each warning
-    assert all(word in advice for word in ("--secret-files", "SOPS", ignore_file))
+    assert all(word in advice for word in ("--no-secret-files", "SOPS", ignore_file))
     assert next(yaml.safe_load_all(plain))["spec"]["files"] == files
-    hidden, note = deploy(files, "--secret-files")
+    hidden, note = deploy(files)
     assert "made-up" not in stderr + note + hidden
     assert [item["kind"] for item in yaml.safe_load_all(hidden)] == ["Secret", "Blueprint", "Component"]
     assert rendered(hidden) == rendered(plain)
 
 
-def test_the_flag_secret_files_changes_nothing_without_secrets(deploy):
-    assert deploy(CHART, "--secret-files") == deploy(CHART)
+def test_files_without_secrets_need_no_secret(deploy):
+    assert deploy(CHART, "--no-secret-files") == deploy(CHART)
 
 
 def test_a_private_key_in_the_values_gets_a_warning(deploy):
@@ -199,7 +199,7 @@ def test_a_private_key_in_the_values_gets_a_warning(deploy):
 
 
 def test_files_that_do_not_fit_into_a_secret_are_refused(deploy):
-    assert "move the secrets of big.key" in deploy(CHART | {"big.key": "x" * 800_000}, "--secret-files", code=2).err
+    assert "move the secrets of big.key" in deploy(CHART | {"big.key": "x" * 800_000}, code=2).err
 
 
 @pytest.mark.parametrize(("path", "warns"), [("ci/secret-values.yaml", False), ("files/secret.yaml", True)])

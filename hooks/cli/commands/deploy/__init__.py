@@ -14,14 +14,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from hooks.cli.bundles import history
-from hooks.cli.bundles.apply import (
-    LiveDeployment,
-    apply_bundle,
-    create_namespace,
-    has_secret_files,
-    preview_bundle,
-    read_live,
-)
+from hooks.cli.bundles.apply import LiveDeployment, apply_bundle, create_namespace, preview_bundle, read_live
 from hooks.cli.bundles.bundle import Bundle, PackedFiles, build_bundle
 from hooks.cli.bundles.profile import adapt_to_profile
 from hooks.cli.bundles.secret_scan import find_secrets, has_private_key, without_examples
@@ -68,8 +61,6 @@ class DeployInputs(NamedTuple):
     bundle: Bundle
     secrets: Mapping[str, str]
     """What each file with a secret contains, by its path."""
-    with_secret_files: Callable[[], Bundle] | None = None
-    """Builds the bundle again, with those files in the Secret."""
 
 
 def uses_cluster(args: Namespace) -> bool:
@@ -133,8 +124,9 @@ def _read_inputs(args: Namespace) -> DeployInputs:
     is_published = bool(chart) or Path(args.source).is_file()
     scanned = without_examples(source.files) if is_published else source.files
     secrets = find_secrets(scanned, templates=not source.literal)
-    build = partial(build_bundle, args.name, source, values, fields)
-    return DeployInputs(build(secrets if args.secret_files else ()), secrets, partial(build, secrets))
+    return DeployInputs(
+        build_bundle(args.name, source, values, fields, () if args.no_secret_files else secrets), secrets
+    )
 
 
 def _warn_of_other_namespaces(source: PackedFiles, namespace: str | None) -> None:
@@ -173,9 +165,6 @@ async def deploy_inputs(
             return 0
         print_message(f"Component {namespace}/{bundle.name} at {cluster.server}: {bundle.summary}")
         args.permissions = await read_team_permissions(cluster, namespace)
-        may_remember = inputs.secrets and args.secret_files is None
-        if may_remember and inputs.with_secret_files and await has_secret_files(bundle.name, namespace, cluster):
-            bundle = inputs.with_secret_files()
         _report_secrets(inputs.secrets, bundle)
         live = await read_live(bundle, namespace, cluster, args.templates is not None, _print_stderr)
         may_warn = reuses_values(args) and not can_ask(args)
@@ -315,8 +304,8 @@ def _report_secrets(secrets: Mapping[str, str], bundle: Bundle) -> None:
         ignore_file = ".helmignore" if "Chart.yaml" in bundle.files else ".component-ignore"
         _print_stderr(
             *(f"warning: {path} {finding}" for path, finding in secrets.items()),
-            "warning: all readers of the Blueprint can read these files. Add --secret-files to store them in a Secret "
-            f"instead, encrypt them with SOPS, or list those that are not needed in {ignore_file}",
+            "warning: all readers of the Blueprint can read these files. Omit --no-secret-files to store them in a "
+            f"Secret, encrypt them with SOPS, or list those that are not needed in {ignore_file}",
         )
 
 

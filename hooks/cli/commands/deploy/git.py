@@ -30,8 +30,8 @@ def build_git_bundle(args: Namespace, values: Raw, extra_spec: Raw) -> Bundle:
     _check_url(args.source)
     if not ref:
         raise BadInput("a Git repository needs --branch, --tag or --commit")
-    if args.repo or args.version or args.plain_http or args.secret_files:
-        raise BadInput("--repo, --version, --plain-http and --secret-files do not apply to a Git repository")
+    if args.repo or args.version or args.plain_http or args.no_secret_files:
+        raise BadInput("--repo, --version, --plain-http and --no-secret-files do not apply to a Git repository")
     if args.diff:
         raise BadInput(
             f"--diff cannot fetch a Git repository. Replace it with -o yaml, and pipe the output to: {args.program} "

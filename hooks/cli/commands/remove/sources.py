@@ -97,7 +97,7 @@ async def plan_sources(
 
 
 async def _find_files_secret(cluster: ApiClient, source: LiveObject) -> list[LiveObject]:
-    """Returns the Secret of --secret-files. After `deploy -o yaml`, it has no owner that would delete it."""
+    """Returns the Secret with the sensitive files. After `deploy -o yaml`, it has no owner that would delete it."""
     if source.resource != BLUEPRINT or not dig(source.raw, "spec", "secretFilesDigest"):
         return []
     secret = await LiveObject.read(cluster, SECRET, source.key.namespace, secret_files.secret_name(source.key.name))
