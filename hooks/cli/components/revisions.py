@@ -1,14 +1,28 @@
 """The history of a Component, for the commands `history`, `rollback` and `deploy`."""
 
+from base64 import b64decode
+
 from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.inspection.component_settings import read_installed_settings
 from hooks.cli.objects.object_client import CommandError
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
+from hooks.common.settings import SettingsWatcher
 from hooks.component.engine.decide.rollback.history import find_revision, valid_entries
 from hooks.component.engine.read.component import Component, keeps_history, read_component
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.status import Revision
-from hooks.component.stored import StoredManifests, read_value_digests, unpack_manifests, verified_content
+from hooks.component.names import KEY_SECRET
+from hooks.component.settings import Settings
+from hooks.component.stored import (
+    StoredManifests,
+    is_sealed,
+    open_revision,
+    read_value_digests,
+    revision_owner,
+    unpack_manifests,
+    verified_content,
+)
 from hooks.kube.transport import path_of
 
 
@@ -46,8 +60,22 @@ async def read_revision(
     if not entry.secret:
         return refused(f"revision {entry.revision} was not stored: {entry.message}")
     found = await cluster.get(path_of("/api/v1", "secrets", component.namespace, entry.secret))
-    packed = found if isinstance(found, KubeFailure) else verified_content(found, entry)
+    if isinstance(found, KubeFailure):
+        return found
+    key = await _read_key(cluster) if is_sealed(found) else None
+    if isinstance(key, KubeFailure):
+        return refused(
+            f"they have Secrets of other Namespaces, so they are encrypted with the operator's key: {key.text}"
+        )
+    packed = open_revision(found, entry, revision_owner(component.namespace, component.name), key)
     return unpack_manifests(packed, component.redactor) if isinstance(packed, bytes) else packed
+
+
+async def _read_key(cluster: ApiClient) -> bytes | KubeFailure | None:
+    variables, _ = await read_installed_settings(cluster)
+    settings = SettingsWatcher(Settings, None, None, {**variables, **cluster.host.environ}).current or Settings()
+    found = await cluster.get(path_of("/api/v1", "secrets", settings.namespace, KEY_SECRET))
+    return b64decode(dig(found, "data", "key") or "") if isinstance(found, dict) else found
 
 
 async def read_revision_values(cluster: ApiClient, component: Component, entry: Revision) -> dict[str, str] | None:

@@ -172,7 +172,7 @@ async def plan_aruba(
     plan = await simulate_manifests(documents, cluster, cloud, settings, delete=delete, prune=prune, rendered=rendered)
     pending = find_pending_losses(plan.objects, plan.outcomes)
     notes = [*earlier_notes, *plan.notes, *note_pending_losses(pending, plan.outcomes)]
-    report = build_report(plan.actions, plan.outcomes, notes, plan.refusals)
+    report = build_report(list(map(rendered.without_secrets, plan.actions)), plan.outcomes, notes, plan.refusals)
     return report._replace(highlights=[*report.highlights, *highlight_pending_losses(pending)])
 
 

@@ -181,8 +181,14 @@ def _change_to_json(change: ObjectChange, redactor: Redactor) -> Raw:
         "afterResume": change.after_resume,
         "dataLoss": {"objects": list(map(str, change.loss.objects)), "unknown": change.loss.unknown},
         "irreversibleFields": change.irreversible,
-        "diff": list(diff_lines(change.before, change.after, redactor)) if change.before and change.after else [],
+        "diff": _diff(change, redactor),
     }
+
+
+def _diff(change: ObjectChange, redactor: Redactor) -> list[str]:
+    if not (change.before and change.after):
+        return []
+    return list(diff_lines(change.before, change.after, redactor, change.hidden))
 
 
 def _redact(message: Message, redactor: Redactor) -> Message:
@@ -226,5 +232,4 @@ def _format_change(change: ObjectChange, redactor: Redactor) -> Iterator[str]:
     texts = [*change.remarks, "only after a resume"] if change.after_resume else change.remarks
     remarks = f"  ({'; '.join(texts)})" if texts else ""
     yield f"    {change.verb:<9}  {change.key}{remarks}"
-    if change.before and change.after:
-        yield from (_DIFF_INDENT + line for line in diff_lines(change.before, change.after, redactor))
+    yield from (_DIFF_INDENT + line for line in _diff(change, redactor))

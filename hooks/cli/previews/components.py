@@ -169,6 +169,8 @@ def find_rendered(plans: Sequence[ComponentPlan]) -> RenderedObjects:
     deleted = {change.key: change.before for change in changes if change.verb in removals}
     applied = (change.after for change in changes if change.key not in deleted)
     rendered = RenderedObjects.of(filter(None, applied), filter(None, deleted.values()))
+    hidden = {(change.key.kind, f"{change.key.namespace}/{change.key.name}"): change.hidden for change in changes}
+    rendered = rendered._replace(hidden=hidden)
     delayed = (change.key for change in changes if change.after_resume and change.key.group == GROUP)
     return rendered._replace(delayed=frozenset((key.kind, f"{key.namespace}/{key.name}") for key in delayed))
 

@@ -34,6 +34,7 @@ from hooks.kube.dynamic import ClusterClient
 
 ReadDependencies = Callable[[Component, Deadline, Subscribe | None], Awaitable[LiveDependencies | Outcome]]
 StoredRevision = tuple[str, str] | Fault
+PrepareStored = Callable[[Deadline], Awaitable[StoredManifests]]
 
 
 class PassSteps(NamedTuple):
@@ -71,6 +72,8 @@ class Ports(NamedTuple):
     """`Rollout.absent` of each Component, by its UID."""
     wrap_readiness: Callable[[ReadinessCheck], ReadinessCheck] = lambda assess: assess
     """Wraps each readiness check. The command `plan` uses it to treat all objects as ready."""
+    note_manifests: Callable[[PrepareStored], None] = lambda _: None
+    """Tells the command `plan` which manifests a pass applies, so that it can hide their secret fields."""
     has_random_key: Callable[[], bool] = lambda: True
     """False if the command `plan` uses a placeholder for the random key, because its user may not read the key."""
 

@@ -64,6 +64,7 @@ async def roll_out(
     component = component._replace(is_chart=desired.rendered.crds is not None)
     if isinstance(fault := await _build_readiness(component, ports, deadline, {}), Fault):  # before a hook runs
         return not_started(fault)
+    ports.note_manifests(desired.prepare_stored)
     offers = OfferReader(component, ports, deadline)
     rollout = _new_rollout(component, desired, target, ports, deadline)
     rollout = rollout._replace(read_offers=offers.read, read_takers=read_takers)

@@ -25,12 +25,13 @@ from hooks.component.engine.read.helm_hooks import split_hooks
 from hooks.component.model.policies import ReconcilePolicy
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Operation, OperationStage, Phase, StoredRelease
-from hooks.component.stored.manifests import StoredManifests, pack_manifests
+from hooks.component.stored.manifests import pack_manifests
 from hooks.component.stored.release import (
     MAX_SECRET_BYTES,
     NOTES_KEY,
     OBJECTS_KEY,
     RECORD_KEY,
+    SEALED_HOOKS_PREFIX,
     SEALED_KEY,
     VALUES_KEY,
     PrivateState,
@@ -107,10 +108,9 @@ class ReleaseWriter:
         # The hooks of the last operation stay until the status names the new ones.
         digests = [operation.storedHooks, last.storedHooks if last and operation.storedHooks else None]
         for hooks_digest in filter(None, digests):
-            is_new = self._hooks is not None and digest_of(self._hooks) == hooks_digest
-            if packed := self._hooks if is_new else read_by_digest(release.secret, hooks_digest):
-                parts[hooks_digest] = packed
-        if operation.storedHooks and operation.storedHooks not in parts:  # an older release has stored them
+            parts |= await self._pack_hooks(hooks_digest)
+        is_stored = operation.storedHooks in parts or f"{SEALED_HOOKS_PREFIX}{operation.storedHooks}" in parts
+        if operation.storedHooks and not is_stored:  # an older release has stored them
             parts |= await self._ports.releases.read_legacy_hooks(component, operation.storedHooks, self._deadline)
         status = await self._add_manifests(parts, operation)
         secret = await self._ports.releases.write(component, release, parts, self._deadline)
@@ -121,6 +121,17 @@ class ReleaseWriter:
         self._release, self.status = Release(secret, read_record(secret), self._desired.private), status
         if is_first_write and last and last.storedHooks:
             await self._ports.releases.delete_legacy_hooks(component, self._deadline)
+
+    async def _pack_hooks(self, hooks_digest: str) -> dict[str, bytes]:
+        """Returns the part with these hooks: the new one, or else the one that is stored."""
+        secret, sealed_key = self._release.secret, SEALED_HOOKS_PREFIX + hooks_digest
+        if self._hooks is None or digest_of(self._hooks) != hooks_digest:
+            stored = {hooks_digest: read_by_digest(secret, hooks_digest), sealed_key: read_part(secret, sealed_key)}
+            return {key: part for key, part in stored.items() if part}
+        # Hooks that are already stored without encryption are not worth a write.
+        if self._desired.has_foreign_secrets and not read_by_digest(secret, hooks_digest):
+            return {sealed_key: await self._ports.releases.seal(self._component, self._hooks, self._deadline)}
+        return {hooks_digest: self._hooks}
 
     async def _pack_record(self, operation: Operation) -> bytes:
         component, desired, old = self._component, self._desired, self._release.record
@@ -192,9 +203,9 @@ class ReleaseWriter:
     async def _pack_manifests(self) -> bytes:
         component, rendered = self._component, self._desired.rendered
         objects = split_hooks(rendered.objects, chart=rendered.crds is not None).objects
-        manifests = StoredManifests(objects, rendered.crds, self._desired.namespace)
+        manifests = (await self._desired.prepare_stored(self._deadline))._replace(objects=objects)
         packed = await asyncio.to_thread(pack_manifests, manifests, component.redactor)
-        if self._desired.stays_in_namespace:
+        if self._desired.stays_in_namespace and not self._desired.has_foreign_secrets:
             return packed
         return SEALED_PREFIX + await self._ports.releases.seal(component, packed, self._deadline)
 

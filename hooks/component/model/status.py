@@ -360,6 +360,8 @@ class Revision(ApiModel):
     """Digest of that Secret's content."""
     message: str | None = None
     """Why the manifests could not be stored."""
+    encrypted: bool | None = None
+    """True if the manifests are encrypted with the operator's key, because they have Secrets of other Namespaces."""
 
 
 class Rollback(ApiModel):

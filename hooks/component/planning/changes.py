@@ -12,7 +12,7 @@ from hooks.component.engine.decide.fields.managed_fields import is_managed_by_ot
 from hooks.component.engine.decide.pruning.data_loss import NO_LOSS, DataLoss
 from hooks.component.engine.decide.pruning.keep_or_delete import Deletion
 from hooks.component.engine.read.described import field_values
-from hooks.component.engine.report.diff import changed_fields, comparable_content
+from hooks.component.engine.report.diff import NOTHING_HIDDEN, HiddenFields, changed_fields, comparable_content
 from hooks.component.model.descriptions import Kinds, default_kinds
 from hooks.component.model.kinds import NAMESPACE, STATEFUL_SET, deletes_pvcs
 from hooks.component.model.names import OWNER_ID
@@ -60,6 +60,7 @@ class ObjectChange(NamedTuple):
     """It happens only after a suspension has ended."""
     is_claimed: bool = False
     """It is held for another Component that may take it, not for a confirmation."""
+    hidden: HiddenFields = NOTHING_HIDDEN
 
     @property
     def loses_data(self) -> bool:

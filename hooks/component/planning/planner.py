@@ -27,7 +27,6 @@ from hooks.component.controllers.search import ComponentSearch
 from hooks.component.controllers.stores.cascade import CascadeDetector
 from hooks.component.controllers.stores.random_key import RandomKey
 from hooks.component.controllers.stores.releases import ReleaseStore
-from hooks.component.controllers.stores.revisions import HistoryStore
 from hooks.component.controllers.wake_labels import LabelWriter
 from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.observe.kinds import read_kinds
@@ -47,6 +46,7 @@ from hooks.component.planning.ports import (
     GraphCache,
     NoPlanError,
     OperatorObjects,
+    PlannedHistory,
     PlannedKube,
     PlannedSteps,
     RefusedError,
@@ -122,7 +122,7 @@ class ComponentPlanner:
             has_random_key=lambda: not self._client.has_fake_key,
             cascade=CascadeDetector(self._client),
             releases=ReleaseStore(ReleaseSecrets(client), RandomKey(client, settings.namespace)),
-            history=HistoryStore(ReleaseSecrets(client), RandomKey(client, settings.namespace)),
+            history=PlannedHistory(client, RandomKey(client, settings.namespace)),
             health=HealthChecker(workers, clock),
             absent_cache=LRUCache(1),
         )

@@ -12,8 +12,9 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, or_failure
 from hooks.component.clusters.target import ClusterResolver, TargetCluster
 from hooks.component.controllers.dependencies import ListGraph
-from hooks.component.controllers.stores.random_key import KEY_BYTES
-from hooks.component.controllers.stores.revisions import next_secret_name
+from hooks.component.controllers.ports import PrepareStored
+from hooks.component.controllers.stores.random_key import KEY_BYTES, RandomKey
+from hooks.component.controllers.stores.revisions import HistoryStore, next_secret_name
 from hooks.component.engine.decide.other_components.dependencies import ComponentName, DependencyGraph
 from hooks.component.engine.observe.kstatus import ReadinessResult, in_progress
 from hooks.component.engine.observe.readiness import ReadinessCheck
@@ -26,7 +27,7 @@ from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.redaction import Redactor, is_secret
 from hooks.component.model.resources import BLUEPRINT_VERSION, COMPONENT
 from hooks.component.model.spec import ComponentSpec
-from hooks.component.model.status import Artifact, Key, Readiness, SourceStatus
+from hooks.component.model.status import Artifact, Key, Readiness, Revision, SourceStatus
 from hooks.component.names import KEY_SECRET
 from hooks.component.planning.remote_charts import ChartAddress, ChartDownloadError
 from hooks.component.planning.shadow import PLANNED, ShadowCluster, ShadowState
@@ -37,6 +38,7 @@ from hooks.component.render.renderer import Renderer, ResolveQuery
 from hooks.component.sources.blueprint_archive import STILL_UNPACKING
 from hooks.component.sources.resolve import SourceResolver
 from hooks.component.sources.source import ResolveResult, source_from_files
+from hooks.component.stored.manifests import StoredManifests
 from hooks.kube.dynamic import ClusterClient, ListResult, WriteResult
 
 CONNECT_ATTEMPTS = 3
@@ -62,8 +64,13 @@ class PassObservations:
     server: str = LOCAL
     uses_random: bool = False
     rendered: RenderResult | None = None
+    prepare_stored: PrepareStored | None = None
+    """Returns the manifests that the last pass has applied."""
     unready: dict[Key, str] = field(default_factory=dict)
     unready_objects: dict[Key, Raw] = field(default_factory=dict)
+
+    def note_manifests(self, prepare_stored: PrepareStored) -> None:
+        self.prepare_stored = prepare_stored
 
     def assume_ready(self, check: ReadinessCheck, live: Raw, now: datetime) -> ReadinessResult | HintFault:
         """Reports every object as ready, so that the plan reaches all waves, and records those that are not.
@@ -191,6 +198,20 @@ class ReleaseSecrets(ShadowCluster):
         return None
 
 
+class PlannedHistory(HistoryStore):
+    """A revision that only the user cannot decrypt is no fault of the Component."""
+
+    def __init__(self, own: OperatorObjects, key: RandomKey) -> None:
+        super().__init__(ReleaseSecrets(own), key)
+        self._own = own
+
+    async def read(self, component: Component, entry: Revision, deadline: Deadline) -> StoredManifests | Fault:
+        found = await super().read(component, entry, deadline)
+        if isinstance(found, Fault) and entry.encrypted and self._own.has_fake_key:
+            raise NoPlanError(f"revision {entry.revision} is encrypted, and you may not read Secret {self._key}")
+        return found
+
+
 @dataclass
 class PlannedSteps:
     """Wraps the real steps of a pass."""
@@ -272,7 +293,7 @@ class PlannedSteps:
     async def render(self, uid: str, job: RenderJob, ask: ResolveQuery) -> RenderResult | KubeFailure:
         """Notes the last result, and whether the templates use random functions."""
         result = await self.renderer.render(uid, job, ask)
-        if isinstance(result, RenderResult):
+        if isinstance(result, RenderResult) and job.decoy is None:
             self.own.observed.uses_random |= ("seed",) in result.queries
             self.own.observed.rendered = result
         return result

@@ -38,8 +38,9 @@ from hooks.component.model.status import Item, Key, Reason, State
 from hooks.component.names import KEY_SECRET
 from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave, hold_change, summarize_writes
 from hooks.component.planning.deletions import PreviewAccess, preview_snapshot
+from hooks.component.planning.hidden_fields import find_secret_texts, hide_secret_fields, read_versions
 from hooks.component.planning.plan import ComponentPlan
-from hooks.component.planning.ports import NoPlanError, OperatorObjects, PassObservations, PlannedKube
+from hooks.component.planning.ports import NoPlanError, OperatorObjects, PassObservations, PlannedKube, ReleaseSecrets
 from hooks.component.planning.shadow import ShadowCluster, ShadowWrite
 from hooks.component.planning.sources import UnknownResultError
 from hooks.component.planning.suspension import resume_component, resume_dependent
@@ -190,6 +191,7 @@ class ComponentRun:
     async def _run_passes(self) -> Outcome:
         context = self._context
         ports = context.ports._replace(wrap_readiness=lambda check: partial(self._observed.assume_ready, check))
+        ports = ports._replace(note_manifests=self._observed.note_manifests)
         for _ in range(MAX_PASSES):
             component = read_component(resume_component(self.raw) if self.is_resumed else self.raw)
             if not isinstance(component, Component):
@@ -283,7 +285,7 @@ class ComponentRun:
         if outcome.state is State.READY or outcome is DELETED:
             planned.changes += self._describe_remaining(outcome, remaining, deletions)
             planned.data_held = _find_held_data(outcome, deletions, planned.changes)
-        planned.changes = self._mark_delayed(planned.changes)
+        planned.changes = await self._hide_secret_fields(self._mark_delayed(planned.changes))
         unchanged = _without_changed(observed.unready, planned.changes)
         if forecast and not self.is_deleted:
             planned.changes = self._mark_waiting(planned.changes, unchanged, forecast.snapshot)
@@ -292,6 +294,17 @@ class ComponentRun:
         planned.acting_as = self._describe_identity()
         planned.notes += self._random_value_notes(planned.changes) if observed.uses_random else ()
         return planned
+
+    async def _hide_secret_fields(self, changes: list[ObjectChange]) -> list[ObjectChange]:
+        """A plan without a write or an error shows no value, and so needs no decoy render."""
+        live, context, prepare = read_component(self._first), self._context, self._observed.prepare_stored
+        shows_values = self.has_failed or any(change.after for change in changes)
+        if not shows_values or not isinstance(live, Component):
+            return changes
+        new = await prepare(context.deadline()) if prepare else None
+        context.own.redactor.learn_texts(find_secret_texts(new) if new else ())
+        unplanned = context.ports.releases._replace(client=ReleaseSecrets(context.own))
+        return hide_secret_fields(changes, live, await read_versions(live, unplanned, context.deadline()), new)
 
     def _report_progress(self, planned: ComponentPlan, outcome: Outcome, deletions: Mapping[Key, Deletion]) -> None:
         """Says how far the operation gets, and what it leaves for later."""

@@ -18,6 +18,8 @@ Answer = tuple[Any, str]
 AskServer = Callable[[Query], Answer | None]
 Checks = tuple[list[tuple[dict[str, str], str]], list[tuple[int, str]]]
 """The expressions and the field of each health check; and for each object, the index of its check and its JSON."""
+SecretInputs = tuple[tuple[str, ...], tuple[str, ...], tuple[str, ...]]
+"""What comes from Secrets: the origins of values, the names of variables, and the paths of files."""
 LOCAL_CLUSTER = "home"
 """Means the Component's own cluster: in place of the kubeconfig of a lookup, or after `version` or `resources`."""
 RESOURCES: Query = ("resources",)
@@ -96,6 +98,8 @@ class RenderJob(NamedTuple):
     """The stored calls of random functions, as `plain_table` returns them."""
     found_values: tuple[tuple[str, str], ...] = ()
     """Values of live objects that are to replace results, each after the position of its call."""
+    decoy: SecretInputs | None = None
+    """If set, the job is a decoy render, which replaces these and all other secret inputs."""
     time_limit: float = 0.0
     """The seconds that the worker has. The pool sets them."""
     ends_at: float | None = None

@@ -17,6 +17,7 @@ from hooks.common.parsing.errors import REQUIRED
 from hooks.component.archive import CHART_FILE
 from hooks.component.render import kustomize, sops
 from hooks.component.render.argo_hooks import with_argo_phases
+from hooks.component.render.decoy import DecoyContext, disguise_decrypted, disguise_files, disguise_job
 from hooks.component.render.documents import read_values
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import apply_ignore_file, files_below
@@ -50,7 +51,7 @@ def run_job(
 ) -> bytes:
     """Returns the objects or the fault as JSON, with the queries that the result depends on."""
     job = RenderJob(*marshal.loads(request))  # noqa: S302 - the server wrote it
-    context = RenderContext(job.answers, ask_server)
+    context = (RenderContext if job.decoy is None else DecoyContext)(job.answers, ask_server)
     budget = TrialBudget(clock, job.time_limit)
 
     def reply(**result: Any) -> bytes:
@@ -58,6 +59,7 @@ def run_job(
         return json.dumps(result | inputs).encode()
 
     try:
+        job = job if job.decoy is None else disguise_job(job, job.decoy)
         objects = _render_objects(job, context, engine, budget) if job.checks is None else _evaluate_checks(job.checks)
         details: dict[str, Any] = {"blank": context.blank, "unavailable": context.unavailable}
         details |= {"inputs": context.inputs, "crds": context.crds, "generated": context.generated}
@@ -86,8 +88,7 @@ def _evaluate_checks(checks: Checks) -> list[dict[str, Any]]:
 def _render_objects(
     job: RenderJob, context: RenderContext, engine: HelmEngine, budget: TrialBudget
 ) -> list[dict[str, Any]]:
-    def decrypt(files: Mapping[str, bytes]) -> dict[str, bytes]:
-        return dict(files) if job.keys is None else sops.decrypt(files, job.keys, context.secrets)
+    decrypt = partial(_decrypt, job, context)
 
     def load(*query: str) -> dict[str, bytes]:
         used_files.update(found := decrypt(context.ask(*query)))
@@ -101,7 +102,7 @@ def _render_objects(
         return objects
 
     def render_first(job: RenderJob) -> Kept:
-        seeds = Seeds(stored)
+        seeds = Seeds(stored, throw_away=None if job.decoy is None else frozenset())
         return Kept(render(job, seeds), seeds)
 
     # The number of trial renders depends on the time that is left, so their warnings must not reach the status.
@@ -127,7 +128,7 @@ def _render_objects(
         final_job = _continue_operation(job, context.inputs)
         kept = render_first(final_job) if _may_render_differently(first_job, final_job, used_files) else kept
     stored = NamespaceSpelling(kept.objects, job.namespace).of_calls(stored)
-    if 0 < len(kept.seeds.drawn) <= MAX_CALLS:
+    if 0 < len(kept.seeds.drawn) <= MAX_CALLS and job.decoy is None:
         words = _value_words(values, job.variables, used_files)
         templates = Templates(
             partial(render, final_job),
@@ -143,6 +144,12 @@ def _render_objects(
     context.generated = describe_values(kept, stored, drawn)
     _check_decrypted(objects, values, job)
     return objects
+
+
+def _decrypt(job: RenderJob, context: RenderContext, files: Mapping[str, bytes]) -> dict[str, bytes]:
+    if job.decoy is not None:
+        return sops.decrypt(disguise_files(files, job.decoy[2]), job.keys, replace=disguise_decrypted)
+    return sops.decrypt(files, job.keys, context.secrets)
 
 
 def _check_decrypted(objects: list[dict[str, Any]], values: dict[str, Any], job: RenderJob) -> None:

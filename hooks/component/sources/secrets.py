@@ -32,6 +32,10 @@ class ReferencedData(NamedTuple):
     """Digest of what each reference gives, by its field. They are part of the Component's digest."""
     sensitive: tuple[str | bytes, ...] = ()
     """The values that come from Secrets, for the redactor."""
+    secret_origins: tuple[str, ...] = ()
+    """The names of those `values` that come from Secrets."""
+    secret_variables: tuple[str, ...] = ()
+    """The names of those `variables` that come from Secrets."""
 
 
 class ObjectGetter(Protocol):
@@ -122,7 +126,9 @@ def _decode_data(
         values.append((f"{origin}, key {key}", content))
         sensitive += [content] * (item.kind == SECRET.kind)
         digests[field] = checksum(content)  # the other keys do not matter
+    origins = tuple(origin for origin, _ in values if origin.startswith(SECRET.kind))
     variables: dict[str, str] = {}
+    kinds: dict[str, str] = {}
     for field, (kind, name) in _substitute_references(spec):
         for key, value in data[kind, name].items():
             try:
@@ -131,7 +137,11 @@ def _decode_data(
                 return refused(
                     f"key {key} of {kind} {namespace}/{name} is not valid UTF-8 text: remove it, or change {field}"
                 )
+            kinds[key] = kind
             sensitive += [variables[key]] * (kind == SECRET.kind)
     encoded = data[SECRET.kind, spec.decryption.secretRef.name] if spec.decryption else {}
     keys = {name: b64decode(value or "") for name, value in encoded.items()}
-    return ReferencedData(tuple(values), variables, keys, digests, (*sensitive, *keys.values()))
+    secret_variables = tuple(name for name, kind in kinds.items() if kind == SECRET.kind)
+    return ReferencedData(
+        tuple(values), variables, keys, digests, (*sensitive, *keys.values()), origins, secret_variables
+    )

@@ -5,7 +5,14 @@ history, `value_digests` what the history knows of the values, and `sealing` the
 Secret's readers must not see. `controllers.stores` reads and writes them.
 """
 
-from hooks.component.stored.manifests import StoredManifests, unpack_manifests, verified_content
+from hooks.component.stored.manifests import (
+    StoredManifests,
+    is_sealed,
+    open_revision,
+    revision_owner,
+    unpack_manifests,
+    verified_content,
+)
 from hooks.component.stored.release import (
     ReleaseRecord,
     legacy_hooks_secret_name,
@@ -20,11 +27,14 @@ __all__ = [
     "StoredManifests",
     "digest_value",
     "flatten_values",
+    "is_sealed",
     "legacy_hooks_secret_name",
+    "open_revision",
     "read_record",
     "read_stored_notes",
     "read_value_digests",
     "release_secret_name",
+    "revision_owner",
     "unpack_manifests",
     "verified_content",
 ]

@@ -3,19 +3,23 @@
 import json
 import zlib
 from base64 import b64decode
-from collections.abc import Container
+from collections.abc import Container, Mapping
 from hashlib import sha256
 from typing import NamedTuple
 
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.component.engine.read.helm_hooks import split_hooks
 from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.kinds import CRD
 from hooks.component.model.redaction import Redactor, is_secret
+from hooks.component.model.secret_fields import FieldsByObject, read_secret_fields
 from hooks.component.model.status import Key, Revision
+from hooks.component.stored.sealing import unseal
 
 DATA_KEY = "manifests"
+SEALED_DATA_KEY = "sealed-manifests"
+"""Replaces `DATA_KEY` in an encrypted revision, so that an operator that does not know it finds no manifests."""
 MAX_PACKED_BYTES = 1000 * 2**10
 
 
@@ -25,6 +29,12 @@ class StoredManifests(NamedTuple):
     objects: list[Raw]
     crds: tuple[str, ...] | None
     namespace: str
+    secret_fields: FieldsByObject | None = None
+    """None if they are unknown."""
+    passwords: Mapping[str, str] | None = None
+    """The passwords that the manifests have got from Secrets of the spec, by name. None if they are unknown."""
+    has_foreign_secrets: bool = False
+    """The manifests are stored only in encrypted form."""
 
     def bodies(self, cluster_scoped: Container[tuple[str, str]]) -> dict[Key, Raw]:
         """Returns the objects as they are applied, without the Helm hooks. The argument has groups and kinds."""
@@ -38,11 +48,30 @@ class StoredManifests(NamedTuple):
 
 
 def verified_content(secret: Raw | None, entry: Revision) -> bytes | Fault:
-    """Returns the compressed manifests, if the Secret still matches the digest in the status."""
-    packed = b64decode(((secret or {}).get("data") or {}).get(DATA_KEY) or "")
-    if sha256(packed).hexdigest() != entry.digest:
+    """Returns the manifests as they are stored, if the Secret still matches the digest in the status."""
+    data = dict_at(secret or {}, "data")
+    content = b64decode(data.get(SEALED_DATA_KEY) or data.get(DATA_KEY) or "")
+    if sha256(content).hexdigest() != entry.digest:
         return refused(f"the Secret {entry.secret} of revision {entry.revision} is missing or changed: restore it")
-    return packed
+    return content
+
+
+def open_revision(secret: Raw | None, entry: Revision, owner: str, key: bytes | None) -> bytes | Fault:
+    """Returns the compressed manifests. `key` is the operator's key, which only a sealed revision needs."""
+    content = verified_content(secret, entry)
+    if not isinstance(content, bytes) or not is_sealed(secret):
+        return content
+    problem = f"revision {entry.revision} is encrypted, and the operator's key that opens it is lost or replaced"
+    return (key and unseal(key, owner, content)) or refused(f"{problem}: restore the key, or revert the source instead")
+
+
+def is_sealed(secret: Raw | None) -> bool:
+    return SEALED_DATA_KEY in dict_at(secret or {}, "data")
+
+
+def revision_owner(namespace: str, name: str) -> str:
+    """Differs from the owners of a release and of an index, so that none of them can pass as another."""
+    return f"revision of {namespace}/{name}"
 
 
 def pack_manifests(manifests: StoredManifests, redactor: Redactor) -> bytes:
@@ -63,4 +92,7 @@ def unpack_manifests(packed: bytes, redactor: Redactor) -> StoredManifests:
     content = json.loads(zlib.decompress(packed))
     redactor.learn_texts(content.get("secrets", ()))
     redactor.learn(content["objects"])
-    return StoredManifests(*(content[field] for field in StoredManifests._fields))
+    redactor.learn_texts((content.get("passwords") or {}).values())
+    if content.get("secret_fields"):
+        content["secret_fields"] = read_secret_fields(content["secret_fields"])
+    return StoredManifests(**{field: content[field] for field in StoredManifests._fields if field in content})

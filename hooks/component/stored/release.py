@@ -7,6 +7,7 @@
 | `values`, `sealed-values` | `PrivateState`. The plain copy exists only if all objects are in this Namespace |
 | `notes` | the chart's notes, compressed |
 | a digest | compressed manifests: of the running version, of the version being applied, or of the Helm hooks |
+| `sealed-` and a digest | the Helm hooks, if they may contain the Secrets of another Namespace |
 
 Anybody who can write Secrets can change all of this. So manifests count only if the status has their digest, and plain
 values only for objects in the Secret's own Namespace.
@@ -33,6 +34,7 @@ from hooks.component.stored.own_writes import OwnWrites, read_own_writes
 SECRET_TYPE = f"{SAP_OPERATOR_NAME}/release"
 RECORD_KEY, OBJECTS_KEY, VALUES_KEY, SEALED_KEY = "release", "objects", "values", "sealed-values"
 NOTES_KEY = "notes"
+SEALED_HOOKS_PREFIX = "sealed-"
 MAX_SECRET_BYTES = 1000 * 2**10
 MAX_HOOK_BYTES = 500 * 2**10
 MAX_UNPACKED_BYTES = 16 * 2**20

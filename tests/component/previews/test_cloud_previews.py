@@ -39,7 +39,7 @@ from tests.support.component.cloud_objects import (
 )
 from tests.support.component.commands import Commands
 from tests.support.component.plans import PlanOutput, plan
-from tests.support.component.user import blueprint, component
+from tests.support.component.user import blueprint, component, secret
 
 
 @asynccontextmanager
@@ -61,6 +61,18 @@ async def plan_both(platform: PlatformTeam, *manifests: str) -> tuple[PlanOutput
         rendered, args=Namespace(), cluster=ApiClient(platform.user.client, platform.user.clock)
     )
     return output, report.succeeds, " ".join(as_text(report).split())
+
+
+@pytest.mark.quick
+async def test_the_plan_for_the_cloud_hides_the_fields_that_depend_on_a_secret(monkeypatch) -> None:
+    project = cloud_manifest("Project", "shop", description="{{ .word | b32enc }}", tags=["public"])
+    async with running_with_cloud(monkeypatch) as platform:
+        await platform.user.apply(secret("values", values="word: old-sesame"))
+        output = await plan(platform.user, blueprint("app", project), component("app", valuesFrom=[{"name": "values"}]))
+        rendered = find_rendered([ComponentPlan(("default", "app"), changes=output.changes)])
+        cluster = ApiClient(platform.user.client, platform.user.clock)
+        text = as_text(await cloud_plan.check_rendered(rendered, Namespace(), cluster))
+    assert ("description: (hidden)" in text, "tags: [public]" in text) == (True, True)
 
 
 @pytest.mark.parametrize("has_credentials", [True, False])

@@ -44,6 +44,7 @@ class PassPorts(PreparedStores):
         super().__init__(*objects, **options)
         self.steps.read_dependencies = returning({})
         self.steps.resolve_cluster = returning(self.target)
+        self.note_manifests = lambda _: None
         self.health = SimpleNamespace(build_check=returning(assess_readiness))
         self.clusters = SimpleNamespace(slot=lambda *_: nullcontext(True))
         self.absent_cache = {}

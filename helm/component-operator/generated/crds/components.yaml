@@ -887,6 +887,10 @@ spec:
                       message:
                         description: Why the manifests could not be stored.
                         type: string
+                      encrypted:
+                        description: True if the manifests are encrypted with the operator's key, because they have Secrets
+                          of other Namespaces.
+                        type: boolean
                     required:
                       - revision
                 rollbackRequest:

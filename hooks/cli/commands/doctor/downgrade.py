@@ -6,7 +6,11 @@ from typing import Any
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
 from hooks.cli.commands.doctor.downgrade_hooks import check_repeated_hooks, runs_hooks_as_waves
-from hooks.cli.commands.doctor.downgrade_releases import check_stored_releases, lacks_stored_releases
+from hooks.cli.commands.doctor.downgrade_releases import (
+    check_encrypted_revisions,
+    check_stored_releases,
+    lacks_stored_releases,
+)
 from hooks.cli.connection.cluster import ApiClient, meta
 from hooks.cli.inspection.finding import Finding, fail, not_checked, ok
 from hooks.cli.inspection.protections import find_unpruned_data
@@ -43,6 +47,8 @@ async def check_downgrade(cluster: ApiClient, crds: Sequence[Raw], older: Sequen
         findings += (finding for item in items or () for finding in _check_object(item, crd, old, catalog))
         if old and runs_hooks_as_waves(old):
             findings += [finding async for finding in check_repeated_hooks(cluster, items or ())]
+        if old:
+            findings += check_encrypted_revisions(old, items or ())
         if old and lacks_stored_releases(old):
             findings += [finding async for finding in check_stored_releases(cluster, items or ())]
     for finding in findings or [ok("the older version can read all objects")]:

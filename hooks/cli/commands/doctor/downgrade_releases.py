@@ -1,6 +1,6 @@
-"""Finds the Components for which it is unsafe to go back to an operator that knows no stored release."""
+"""Finds the Components for which it is unsafe to go back to an operator that cannot read what is stored for them."""
 
-from collections.abc import AsyncIterator, Sequence
+from collections.abc import AsyncIterator, Iterator, Sequence
 
 from hooks.cli.connection.cluster import ApiClient, meta, path_name
 from hooks.cli.inspection.finding import Finding, fail, not_checked, warn
@@ -12,8 +12,27 @@ from hooks.kube.transport import path_of
 
 def lacks_stored_releases(crd: Raw) -> bool:
     """Whether this is the Component CRD of an operator without `status.release`."""
-    status = dig(crd, "spec", "versions", 0, "schema", "openAPIV3Schema", "properties", "status", "properties") or {}
-    return dig(crd, "spec", "names", "kind") == "Component" and "release" not in status
+    return dig(crd, "spec", "names", "kind") == "Component" and "release" not in _status_fields(crd)
+
+
+def _status_fields(crd: Raw) -> Raw:
+    return dig(crd, "spec", "versions", 0, "schema", "openAPIV3Schema", "properties", "status", "properties") or {}
+
+
+def check_encrypted_revisions(crd: Raw, items: Sequence[Raw]) -> Iterator[Finding]:
+    """`crd` is that of the older version, which takes an encrypted revision for a missing one."""
+    if dig(_status_fields(crd), "history", "items", "properties", "encrypted"):
+        return
+    for item in items:
+        entries = [entry for entry in dig(item, "status", "history") or () if entry.get("encrypted")]
+        numbers = [number for entry in entries for number in (*entry.get("sameAs", ()), entry["revision"])]
+        name = f"Component {path_name(item)}"
+        if (in_use := dig(item, "status", "operation", "rollback", "to")) in numbers:
+            text = f"{name} is rolled back to revision {in_use}, which the older version cannot decrypt"
+            yield fail(text, "revert or correct its source before you downgrade")
+        elif numbers:
+            text = f"{name}: the older version cannot roll back to its encrypted revisions"
+            yield warn(text, "revert the source instead of a rollback")
 
 
 async def check_stored_releases(cluster: ApiClient, items: Sequence[Raw]) -> AsyncIterator[Finding]:

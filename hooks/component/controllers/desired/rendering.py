@@ -22,7 +22,8 @@ from hooks.component.controllers.desired.lookups import IsHidden, QueryResolver,
 from hooks.component.controllers.desired.one_result import render_one_result
 from hooks.component.controllers.desired.own_objects import mark_irreplaceable, render_beside_own_objects
 from hooks.component.controllers.desired.own_writes import OwnView
-from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.desired.secret_inputs import has_foreign_secrets, prepare_stored
+from hooks.component.controllers.ports import Ports, PrepareStored
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.applying.jobs import PURGE_PHASES
 from hooks.component.engine.decide.release.operation import (
@@ -60,7 +61,7 @@ from hooks.component.model.status import ComponentStatus, Key, Operation, Operat
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import entry_folder, is_inside, read_values_files, select_path
 from hooks.component.render.generated.calls import plain_table
-from hooks.component.render.job import RenderJob
+from hooks.component.render.job import RenderJob, SecretInputs
 from hooks.component.render.pool import SlowRenderError
 from hooks.component.render.process import RenderResult
 from hooks.component.sources.registry import find_source_type
@@ -97,6 +98,10 @@ class Desired(NamedTuple):
     """What the stored release must have before these objects are applied."""
     stays_in_namespace: bool
     """Nothing that could be secret goes to another Namespace or cluster than the Component's own."""
+    has_foreign_secrets: bool
+    """The readers of the Secrets in the Component's Namespace must not see the manifests."""
+    prepare_stored: PrepareStored
+    """Returns the manifests with their secret fields. That may cost a render, so a pass at rest does not call it."""
     seed_fingerprint: str | None = None
     """The fingerprint of the random seed, if the templates use it."""
     tests: tuple[Dependent, ...] = ()
@@ -122,6 +127,8 @@ class RenderRequest(NamedTuple):
     """See `RenderJob.found_values`."""
     is_comparison: bool = False
     """The render is not for the operation that the status implies, so it must not be cached as that."""
+    decoy: SecretInputs | None = None
+    """See `RenderJob.decoy`."""
 
 
 async def render_and_validate(
@@ -163,6 +170,15 @@ async def render_and_validate(
     objects = await mark_irreplaceable(component, rendered, validated[0], render_live)
     if operation.takeover:
         objects = objects | {key: obj._replace(continues_helm=True) for key, obj in objects.items() if obj.is_chart_crd}
+
+    async def render_decoy(limit: Deadline, secret: SecretInputs) -> RenderResult:
+        view = OwnView(own_writes.by_key)
+        return await _render_source(component, owner, request._replace(decoy=secret), target, ports, limit, view, None)
+
+    stays = _stays_in_namespace(component, (*validated[0], *own_writes.by_key), parts.hooks, defaults.namespace)
+    generates_for_others = ("seed",) in rendered.queries and not stays
+    is_foreign = generates_for_others or has_foreign_secrets(component, rendered, defaults.namespace)
+    manifests = StoredManifests(rendered.objects, rendered.crds, defaults.namespace, has_foreign_secrets=is_foreign)
     desired = Desired(
         rendered,
         operation,
@@ -172,9 +188,9 @@ async def render_and_validate(
         hooks_from_store=stored is not None,
         namespace=defaults.namespace,
         private=PrivateState(rendered.generated.calls, own_writes),
-        stays_in_namespace=_stays_in_namespace(
-            component, (*validated[0], *own_writes.by_key), parts.hooks, defaults.namespace
-        ),
+        stays_in_namespace=stays,
+        has_foreign_secrets=is_foreign,
+        prepare_stored=partial(prepare_stored, component, request.inputs, rendered, manifests, render_decoy, ports),
         unhidden=unhidden,
     )
     return await _with_other_hooks(component, desired, request.release, parts, defaults, target, deadline)
@@ -237,6 +253,12 @@ async def validate_stored(
     if isinstance(defaults, Fault):
         return defaults
     defaults = defaults._replace(namespace=stored.namespace, stored=True)
+
+    is_foreign = stored.has_foreign_secrets or has_foreign_secrets(component, rendered, stored.namespace)
+
+    async def as_stored(_: Deadline) -> StoredManifests:
+        return stored._replace(has_foreign_secrets=is_foreign)
+
     done = operation.stage is OperationStage.DONE
     events = () if done else (operation.hook_event("pre"), operation.hook_event("post"))
     enabled = parts._replace(hooks=[]) if component.spec.skipHooks else parts
@@ -252,6 +274,8 @@ async def validate_stored(
         namespace=stored.namespace,
         private=private,
         stays_in_namespace=_stays_in_namespace(component, validated[0], parts.hooks, stored.namespace),
+        has_foreign_secrets=is_foreign,
+        prepare_stored=as_stored,
     )
 
 
@@ -303,12 +327,13 @@ async def _render_source(
     # The other renders must not displace the real one from the cache.
     variants = {"live": view is None, "hidden": is_hidden is not None, "found": bool(request.found_values)}
     variants[f"as revision {dig(raw, 'status', 'operation', 'revision')}"] = request.is_comparison
+    variants["decoy"] = request.decoy is not None
     cache_key = "/".join((component.uid, *(name for name, applies in variants.items() if applies)))
     read_missing = partial(_read_missing_secret, component, owner, request.release, ports, deadline)
     try:
         job = build_job(raw, source.files, secrets, now)
         calls, found = plain_table(request.release.private.calls), tuple(sorted(request.found_values.items()))
-        job = job._replace(calls=calls, found_values=found)
+        job = job._replace(calls=calls, found_values=found, decoy=request.decoy)
         release = (job.namespace, job.name) if posixpath.join(job.folder, "Chart.yaml") in source.files else None
         access = target, ports, deadline, request.read_seed, component.redactor
         crds = {item.key for item in component.status.inventory if item.chartCrd}
@@ -329,8 +354,9 @@ async def _render_source(
         raise RequestFailed(KubeFailure(message)) from None
     except TimeoutError:
         raise RequestFailed(KubeFailure("the render workers are busy with other Components")) from None
-    component.redactor.learn(result.objects)
-    component.redactor.learn_texts(result.secrets)
+    if request.decoy is None:
+        component.redactor.learn(result.objects)
+        component.redactor.learn_texts(result.secrets)
     return result._replace(fault=f"cannot render the manifests: {result.fault}") if result.fault else result
 
 

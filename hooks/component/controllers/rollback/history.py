@@ -39,7 +39,7 @@ async def record_revision(
     spec, operation = component.spec, outcome.changes.operation
     if not (spec and spec.rollback and operation and _is_due(operation, component.status.operation, outcome)):
         return outcome
-    history, rendered = component.status.history, desired.rendered
+    history = component.status.history
     digests = [dependent.digest for dependent in desired.objects.values() if not dependent.unmanaged]
     manifests_digest = combined_digest(digests)
     existing = find_revision(history, operation.revision)
@@ -48,7 +48,7 @@ async def record_revision(
         found = await or_failure(ports.history.read_packed(component, existing, deadline))
         if not isinstance(found, Fault):
             return outcome
-    content = StoredManifests(rendered.objects, rendered.crds, spec.namespace or component.namespace)
+    content = await desired.prepare_stored(deadline)
     values, artifact = digest_values(spec, inputs), inputs.source.status.artifact
     source_revision, chart = artifact.revision if artifact else None, describe_chart(spec, inputs)
     entry = existing or Revision(
@@ -58,8 +58,10 @@ async def record_revision(
         chart=chart and one_line(chart, _MAX_TEXT_LENGTH),
         changes=await _compare_with_previous(component, desired, content, values, ports, deadline),
     )
-    contents = {"objects": len(digests), "manifests": manifests_digest, "content": digest_manifests(*content).objects}
-    entry = entry.model_copy(update=contents | {"secret": None, "digest": None, "message": None})
+    content_digest = digest_manifests(content.objects, content.crds, content.namespace).objects
+    contents = {"objects": len(digests), "manifests": manifests_digest, "content": content_digest}
+    unstored = {"secret": None, "digest": None, "message": None, "encrypted": content.has_foreign_secrets or None}
+    entry = entry.model_copy(update=contents | unstored)
     stored = await or_failure(ports.steps.store_revision(component, content, values, entry, deadline))
     if isinstance(stored, Fault | KubeFailure):
         entry = entry.model_copy(update={"message": one_line(stored.text, _MAX_TEXT_LENGTH)})

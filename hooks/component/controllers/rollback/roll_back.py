@@ -14,6 +14,7 @@ from hooks.component.controllers.desired.state import render_desired
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.release import roll_out
 from hooks.component.controllers.rollback.messages import describe_unusable_source, with_rollback_status
+from hooks.component.controllers.rollback.passwords import describe_kept_passwords, keep_passwords
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.handover.progress import ready_reason
 from hooks.component.engine.decide.rollback.history import (
@@ -34,7 +35,7 @@ from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import AT_ONCE, Outcome, StatusChanges, failed, fault_result, retry_soon
 from hooks.component.model import remedies
 from hooks.component.model.faults import Fault, refused
-from hooks.component.model.messages import describe_rolling_back, explain
+from hooks.component.model.messages import describe_rolling_back, explain, sentences
 from hooks.component.model.status import Operation, OperationStage, Reason, State
 from hooks.component.stored.manifests import StoredManifests
 
@@ -115,6 +116,10 @@ def _digest_render(desired: Desired) -> ManifestDigests:
     return digest_manifests(desired.rendered.objects, desired.rendered.crds, desired.namespace)
 
 
+def _digest_stored(stored: StoredManifests) -> ManifestDigests:
+    return digest_manifests(stored.objects, stored.crds, stored.namespace)
+
+
 def _with_inputs(operation: Operation, rendered: Desired, component: Component) -> Operation:
     """Records the digest of the values and files, to notice their next change."""
     digests = {"digest": rendered.rendered.inputs, "processingDigest": component.status.processingDigest}
@@ -146,7 +151,7 @@ async def _start_rollback(
         rejected = _digest_render(rendered)
     else:
         rejected = await _digest_last_operation(component, last, release, ports, deadline)
-    if rejected == digest_manifests(*stored):  # the source is already reverted, so there is nothing to keep away
+    if rejected == _digest_stored(stored):  # the source is already reverted, so there is nothing to keep away
         operation = without_rejected(operation)
         if not rendered:  # the last inputs that worked will be a change when they return
             operation = operation.model_copy(update={"digest": None, "processingDigest": None})
@@ -168,10 +173,10 @@ async def _digest_last_operation(
     if entry := find_revision(component.status.history, last.revision):
         recorded = await ports.history.read(component, entry, deadline)
         if isinstance(recorded, StoredManifests):
-            return digest_manifests(*recorded)
+            return _digest_stored(recorded)
     target_digest = component.status.release.target if component.status.release else None
     applied = await ports.releases.read_manifests(component, release, target_digest, deadline)
-    return digest_manifests(*applied)._replace(hooks=None) if applied else None
+    return _digest_stored(applied)._replace(hooks=None) if applied else None
 
 
 async def _apply_revision(
@@ -194,9 +199,12 @@ async def _apply_revision(
         stored = await ports.history.read(component, entry, deadline)
     if not isinstance(stored, StoredManifests):
         return fault_result(stored)
-    desired = await validate_stored(component, operation, stored, release.private, target, deadline)
+    updated = await keep_passwords(component, stored, release, ports, deadline)
+    desired = await validate_stored(component, operation, updated, release.private, target, deadline)
     if not isinstance(desired, Desired):
         return fault_result(desired)
     in_source = rendered.objects if rendered else None
     operation = with_removed(operation, desired.objects.values(), in_source, component.status.inventory)
-    return await roll_out(component, desired._replace(operation=operation), release, target, ports, deadline)
+    outcome = await roll_out(component, desired._replace(operation=operation), release, target, ports, deadline)
+    kept = describe_kept_passwords(stored, updated)
+    return outcome._replace(kept_data=sentences(kept, outcome.kept_data)).with_sentences(after=kept)

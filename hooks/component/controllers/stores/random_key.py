@@ -7,7 +7,7 @@ from typing import NamedTuple
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, Stale, checked
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked
 from hooks.component.model.resources import NAMESPACES
 from hooks.component.names import KEY_SECRET
 from hooks.component.sources.secrets import SECRET
@@ -31,6 +31,14 @@ class RandomKey(NamedTuple):
     async def read_or_create(self, deadline: Deadline) -> bytes:
         key = await self.read(deadline)
         return await self.create(deadline) if key is None else key
+
+    async def require(self, deadline: Deadline) -> bytes:
+        """Returns a key that can seal data. Raises `RequestFailed` if its Secret is damaged."""
+        key = await self.read_or_create(deadline)
+        if len(key) < KEY_BYTES:
+            text = f"the Secret {self} needs {KEY_BYTES} random bytes in its key `key`"
+            raise RequestFailed(KubeFailure(text, permanent=True))
+        return key
 
     async def create(self, deadline: Deadline) -> bytes:
         """Creates the key. The first replica that needs it wins."""

@@ -25,7 +25,7 @@ from hooks.common.kube_types.results import (
     none_if_refused,
     or_failure,
 )
-from hooks.component.controllers.stores.random_key import KEY_BYTES, RandomKey
+from hooks.component.controllers.stores.random_key import RandomKey
 from hooks.component.engine.decide.release.operation import NO_OPERATION
 from hooks.component.engine.read.component import Component
 from hooks.component.model.status import OperationStage
@@ -33,11 +33,13 @@ from hooks.component.sources.secrets import SECRET
 from hooks.component.stored.manifests import StoredManifests, unpack_manifests
 from hooks.component.stored.release import (
     RECORD_KEY,
+    SEALED_HOOKS_PREFIX,
     SEALED_KEY,
     SECRET_TYPE,
     VALUES_KEY,
     PrivateState,
     ReleaseRecord,
+    digest_of,
     legacy_hooks_secret_name,
     read_by_digest,
     read_part,
@@ -108,6 +110,9 @@ class ReleaseStore(NamedTuple):
     ) -> list[Raw] | None:
         """Returns the Helm hooks with a digest from the status, or None if they are missing or were changed."""
         packed = read_by_digest(release.secret, digest)
+        if sealed := read_part(release.secret, f"{SEALED_HOOKS_PREFIX}{digest}"):
+            opened = await self._unseal(component, sealed, deadline)
+            packed = opened if opened and digest_of(opened) == digest else packed
         packed = packed or (await self.read_legacy_hooks(component, digest or "", deadline)).get(digest or "")
         hooks = unpack_hooks(packed) if packed else None
         component.redactor.learn(hooks)
@@ -119,11 +124,7 @@ class ReleaseStore(NamedTuple):
         return {digest: packed} if packed else {}
 
     async def seal(self, component: Component, content: bytes, deadline: Deadline) -> bytes:
-        key = await self.key.read_or_create(deadline)
-        if len(key) < KEY_BYTES:
-            text = f"the Secret {self.key} needs {KEY_BYTES} random bytes in its key `key`"
-            raise RequestFailed(KubeFailure(text, permanent=True))
-        return seal(key, _owner(component), content)
+        return seal(await self.key.require(deadline), _owner(component), content)
 
     async def write(
         self, component: Component, release: Release, parts: Mapping[str, bytes], deadline: Deadline

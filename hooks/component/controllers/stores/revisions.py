@@ -3,6 +3,8 @@
 The status has the digest of each Secret, so nobody else can change what a rollback applies. A Secret is written before
 the status names it, and takes the first free number. If that status is lost, the next revision overwrites the Secret.
 
+A revision with the Secrets of other Namespaces is sealed with the operator's key.
+
 A restored Component has no status. So each Secret also has an index: the entries of the history when it was written,
 with their digests, sealed with the operator's key. The Secrets have no owner reference, because after a restore a stale
 one would make Kubernetes delete them.
@@ -29,10 +31,13 @@ from hooks.component.sources.secrets import SECRET
 from hooks.component.stored.manifests import (
     DATA_KEY,
     MAX_PACKED_BYTES,
+    SEALED_DATA_KEY,
     StoredManifests,
+    is_sealed,
+    open_revision,
     pack_manifests,
+    revision_owner,
     unpack_manifests,
-    verified_content,
 )
 from hooks.component.stored.release import pack_json, read_part
 from hooks.component.stored.sealing import seal, unseal
@@ -59,7 +64,8 @@ class HistoryStore:
     ) -> tuple[StoredManifests, dict[str, str] | None] | None:
         """Returns the manifests and the digests of the values, as far as they can be read."""
         found = await self._client.get(SECRET, component.namespace, entry.secret, deadline) if entry.secret else None
-        if not isinstance(found, dict) or not isinstance(packed := verified_content(found, entry), bytes):
+        packed = await or_failure(self._open(component, found, entry, deadline)) if isinstance(found, dict) else None
+        if not isinstance(found, dict) or not isinstance(packed, bytes):
             return None
         return await asyncio.to_thread(unpack_manifests, packed, component.redactor), read_value_digests(found)
 
@@ -68,7 +74,13 @@ class HistoryStore:
         if not entry.secret:
             return refused(f"revision {entry.revision} was not stored: {entry.message}")
         found = checked(await self._client.get(SECRET, component.namespace, entry.secret, deadline))
-        return verified_content(found, entry)
+        return await self._open(component, found, entry, deadline)
+
+    async def _open(
+        self, component: Component, secret: Raw | None, entry: Revision, deadline: Deadline
+    ) -> bytes | Fault:
+        key = await self._key.read(deadline) if is_sealed(secret) else None
+        return open_revision(secret, entry, revision_owner(component.namespace, component.name), key)
 
     async def write(
         self,
@@ -85,7 +97,12 @@ class HistoryStore:
                 f"its manifests take {len(packed) >> 10} KiB when compressed, but the limit is "
                 f"{MAX_PACKED_BYTES >> 10} KiB: divide them among several Components"
             )
-        name, data = next_secret_name(component), {DATA_KEY: b64encode(packed).decode()}
+        if manifests.has_foreign_secrets:
+            packed = seal(
+                await self._key.require(deadline), revision_owner(component.namespace, component.name), packed
+            )
+        name = next_secret_name(component)
+        data = {SEALED_DATA_KEY if manifests.has_foreign_secrets else DATA_KEY: b64encode(packed).decode()}
         packed_values = pack_value_digests(values)
         if len(packed) + len(packed_values) <= MAX_PACKED_BYTES:
             data[VALUE_DIGESTS_KEY] = b64encode(packed_values).decode()

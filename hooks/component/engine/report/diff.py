@@ -4,17 +4,29 @@ import json
 import re
 from collections.abc import Iterator
 from difflib import SequenceMatcher
-from typing import Any
+from typing import Any, NamedTuple
 
 from hooks.common.kube_types.objects import Raw
+from hooks.component.model.field_paths import ORDER, differences
 from hooks.component.model.names import DIGEST, FINALIZERS, HOOK_RUN, OWNER_ID, WAKE_LABELS
 from hooks.component.model.redaction import REDACTED, Redactor, is_secret
+from hooks.component.model.secret_fields import SecretFields, parts_of
 
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 _BOOKKEEPING_KEYS = frozenset((DIGEST, HOOK_RUN, OWNER_ID, LAST_APPLIED))
 _MAX_LINE_LENGTH = 110
 """Characters up to which the old and the new value share a line."""
 _MAX_VALUE_LENGTH = 1000
+
+
+class HiddenFields(NamedTuple):
+    """The fields of the two versions of an object that may depend on secret inputs."""
+
+    old: SecretFields = SecretFields()
+    new: SecretFields = SecretFields()
+
+
+NOTHING_HIDDEN = HiddenFields()
 
 
 def comparable_content(obj: Raw) -> Raw:
@@ -31,22 +43,24 @@ def _is_bookkeeping(name: str) -> bool:
     return name in _BOOKKEEPING_KEYS or name.startswith(WAKE_LABELS)
 
 
-def diff_lines(before: Raw, after: Raw, redactor: Redactor) -> Iterator[str]:
+def diff_lines(before: Raw, after: Raw, redactor: Redactor, hidden: HiddenFields = NOTHING_HIDDEN) -> Iterator[str]:
     """Yields lines that begin with + for a new field, - for a removed one, and ~ for a changed one."""
-    for field, old, new in _differences("", comparable_content(before), comparable_content(after)):
-        path = re.sub(r"(?<=\[)(?!\d+\])[^]]+", lambda name: redactor.redact_value(name[0]), field)
+    for field, old, new in differences(comparable_content(before), comparable_content(after)):
+        path = hidden.new.mask_path(hidden.old.mask_path(field))
+        path = re.sub(r"(?<=\[)(?!\d+\])[^]]+", lambda name: redactor.redact_value(name[0]), path)
         sign = "+" if old is None else "-" if new is None else "~"
+        old_side, new_side = (_Side(fields, field, redactor) for fields in hidden)
         if is_secret(after) and path.startswith(("data", "stringData")):
             yield f"{sign} {path}: {REDACTED}"
         elif all(isinstance(value, str | None) for value in (old, new)) and "\n" in f"{old}{new}":
             yield f"{sign} {path}:"
-            yield from _diff_text(old or "", new or "", redactor)
+            yield from _diff_text(old or "", new or "", old_side, new_side)
         elif sign != "~":
-            yield f"{sign} {path}: {_format_value(new if old is None else old, redactor)}"
+            yield f"{sign} {path}: {new_side.format(new) if old is None else old_side.format(old)}"
         else:
-            new_text = _format_value(new, redactor)
+            new_text = new_side.format(new)
             # Treat the old value as secret if the new value is, even if no Secret contains it any more.
-            old_text = REDACTED if REDACTED in new_text else _format_value(old, redactor)
+            old_text = REDACTED if REDACTED in new_text else old_side.format(old)
             line = f"~ {path}: {old_text} → {new_text}"
             fits = len(line) <= _MAX_LINE_LENGTH
             yield from ([line] if fits else [f"~ {path}:", f"    - {old_text}", f"    + {new_text}"])
@@ -54,54 +68,44 @@ def diff_lines(before: Raw, after: Raw, redactor: Redactor) -> Iterator[str]:
 
 def changed_fields(before: Raw, after: Raw) -> list[str]:
     """Returns the paths of the fields that differ, without their values."""
-    return [path for path, _, _ in _differences("", comparable_content(before), comparable_content(after))]
+    return [path for path, _, _ in differences(comparable_content(before), comparable_content(after))]
 
 
-def _differences(path: str, old: Any, new: Any) -> Iterator[tuple[str, Any, Any]]:
-    """Yields the innermost fields that differ. None stands for a missing one."""
-    if old == new:
-        return
-    old_parts, new_parts = _members(old), _members(new)
-    if old_parts is None or new_parts is None or not (old_parts or new_parts):
-        yield path.removeprefix("."), old, new
-        return
-    for step in old_parts | new_parts:
-        yield from _differences(path + step, old_parts.get(step), new_parts.get(step))
-    common = old_parts.keys() & new_parts.keys()
-    before, after = ([step[1:-1] for step in parts if step in common] for parts in (old_parts, new_parts))
-    if isinstance(new, list) and before != after:
-        yield f"{path.removeprefix('.')} (order)", before, after
+class _Side(NamedTuple):
+    """Writes the old or the new value of one field, as far as it may be shown."""
+
+    fields: SecretFields
+    path: str
+    redactor: Redactor
+
+    def mask(self, part: str) -> str:
+        return self.fields.mask(self.path, part, self.redactor)
+
+    def format(self, value: Any) -> str:
+        if self.path.endswith(ORDER) and self.fields.has_secret_names(self.path.removesuffix(ORDER)):
+            return REDACTED
+        if isinstance(value, dict | list) and self.fields.has_field_inside(self.path):  # its type changes
+            return REDACTED
+        if isinstance(value, list) and self.fields.covers(self.path):
+            return _truncate(json.dumps(list(map(self.mask, parts_of(value))), ensure_ascii=False))
+        text = self.mask(value if isinstance(value, str) else json.dumps(value, ensure_ascii=False))
+        ambiguous = isinstance(value, str) and re.fullmatch(r"|true|false|[-\d.]+|\s.*|.*\s", text)
+        return _truncate(f'"{text}"' if ambiguous else text)
 
 
-def _members(value: Any) -> dict[str, Any] | None:
-    """Returns the parts of a value by their step in a path, or None if it is shown whole."""
-    if value is None or isinstance(value, dict):
-        return {f".{name}": item for name, item in (value or {}).items()}
-    if not isinstance(value, list) or not all(isinstance(item, dict) for item in value):
-        return None
-    by_name = {f"[{item['name']}]": {k: v for k, v in item.items() if k != "name"} for item in value if "name" in item}
-    return by_name if len(by_name) == len(value) else {f"[{index}]": item for index, item in enumerate(value)}
-
-
-def _diff_text(old: str, new: str, redactor: Redactor) -> Iterator[str]:
+def _diff_text(old: str, new: str, old_side: _Side, new_side: _Side) -> Iterator[str]:
     """Yields the changed lines of a text, with one line around them."""
     old_lines, new_lines = (text.splitlines(keepends=True) for text in (old, new))
     for number, group in enumerate(SequenceMatcher(None, old_lines, new_lines).get_grouped_opcodes(1)):
         if number:
             yield "      …"
         for tag, *bounds in group:
-            removed = [_truncate(redactor.redact_value(line.rstrip("\n"))) for line in old_lines[bounds[0] : bounds[1]]]
-            added = [_truncate(redactor.redact_value(line.rstrip("\n"))) for line in new_lines[bounds[2] : bounds[3]]]
+            removed = [_truncate(old_side.mask(line.splitlines()[0])) for line in old_lines[bounds[0] : bounds[1]]]
+            added = [_truncate(new_side.mask(line.splitlines()[0])) for line in new_lines[bounds[2] : bounds[3]]]
             if tag != "equal":
                 secret = any(REDACTED in line for line in added)
                 yield from (f"    - {REDACTED if secret else line}" for line in removed)
             yield from (f"    {' ' if tag == 'equal' else '+'} {line}" for line in added)
-
-
-def _format_value(value: Any, redactor: Redactor) -> str:
-    text = redactor.redact_value(value if isinstance(value, str) else json.dumps(value, ensure_ascii=False))
-    ambiguous = isinstance(value, str) and re.fullmatch(r"|true|false|[-\d.]+|\s.*|.*\s", text)
-    return _truncate(f'"{text}"' if ambiguous else text)
 
 
 def _truncate(text: str) -> str:

@@ -3,26 +3,34 @@
 `pipeline` calls `decrypt` below. Read `formats` next.
 """
 
-from collections.abc import Mapping
-from typing import NamedTuple
+from collections.abc import Callable, Mapping
+from typing import Any, NamedTuple
 
 from hooks.common.parsing.text import as_utf8
 from hooks.component.render.fault import BadInput
 
 _MARKER = b"ENC[AES256_GCM,data:"
+Replace = Callable[[Any, tuple[str, ...]], Any]
 
 
 class Keyring(NamedTuple):
     keys: Mapping[str, bytes]
     plaintexts: list[str]
     """Collects each decrypted value, for the redactor."""
+    replace: Replace | None = None
+    """Returns what is written in place of a decrypted value, given that value and its path."""
 
 
 def decrypt(
-    files: Mapping[str, bytes], keys: Mapping[str, bytes], plaintexts: list[str] | None = None
+    files: Mapping[str, bytes],
+    keys: Mapping[str, bytes] | None,
+    plaintexts: list[str] | None = None,
+    replace: Replace | None = None,
 ) -> dict[str, bytes]:
     """Returns all files, SOPS documents as plain text. `keys` is the data of the Secret. Raises BadInput."""
-    ring = Keyring(keys, [] if plaintexts is None else plaintexts)
+    if keys is None:
+        return dict(files)
+    ring = Keyring(keys, [] if plaintexts is None else plaintexts, replace)
     encrypted = (name for name, content in files.items() if _MARKER in as_utf8(content))
     return {**files, **{name: _decrypt_file(name, files[name], ring) for name in encrypted}}
 

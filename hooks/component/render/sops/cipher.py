@@ -45,6 +45,7 @@ class DocumentCipher:
         self._metadata = dict(pair for name, value in metadata.items() for pair in _flatten(name, value))
         self._aes = AESGCM(decrypt_data_key(self._metadata, keys.keys))
         self._plaintexts = keys.plaintexts
+        self._replace = keys.replace
         self._only_encrypted = self._metadata.get("mac_only_encrypted", "").lower() == "true"
         # SOPS starts differently in this mode, so that nobody can switch it on afterwards.
         self._digest = hashlib.sha512(hashlib.sha256(b"sops").digest() if self._only_encrypted else b"")
@@ -69,7 +70,7 @@ class DocumentCipher:
             if plain is not None:
                 self._digest.update(_mac_input(plain))
                 self._plaintexts.append(str(plain))
-                return plain
+                return self._replace(plain, path) if self._replace and not isinstance(plain, Comment) else plain
             if self._only_encrypted:  # otherwise the MAC decides whether this is a text that only looks encrypted
                 raise BadInput(_MAC_ERROR)
         if not self._only_encrypted:

@@ -1,0 +1,47 @@
+"""Reads the current passwords for a rollback, which `engine.decide.rollback.passwords` puts into the revision."""
+
+import asyncio
+
+from hooks.common.deadline import Deadline
+from hooks.common.text import list_first
+from hooks.component.controllers.desired.inputs import load_secrets
+from hooks.component.controllers.desired.secret_inputs import read_secret_values
+from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.stores.releases import Release
+from hooks.component.engine.decide.rollback.passwords import Passwords, select_passwords, with_current_passwords
+from hooks.component.engine.read.component import Component
+from hooks.component.sources.secrets import ReferencedData
+from hooks.component.stored.manifests import StoredManifests
+
+
+async def keep_passwords(
+    component: Component, stored: StoredManifests, release: Release, ports: Ports, deadline: Deadline
+) -> StoredManifests:
+    """Returns the revision with the current passwords. While their Secret is missing, the applied ones count."""
+    if stored.passwords == {}:
+        return stored
+    secrets = await load_secrets(component, ports, deadline)
+    values = await read_secret_values(component, secrets) if isinstance(secrets, ReferencedData) else None
+    if values == {} or (values and stored.passwords and stored.passwords.items() <= values.items()):
+        return stored
+    target = component.status.release.target if component.status.release else None
+    applied = await ports.releases.read_manifests(component, release, target, deadline) or stored
+
+    def update() -> StoredManifests:
+        if values is None:
+            current = applied.passwords or {}
+        elif stored.passwords is None:
+            current = select_passwords(values, applied.objects)
+        else:
+            current = {name: values.get(name, old) for name, old in stored.passwords.items()}
+        passwords = Passwords(stored.passwords, current)
+        objects = with_current_passwords(stored.objects, stored.secret_fields, passwords, applied.objects)
+        return stored._replace(objects=objects, passwords=current)
+
+    return await asyncio.to_thread(update)
+
+
+def describe_kept_passwords(stored: StoredManifests, updated: StoredManifests) -> str:
+    pairs = zip(stored.objects, updated.objects, strict=True)
+    names = [f"{old['kind']} {old['metadata'].get('name')}" for old, new in pairs if old != new]
+    return f"The current passwords from the Secrets in the spec are kept in {list_first(names)}" if names else ""
