@@ -26,7 +26,6 @@ from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import WorkerProcess
 from hooks.component.render.renderer import Renderer
-from hooks.component.render.text_warnings import describe_warnings
 
 
 def run(args: Namespace) -> int:
@@ -53,7 +52,6 @@ def run(args: Namespace) -> int:
         _print_stderr(*result.details, *map(str, result.advice))
         return 1
     _print_stderr(*(f"note: {note}" for note in result.notes))
-    _print_stderr(*(f"warning: {describe_warnings([warning])}" for warning in result.warnings))
     if not result.objects:
         _print_stderr("note: the source has no objects")
     sys.stdout.buffer.write(as_yaml(result.objects).encode())

@@ -7,6 +7,7 @@ from datetime import timedelta
 
 from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import capitalize, one_line
+from hooks.component.controllers.desired.damaged_text import refuse_damaged_text
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.release.hook_steps import HookEvent
@@ -34,6 +35,9 @@ async def handle_test_request(component: Component, desired: Desired, outcome: O
     has_started = any(item.is_test for item in component.hooks)
     if desired.operation.rollback or (outcome.state is not State.READY and not has_started):
         return _with_result(outcome, last, HookResult.FAILED, "tests run only while the Component is Ready")
+    tests = (test.key for test in desired.tests)
+    if not has_started and (fault := refuse_damaged_text(desired.rendered.warnings, tests, desired.namespace)):
+        return _with_result(outcome, last, HookResult.FAILED, fault.text)
     try:
         plan = await rollout.run_hooks(component, event._replace(hooks=desired.tests, request=request))
     except RequestFailed as error:

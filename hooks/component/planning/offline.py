@@ -16,6 +16,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import or_failure
 from hooks.common.times import format_time
 from hooks.component.clusters.target import check_service_account
+from hooks.component.controllers.desired.damaged_text import refuse_damaged_text
 from hooks.component.controllers.desired.rendering import build_job, wants_tests
 from hooks.component.engine.decide.order import is_within_waves
 from hooks.component.engine.decide.release.operation import next_operation
@@ -32,7 +33,7 @@ from hooks.component.engine.read.helm_hooks import (
 )
 from hooks.component.engine.read.limits import check_status_size
 from hooks.component.engine.read.manifest import Manifest, read_manifest
-from hooks.component.engine.read.validation import check_argo_hooks, read_defaults
+from hooks.component.engine.read.validation import DependentDefaults, check_argo_hooks, read_defaults
 from hooks.component.engine.report.outcome import Attempt
 from hooks.component.engine.report.status import attempt_fields
 from hooks.component.model.advisor import Advisor
@@ -52,7 +53,6 @@ from hooks.component.render.job import Answer, Query, health_check_job
 from hooks.component.render.process import RenderResult
 from hooks.component.render.renderer import Renderer
 from hooks.component.render.sops.ciphertext_check import check_objects_decrypted
-from hooks.component.render.text_warnings import TextWarning
 from hooks.component.sources.blueprint_archive import STILL_UNPACKING
 from hooks.component.sources.blueprints import BlueprintFiles, read_all_files
 from hooks.component.sources.http import check_repository
@@ -88,7 +88,6 @@ class Preview(NamedTuple):
     """Why the objects may be different in a cluster."""
     shared: frozenset[Key] = frozenset()
     """The objects that another Component may render too: a chart's CRDs, and Helm hooks that do not stay."""
-    warnings: tuple[TextWarning, ...] = ()
 
 
 def intended_kind(group: str, kind: str) -> str | None:
@@ -157,9 +156,7 @@ class OfflineComponent(NamedTuple):
         if isinstance(hooks, Fault):
             return hooks
         hook_objects = {hook.key: hook for group in hooks.values() for hook in group}
-        if fault := check_argo_hooks((), dependents, result.crds is not None, defaults):
-            return fault
-        if fault := self._check_sizes(dependents, hooks):
+        if fault := self._check_objects(result, dependents, hooks, defaults):
             return fault
         advice = "is unknown, and is assumed to be namespaced: add its CRD with -f"
         notes = [
@@ -172,7 +169,7 @@ class OfflineComponent(NamedTuple):
         objects = [_tidy_manifest(obj.body) for obj in _in_apply_order(dependents, hooks, pre, (post, *later))]
         chart_crds = {obj.key for obj in dependents if obj.is_chart_crd}
         kept_hooks = {hook.key for event in (pre, post) for hook in hooks.get(event, ()) if _stays(hook)}
-        return Preview(objects, notes, frozenset(chart_crds | (hook_objects.keys() - kept_hooks)), result.warnings)
+        return Preview(objects, notes, frozenset(chart_crds | (hook_objects.keys() - kept_hooks)))
 
     def _later_events(self) -> list[str]:
         events = ["pre-upgrade", "post-upgrade"]
@@ -181,6 +178,17 @@ class OfflineComponent(NamedTuple):
         if wants_tests(self.component):
             events.append(TEST)
         return events
+
+    def _check_objects(
+        self, result: RenderResult, dependents: Sequence[Dependent], hooks: HooksByEvent, defaults: DependentDefaults
+    ) -> Fault | None:
+        """Without a cluster, all objects count as new."""
+        if fault := check_argo_hooks((), dependents, result.crds is not None, defaults):
+            return fault
+        written = (obj.key for group in (dependents, *hooks.values()) for obj in group if not obj.unmanaged)
+        if fault := refuse_damaged_text(result.warnings, written, defaults.namespace):
+            return fault
+        return self._check_sizes(dependents, hooks)
 
     def _check_sizes(self, dependents: Sequence[Dependent], hooks: HooksByEvent) -> Fault | None:
         """The status must have room for the records, and a Secret for the hooks of a chart with delete hooks."""

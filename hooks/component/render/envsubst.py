@@ -6,6 +6,8 @@ Flux has its own fork of the library, which `expand_as_flux` follows.
 
 import re
 from collections.abc import Mapping
+from contextlib import suppress
+from typing import NamedTuple
 
 from hooks.component.render.fault import BadInput
 
@@ -32,36 +34,56 @@ _RANGE = re.compile(rf"{_MEMBER}(?:-{_MEMBER})?", re.DOTALL)
 _GLOB = re.compile(rf"\[(?P<negated>\^?+)(?P<set>(?:{_RANGE.pattern})+)\]|\\?.", re.DOTALL)
 
 
-class UndefinedVariable(BadInput):
+class BadExpression(BadInput):
+    """`span` is the beginning of the expression in the text."""
+
+    def __init__(self, problem: str, span: tuple[int, int]) -> None:
+        super().__init__(problem)
+        self.span = span
+
+
+class UndefinedVariable(BadExpression):
     """An expression without a default names a variable that is not set."""
 
-    def __init__(self, name: str) -> None:
-        super().__init__("a variable is not set")
+    def __init__(self, name: str, span: tuple[int, int]) -> None:
+        super().__init__("a variable is not set", span)
         self.name = name
 
 
-def expand(
-    text: str, variables: Mapping[str, str], unset: list[str] | None = None, escapes: list[int] | None = None
-) -> str:
-    """Returns the expanded text. Raises BadInput, which quotes neither text nor values.
+class Unset(NamedTuple):
+    """A variable that has neither a value nor a default."""
 
-    An unknown variable is empty. Unless it has a default, its name is added to `unset`. The offsets of the escape
-    characters that were removed outside of expressions are added to `escapes`, except for the deliberate `$${`.
-    """
+    name: str
+    span: tuple[int, int]
+    """The beginning of its expression, up to the end of the name."""
+    is_required: bool
+    """The expression has `:?`, which fails in a shell. The library inserts the error message instead."""
+
+
+class Inspection(NamedTuple):
+    unset: list[Unset]
+    escapes: list[int]
+    """The offsets of the escape characters that are removed outside of expressions."""
+
+
+def expand(text: str, variables: Mapping[str, str]) -> str:
+    """Returns the expanded text, in which an unknown variable is empty. A BadExpression quotes no text or value."""
     if "$" not in text and "\\" not in text:
         return text
-    expander = _Expander(text, variables, flux=False)
-    expanded = expander.expand()
-    if unset is not None:
-        unset += expander.unset
-    if escapes is not None:
-        escapes += (offset for offset in expander.escapes if not text.startswith("$${", offset))
-    return expanded
+    return _Expander(text, variables, flux=False).expand()
 
 
 def expand_as_flux(text: str, variables: Mapping[str, str]) -> str:
-    """Returns the text as fluxcd/pkg/envsubst expands it in strict mode. Raises UndefinedVariable or BadInput."""
+    """Returns the text as fluxcd/pkg/envsubst expands it in strict mode. Raises BadExpression."""
     return _Expander(text, variables, flux=True).expand()
+
+
+def inspect(text: str, variables: Mapping[str, str], *, flux: bool) -> Inspection:
+    """Returns what an expansion changes besides inserting values and defaults."""
+    expander = _Expander(text, variables, flux=flux)
+    with suppress(BadExpression):  # the real expansion reports it
+        expander.expand()
+    return Inspection(expander.unset, expander.escapes)
 
 
 class _Expander:
@@ -71,7 +93,7 @@ class _Expander:
         self._variables = variables
         self._position = 0
         self._open_positions: list[int] = []
-        self.unset: list[str] = []
+        self.unset: list[Unset] = []
         self.escapes: list[int] = []
 
     def expand(self) -> str:
@@ -100,13 +122,16 @@ class _Expander:
     def _read_expression(self) -> str:
         wants_length = self._skip("#")
         name = self._expect(_NAME, "has no variable name")
+        span = self._open_positions[-1] - len("${"), self._position
         value = self._variables.get(name, "")
         no_operator = wants_length or self._is_at_closing_brace()
         operator = "" if no_operator else self._expect(_OPERATOR, "has neither } nor a known operator after the name")
         if name not in self._variables and operator not in _DEFAULT_OPERATORS:
             if self._flux:
-                raise UndefinedVariable(name)
-            self.unset.append(name)
+                raise UndefinedVariable(name, span)
+            self.unset.append(Unset(name, span, is_required=False))
+        if operator == ":?" and not value:
+            self.unset.append(Unset(name, span, is_required=True))
         if no_operator:
             return str(len(value.encode() if self._flux else value)) if wants_length else value
         if operator in _DEFAULT_OPERATORS:
@@ -179,9 +204,10 @@ class _Expander:
         self._position = found.end()
         return found[0]
 
-    def _fault(self, problem: str) -> BadInput:
-        line = self._text.count("\n", 0, self._open_positions[-1]) + 1
-        return BadInput(f"the ${{...}} in line {line} of the text {problem}")
+    def _fault(self, problem: str) -> BadExpression:
+        opened = self._open_positions[-1]
+        line = self._text.count("\n", 0, opened) + 1
+        return BadExpression(f"the ${{...}} in line {line} of the text {problem}", (opened - len("${"), opened))
 
 
 def _change_case(value: str, operator: str) -> str:

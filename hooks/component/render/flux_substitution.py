@@ -12,8 +12,9 @@ from decimal import Decimal
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.parsing.errors import ParseFault
 from hooks.component.render import remedies
-from hooks.component.render.envsubst import UndefinedVariable, expand_as_flux
+from hooks.component.render.envsubst import BadExpression, UndefinedVariable, expand_as_flux
 from hooks.component.render.fault import BadInput
+from hooks.component.render.file_finder import FileFinder
 from hooks.component.render.helm.engine import as_yaml
 from hooks.component.render.parser import parse
 from hooks.component.render.substitution import has_opted_out
@@ -21,7 +22,9 @@ from hooks.component.render.substitution import has_opted_out
 _VARIABLE_NAME = re.compile(r"[_a-zA-Z][_a-zA-Z0-9]*")
 
 
-def substitute_as_flux(objects: list[Raw], variables: Mapping[str, str], secrets: list[str]) -> list[Raw]:
+def substitute_as_flux(
+    objects: list[Raw], variables: Mapping[str, str], secrets: list[str], finder: FileFinder | None = None
+) -> list[Raw]:
     """Returns the objects with all expressions expanded, or unchanged if there is no variable. Raises BadInput.
 
     It adds the values that it has changed to `secrets`, because the redactor knows only the originals.
@@ -36,11 +39,11 @@ def substitute_as_flux(objects: list[Raw], variables: Mapping[str, str], secrets
     secrets += [values[name] for name, value in variables.items() if "\n" in value.strip("\n")]
     pending = {index: obj for index, obj in enabled.items() if "$" in json.dumps(obj)}
     for (index, obj), text in zip(pending.items(), as_yaml(list(pending.values())), strict=True):
-        enabled[index] = _substitute_object(obj, text, values)
+        enabled[index] = _substitute_object(obj, text, values, finder or FileFinder({}))
     return [_with_rounded_integers(enabled[index]) if index in enabled else obj for index, obj in enumerate(objects)]
 
 
-def _substitute_object(obj: Raw, text: str, values: Mapping[str, str]) -> Raw:
+def _substitute_object(obj: Raw, text: str, values: Mapping[str, str], finder: FileFinder) -> Raw:
     """Expands one object. Errors name the object as it was before, so that they contain no value of a variable."""
     subject = f"spec.postBuild: {obj.get('kind')} {dig(obj, 'metadata', 'name')}"
     try:
@@ -50,10 +53,12 @@ def _substitute_object(obj: Raw, text: str, values: Mapping[str, str]) -> Raw:
         variable = "a variable" if obj.get("kind") == "Secret" else f"the variable {fault.name}"
         advice = "set it (an empty value is allowed), or give it a default"
         raise BadInput(
-            f"{subject} uses {variable}, which is not set: {advice}", remedy=remedies.ESCAPE_VARIABLE
+            f"{finder.prefix(text, fault.span, obj)}{subject} uses {variable}, which is not set: {advice}",
+            remedy=remedies.ESCAPE_VARIABLE,
         ) from None
-    except BadInput as fault:
-        raise BadInput(f"{subject}, written as YAML: {fault}", remedy=remedies.ESCAPE_VARIABLE) from None
+    except BadExpression as fault:
+        place = finder.prefix(text, fault.span, obj)
+        raise BadInput(f"{place}{subject}, written as YAML: {fault}", remedy=remedies.ESCAPE_VARIABLE) from None
     if isinstance(result, ParseFault):
         advice = "include quotes in the variable's value, because it is inserted into the YAML as is"
         raise BadInput(f"{subject} is not valid YAML after the substitution ({result.text}): {advice}")

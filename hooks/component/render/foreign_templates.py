@@ -5,7 +5,6 @@ Many of them are valid Go templates that print no missing value: a block vanishe
 
 import re
 
-from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.errors import ParseFault
 from hooks.common.parsing.splitting import split_documents
 from hooks.common.parsing.text import normalize_text
@@ -32,43 +31,38 @@ _OWN_ACTION = re.compile(
     r"|\A-?\s*(?:if|with)\s+(?:not\s+)?\.[a-z]"  # most other programs have fields that begin in upper case
     r'|\A-?\s*""\s*-?\Z'  # only a string, which is how braces are escaped
 )
+_FIELD = re.compile(r"\.(?!\d)")
+_FUNCTION = re.compile(r"(?<![\w$])(?!(?:define|template|block|end)\b)[a-z]\w+")
 _NO_VALUE = "<no value>"
 """The engine removes this text, even if the file itself has it."""
 
 
-def is_foreign_template(path: str, text: str, *, expects_templates: bool) -> bool:
-    """Says whether to warn about a file that was rendered as a template.
+def find_foreign_actions(path: str, text: str, *, expects_templates: bool) -> list[int]:
+    """Returns the offsets at which a file that is rendered as a template has the templates of another program.
 
     `expects_templates` says that the folder has values or a configuration. Otherwise the file itself must show that it
     was written for the operator.
     """
-    without_strings = _ACTION.sub(_empty_strings, text)
-    if _KNOWN_PHRASE.search(without_strings) or _NO_VALUE in without_strings:
+    without_strings = _ACTION.sub(_blank_strings, text)
+    actions = list(_ACTION.finditer(without_strings))
+    phrases = [found.end() for found in _KNOWN_PHRASE.finditer(without_strings)]
+    offsets = {without_strings.rindex("{{", 0, end) for end in phrases}
+    offsets.update(found.start() for found in re.finditer(_NO_VALUE, without_strings))
+    if not (expects_templates or _is_own_template(path, text, [action[1] for action in actions])):
+        offsets.update(action.start() for action in actions)
+    return sorted(offsets)
+
+
+def _is_own_template(path: str, text: str, actions: list[str]) -> bool:
+    """A template that only computes is ours too, because that of another program reads the data of that program."""
+    only_computes = any(map(_FUNCTION.search, actions)) and not any(map(_FIELD.search, actions))
+    if not _OTHER_PROGRAM.search(text) and (only_computes or any(map(_OWN_ACTION.search, actions))):
         return True
-    if expects_templates:
-        return False
-    if not _OTHER_PROGRAM.search(text) and any(map(_OWN_ACTION.search, _ACTION.findall(without_strings))):
-        return False
+    documents = (document for _, document in split_documents(normalize_text(text)))
     is_yaml = path.endswith((*MANIFEST_SUFFIXES, *KUSTOMIZATION_FILES))
-    return not is_yaml or _parse_all(text) is not None
+    return is_yaml and any(isinstance(parse(document), ParseFault) for document in documents)
 
 
-def differs_only_in_comments(template: str, rendered: str) -> bool:
-    documents = _parse_all(template)
-    return documents is not None and documents == _parse_all(rendered)
-
-
-def _empty_strings(action: re.Match[str]) -> str:
-    """Removes the text of the strings in an action, so that escaped templates are not taken for real ones."""
-    return _STRING.sub('""', action[0])
-
-
-def _parse_all(text: str) -> list[Raw] | None:
-    """Returns the documents, or None if the text is not valid YAML."""
-    documents = []
-    for _, document in split_documents(normalize_text(text)):
-        parsed = parse(document)
-        if isinstance(parsed, ParseFault):
-            return None
-        documents.append(parsed)
-    return documents
+def _blank_strings(action: re.Match[str]) -> str:
+    """Overwrites the text of the strings in an action, so that escaped templates are not taken for real ones."""
+    return _STRING.sub(lambda string: '""'.ljust(len(string[0])), action[0])

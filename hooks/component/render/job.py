@@ -167,6 +167,8 @@ class RenderContext:
         self.crds: list[str] | None = None
         self.notes = ""
         self.warnings: set[TextWarning] = set()
+        self.suspects: set[TextWarning] = set()
+        """The warnings about templates, before it is known which objects they concern."""
         self.retry_after: float | None = None
         """The seconds that a template has passed to `failRetriable`."""
         self.secrets: list[str] = []
@@ -188,10 +190,11 @@ class RenderContext:
             raise BadInput(error)
         return value
 
-    def has_found_data(self) -> bool:
-        """Whether a lookup has found a Secret or a ConfigMap."""
+    def found_data(self) -> list[Any]:
+        """Returns the Secrets and ConfigMaps that lookups have found, and the lists of them."""
         lookups = (query for query in self.queries if query[0] in ("object", "list"))
-        return any(query[2] in ("Secret", "ConfigMap") and self._answers[query][0] for query in lookups)
+        answers = (self._answers.get(query) for query in lookups if query[2] in ("Secret", "ConfigMap"))
+        return [answer[0] for answer in answers if answer and answer[0]]
 
     def expire_at(self, time: float) -> None:
         self.expires = min(time, self.expires or time)

@@ -7,6 +7,7 @@ import marshal
 import posixpath
 import re
 from collections.abc import Callable, Mapping, Sequence
+from copy import copy
 from functools import cache, partial
 from hashlib import sha256
 from typing import Any
@@ -20,6 +21,7 @@ from hooks.component.render.argo_hooks import with_argo_phases
 from hooks.component.render.decoy import DecoyContext, disguise_decrypted, disguise_files, disguise_job
 from hooks.component.render.documents import read_values
 from hooks.component.render.fault import BadInput
+from hooks.component.render.file_finder import FileFinder
 from hooks.component.render.files import apply_ignore_file, files_below
 from hooks.component.render.flux_substitution import substitute_as_flux
 from hooks.component.render.framing import MAX_REPLY_BYTES
@@ -28,17 +30,21 @@ from hooks.component.render.generated.fields import words_of
 from hooks.component.render.generated.keeping import MAX_CALLS, Kept, Render, Templates, describe_values, keep_values
 from hooks.component.render.generated.namespaces import NamespaceSpelling
 from hooks.component.render.generated.seeds import Drawn, Seeds
+from hooks.component.render.generated.supplied import with_unsupplied
 from hooks.component.render.generated.trials import TrialBudget
 from hooks.component.render.helm.charts import chart_files, find_pending_apis, render_chart
 from hooks.component.render.helm.engine import HelmEngine
 from hooks.component.render.job import AskServer, Checks, RenderContext, RenderJob, values_digest
 from hooks.component.render.kustomize_paths import UsedFiles
 from hooks.component.render.manifest_files import suggest_folder
+from hooks.component.render.password_text import find_unrendered_calls
 from hooks.component.render.renewal import renew_triggers
 from hooks.component.render.sops.ciphertext_check import check_objects_decrypted, check_values_decrypted
-from hooks.component.render.substitution import find_double_dollars, substitute
+from hooks.component.render.substitution import substitute
 from hooks.component.render.templates import IGNORE_FILE, FolderRenderer
+from hooks.component.render.text_markers import Markers, find_affected_objects, without_broken_documents
 from hooks.component.render.text_warnings import TextWarning
+from hooks.component.render.variable_warnings import find_variable_warnings, follow_patches
 
 MAX_FAULT_LENGTH = 2000
 _LITERAL_LIST = re.compile(rb'\b(?:list|tuple)((?: +"[^"\n]*")+)')
@@ -95,9 +101,8 @@ def _render_objects(
         return found
 
     def render(job: RenderJob, seeds: Seeds) -> list[dict[str, Any]]:
-        context.seeds = seeds
-        objects = _render_once(job, used_files if is_chart else None, values, context, engine, load)
-        warnings_by_render[id(objects)] = context.warnings
+        objects = _render_once(job, used_files if is_chart else None, values, seeds, context, engine, load)
+        context_by_render[id(objects)] = copy(context)
         budget.note_render()
         return objects
 
@@ -106,7 +111,7 @@ def _render_objects(
         return Kept(render(job, seeds), seeds)
 
     # The number of trial renders depends on the time that is left, so their warnings must not reach the status.
-    warnings_by_render: dict[int, set[TextWarning]] = {}
+    context_by_render: dict[int, RenderContext] = {}
     stored = read_table(job.calls or {})
     plain = decrypt(dict(job.values_files))
     values = combine_values(job, [(path, plain[path]) for path, _ in job.values_files])
@@ -135,13 +140,14 @@ def _render_objects(
             budget.allows_trial,
             words,
             input_words=cache(partial(_input_words, job, words, used_files)),
-            has_found_data=context.has_found_data(),
+            has_found_data=bool(context.found_data()),
         )
         kept = keep_values(kept, templates, stored, dict(job.found_values))
     objects, drawn = _with_renewed_triggers(kept, partial(render, final_job), final_job.renewal)
-    context.warnings = warnings_by_render[id(kept.objects)]
+    context.warnings = _find_warnings(objects, final_job, values, context_by_render[id(objects)], engine, load)
     context.follows_operation = bool(drawn) or _mentions_operation(values, used_files)
-    context.generated = describe_values(kept, stored, drawn)
+    generated = describe_values(kept, stored, drawn)
+    context.generated = with_unsupplied(generated, objects, [values, job.variables, context.found_data()])
     _check_decrypted(objects, values, job)
     return objects
 
@@ -150,6 +156,22 @@ def _decrypt(job: RenderJob, context: RenderContext, files: Mapping[str, bytes])
     if job.decoy is not None:
         return sops.decrypt(disguise_files(files, job.decoy[2]), job.keys, replace=disguise_decrypted)
     return sops.decrypt(files, job.keys, context.secrets)
+
+
+def _find_warnings(
+    objects: list[dict[str, Any]],
+    job: RenderJob,
+    values: dict[str, Any],
+    real: RenderContext,
+    engine: HelmEngine,
+    load: Callable[..., Mapping[str, bytes]],
+) -> set[TextWarning]:
+    """Returns all warnings about the objects. `real` is the context as their render has left it."""
+
+    def render_marked(markers: Markers) -> list[dict[str, Any]]:
+        return _render_once(job, None, values, real.seeds.repeat(), copy(real), engine, load, markers)
+
+    return real.warnings.union(find_affected_objects(objects, real.suspects, render_marked) if real.suspects else ())
 
 
 def _check_decrypted(objects: list[dict[str, Any]], values: dict[str, Any], job: RenderJob) -> None:
@@ -172,18 +194,27 @@ def _render_once(
     job: RenderJob,
     chart: Mapping[str, bytes] | None,
     values: dict[str, Any],
+    seeds: Seeds,
     context: RenderContext,
     engine: HelmEngine,
     load: Callable[..., Mapping[str, bytes]],
+    markers: Markers | None = None,
 ) -> list[dict[str, Any]]:
     """Renders the chart, or else the folder, and applies `spec.postBuild`."""
+    context.seeds = seeds
     context.warnings = set()
     if chart is None:
-        objects, files = _render_folder(job, values, context, engine, load)
+        templates = FolderRenderer(job, context, engine, load, {}, [], {}, markers)
+        used = UsedFiles({}, set())
+        objects = _render_folder(templates, values, used)
+        context.suspects = set(templates.find_suspects(used))
+        files, verbatim_files = templates.find_sources(used), templates.find_verbatim(used)
     else:
         objects = render_chart(job, chart, values, context, engine)
         files = {posixpath.join(job.folder, path): content for path, content in chart.items()}
-    objects = _apply_post_build(objects, files, job, chart is not None, context)
+        verbatim_files = {}
+    objects = _apply_post_build(objects, FileFinder(files), job, chart is not None, context)
+    context.warnings.update(find_unrendered_calls(objects, verbatim_files))
     return with_argo_phases(objects, chart is not None) if job.argo_order else objects
 
 
@@ -228,21 +259,21 @@ def _with_renewed_triggers(kept: Kept, render: Render, renewal: int) -> tuple[li
 
 
 def _apply_post_build(
-    objects: list[dict[str, Any]], files: Mapping[str, bytes], job: RenderJob, is_chart: bool, context: RenderContext
+    objects: list[dict[str, Any]], finder: FileFinder, job: RenderJob, is_chart: bool, context: RenderContext
 ) -> list[dict[str, Any]]:
-    """`files` are those that the objects come from, so that a warning can name them."""
     if (is_chart or not job.flux_syntax) and (field := next(filter(job.changes.get, kustomize.BUILD_FIELDS), None)):
         advice = "a chart cannot use it: remove it" if is_chart else "that needs spec.postBuild.syntax: set it to Flux"
         raise BadInput(f"spec.postBuild.{field} is set, but {advice}")
     try:
         if job.flux_syntax:  # the build of a folder has applied the changes already
             changed = kustomize.apply_post_build(objects, job.changes, job.trace) if is_chart else objects
-            objects = substitute_as_flux(changed, job.variables, context.secrets)
-            if job.variables:
-                context.warnings.update(find_double_dollars(changed, files))
+            objects = substitute_as_flux(changed, job.variables, context.secrets, finder)
+            context.warnings.update(find_variable_warnings(changed, objects, job.variables, finder, flux=True))
         else:
-            substituted = substitute(objects, job.variables, files, context.warnings)
+            substituted = substitute(objects, job.variables, finder)
+            warnings = list(find_variable_warnings(objects, substituted, job.variables, finder, flux=False))
             objects = kustomize.apply_post_build(substituted, job.changes, job.trace)
+            context.warnings.update(follow_patches(warnings, substituted, objects))
     except BadInput:  # kustomize can quote a whole object, with its generated passwords
         fields = (obj.get(field) for obj in objects if obj.get("kind") == "Secret" for field in ("data", "stringData"))
         context.secrets += [str(value) for data in fields if isinstance(data, dict) for value in data.values()]
@@ -261,18 +292,13 @@ def _without_crds(objects: list[dict[str, Any]], names: list[str]) -> list[dict[
     ]
 
 
-def _render_folder(
-    job: RenderJob,
-    values: dict[str, Any],
-    context: RenderContext,
-    engine: HelmEngine,
-    load: Callable[..., Mapping[str, bytes]],
-) -> tuple[list[dict[str, Any]], dict[str, bytes]]:
-    """Returns the objects, and the rendered files that they were built from."""
-    templates = FolderRenderer(job, context, engine, load, {}, [], {})
-    used = UsedFiles({}, set())
+def _render_folder(templates: FolderRenderer, values: dict[str, Any], used: UsedFiles) -> list[dict[str, Any]]:
+    """Returns the objects, and adds the rendered files that they were built from to `used`."""
+    job = templates.job
     try:
         tree = templates.render(job.folder, job.files, values)
+        if templates.markers:
+            tree = without_broken_documents(tree)
         if job.flux_syntax:
             objects = kustomize.build_as_flux(tree, job.folder, templates.load_verbatim, job.changes, job.trace, used)
         else:
@@ -284,9 +310,8 @@ def _render_folder(
             ignore = posixpath.join(job.folder, IGNORE_FILE)
             raise BadInput(f"{fault}. List the files of other tools in {ignore}, or set spec.path") from None
         raise
-    context.blank = not objects and not templates.is_switched_off()
-    context.warnings.update(templates.find_warnings(used))
-    return objects, used.contents
+    templates.context.blank = not objects and not templates.is_switched_off()
+    return objects
 
 
 def _continue_operation(job: RenderJob, inputs: str | None) -> RenderJob:

@@ -284,5 +284,6 @@ def read_reply(reply: bytes) -> RenderResult | WorkerQuery:
     raise ValueError("no reply of a worker")
 
 
-def _read_warning(change: str, subject: str, line: int) -> TextWarning:
-    return TextWarning(Change(change), str(subject), int(line))
+def _read_warning(change: str, subject: str, line: int, variable: str, manifest: list[str]) -> TextWarning:
+    group, kind, namespace, name = map(str, manifest)
+    return TextWarning(Change(change), str(subject), int(line), str(variable), (group, kind, namespace, name))

@@ -10,8 +10,9 @@ ESCAPE_VARIABLE = Remedy(
 )
 SET_VARIABLE = Remedy(
     "set-variable",
-    "A manifest uses a variable that has neither a value nor a default, so it was replaced with an empty text.",
-    "Set each one in spec.postBuild.substitute, or with the option --substitute of deploy. An empty value is allowed",
+    "A manifest uses a variable that has neither a value nor a default.",
+    "If the variable is a script's own, write $${{NAME}}. Otherwise set it in spec.postBuild.substitute, or with the "
+    "option --substitute of deploy. If it may be empty, write ${{NAME:-}}",
 )
 KEEP_BRACES = Remedy(
     "keep-braces",
@@ -20,17 +21,28 @@ KEEP_BRACES = Remedy(
     '| default "" to it, or write {{{{"{{{{"}}}} for a literal {{{{. If your own templates only seem meant for '
     "another program, add an empty .component-config.yaml to the folder",
 )
+RENDER_TEMPLATES = Remedy(
+    "render-templates",
+    "A Secret has a random function such as `randAlphaNum` in a file that is not rendered as a template.",
+    "To generate the value, set spec.skipTemplates to false, or pass --templates to deploy. If the text is meant for "
+    "another program, write it in base64, in the Secret's data",
+)
 KEEP_BACKSLASHES = Remedy(
     "keep-backslashes",
     "Substitution has removed the backslash before a slash or before another backslash.",
-    "To keep the backslashes, set spec.postBuild.syntax to Flux, or give the manifest the annotation "
-    f'{DISABLE_SUBSTITUTION}: "true"',
+    f'To keep the backslashes, give the manifest the annotation {DISABLE_SUBSTITUTION}: "true" if it needs no '
+    "variables. Otherwise move the text into a variable, or set spec.postBuild.syntax to Flux",
 )
 KEEP_DOLLARS = Remedy(
     "keep-dollars",
-    "Substitution has changed `$$` to `$`.",
-    f'To keep $$, give the manifest the annotation {DISABLE_SUBSTITUTION}: "true", or move the text into a variable. '
-    "If you mean a single $, write only one",
+    "Substitution has changed `$$` to `$` in what seems to be a password.",
+    "To keep $$, move the password into a variable, or write it in base64 in a Secret's data, or give the manifest "
+    f'the annotation {DISABLE_SUBSTITUTION}: "true". If you mean a single $, write only one, which needs no escape',
+)
+KEEP_GENERATING = Remedy(
+    "keep-generating",
+    "After a change, the manifests have other text in the place of a generated password or key.",
+    "To keep the generated values, undo that change. If it has added spec.profile, set spec.skipTemplates to false",
 )
 BUILD_DEPENDENCIES = Remedy(
     "build-dependencies",

@@ -21,7 +21,7 @@ from hooks.component.render.files import (
     is_inside,
     resolve_path,
 )
-from hooks.component.render.foreign_templates import differs_only_in_comments, is_foreign_template
+from hooks.component.render.foreign_templates import find_foreign_actions
 from hooks.component.render.helm.dialect import Dialect
 from hooks.component.render.helm.engine import BadTemplate, HelmEngine
 from hooks.component.render.helm.rewrite import DELIMITERS
@@ -29,6 +29,7 @@ from hooks.component.render.job import RenderContext, RenderJob
 from hooks.component.render.kustomize import with_kustomization
 from hooks.component.render.kustomize_paths import UsedFiles
 from hooks.component.render.manifest_files import MANIFEST_SUFFIXES, is_hidden, may_be_manifest
+from hooks.component.render.text_markers import Markers
 from hooks.component.render.text_warnings import Change, TextWarning
 
 CONFIG_FILE = ".component-config.yaml"
@@ -51,13 +52,11 @@ _TYPE_NAMES = {str: "a text", list: "a list of paths", dict: "an object"}
 class _Template(NamedTuple):
     """A file that has been rendered."""
 
-    name: str
-    """The name by which other templates include it."""
     origin: str
     """Its path in the source."""
     text: str
-    is_expected: bool
-    """Its folder has values or a configuration, so somebody has meant it to have templates."""
+    is_foreign: bool
+    """It seems to have templates for another program."""
     has_usual_delimiters: bool
     missing_line: int | None
     """The first line that has printed a missing value, or 0 if `tpl` has printed it."""
@@ -76,6 +75,8 @@ class FolderRenderer(NamedTuple):
     """Collects the folders that were rendered."""
     templates: dict[str, _Template]
     """Collects the files with actions, by the path of their result."""
+    markers: Markers | None = None
+    """If set, the result has a marker at each place with damaged text."""
 
     def load_verbatim(self, paths: Iterable[str]) -> Mapping[str, bytes]:
         """Loads files outside the rendered folders. Nothing says that they are meant as templates."""
@@ -89,27 +90,23 @@ class FolderRenderer(NamedTuple):
             for path, text in self.outputs.items()
         )
 
-    def find_warnings(self, used: UsedFiles) -> Iterator[TextWarning]:
-        """Yields at most one warning for each template whose text has reached the objects."""
-        callers = "\n".join(template.text for path, template in self.templates.items() if path in used.contents)
+    def find_suspects(self, used: UsedFiles) -> Iterator[TextWarning]:
+        """Yields the files whose text may be damaged. The warnings name no object yet."""
         for path, template in self.templates.items():
-            if path not in used.contents:
-                is_helper = re.search(r"\bdefine\s+[\"`]", template.text) or template.name in callers
-                if is_helper and template.missing_line is not None:
-                    yield TextWarning(Change.MISSING_VALUE, template.origin, template.missing_line)
-                continue
             if template.missing_line is not None:
-                warning = TextWarning(Change.MISSING_VALUE, template.origin, template.missing_line)
-            elif template.has_usual_delimiters and is_foreign_template(
-                path, template.text, expects_templates=template.is_expected
-            ):
-                warning = TextWarning(Change.FOREIGN_TEMPLATE, template.origin)
-            else:
-                continue
-            if path in used.generator_inputs or not differs_only_in_comments(
-                template.text, as_text(used.contents[path])
-            ):
-                yield warning
+                yield TextWarning(Change.MISSING_VALUE, template.origin, template.missing_line)
+            if template.is_foreign and path in used.contents:
+                yield TextWarning(Change.FOREIGN_TEMPLATE, template.origin)
+
+    def find_sources(self, used: UsedFiles) -> dict[str, bytes]:
+        """Returns the files from which the objects were built, as they are in the source."""
+        plain = {path: content for path, content in used.contents.items() if path not in self.templates}
+        return plain | {template.origin: as_bytes(template.text) for template in self.templates.values()}
+
+    def find_verbatim(self, used: UsedFiles) -> dict[str, bytes]:
+        """Returns those of these files in which `{{` is ordinary text."""
+        rendered = {template.origin for template in self.templates.values() if template.has_usual_delimiters}
+        return {path: content for path, content in self.find_sources(used).items() if path not in rendered}
 
     def render(
         self, folder: str, files: Mapping[str, bytes], values: dict[str, Any], parents: tuple[str, ...] = ()
@@ -195,27 +192,36 @@ class FolderRenderer(NamedTuple):
         templated = {number: name for number, name in enumerate(names) if left.encode() in files[name]}
         if templated:
             right = config.get("rightTemplateDelimiter", DELIMITERS[1])
-            dialect = Dialect(self.job, self.context, readable, (left, right))
+            dialect = Dialect(
+                self.job, self.context, readable, (left, right), self.markers.add if self.markers else None
+            )
+            is_expected = bool(values) or CONFIG_FILE in readable
+            foreign: dict[str, list[int]] = {}
             chart = {"Chart.yaml": "{apiVersion: v2, name: folder, version: 1.0.0}", "templates/_names": ""}
             origins: dict[str, str] = {}
             for number, name in enumerate(names):
                 partial, quoted = f"templates/_{number}", json.dumps(name, ensure_ascii=False)
                 origins[partial] = posixpath.join(folder, name)
                 path = posixpath.relpath(f"/{origins[partial]}", f"/{self.job.folder}")  # stays if the folder moves
-                chart[partial] = _rewrite_within_limit(dialect, path, as_text(files[name]), origins[partial])
+                text = as_text(files[name])
+                if number in templated and left == DELIMITERS[0]:
+                    foreign[name] = find_foreign_actions(name.removesuffix(suffix), text, expects_templates=is_expected)
+                    text = self.markers.insert(origins[partial], text, foreign[name]) if self.markers else text
+                chart[partial] = _rewrite_within_limit(dialect, path, text, origins[partial])
                 chart["templates/_names"] += f'{{{{define {quoted}}}}}{{{{template "folder/{partial}" .}}}}{{{{end}}}}'
                 if number in templated:
                     chart[f"templates/{number}"] = f'{{{{template "folder/{partial}" .Values.AsMap}}}}'
             packed = {path: as_bytes(text) for path, text in chart.items()}
             texts = self.engine.render(packed, values, {}, dialect, origins.get)
-            is_expected = bool(values) or CONFIG_FILE in readable
             for number, name in templated.items():
                 origin, text = posixpath.join(folder, name), as_text(files[name])
                 result_path = posixpath.join(folder, name.removesuffix(suffix))
                 if _can_render_object(name.removesuffix(suffix), text, left):
                     self.outputs[result_path] = texts[f"templates/{number}"]
                 line = dialect.missing_values.get(origin)
-                self.templates[result_path] = _Template(name, origin, text, is_expected, left == DELIMITERS[0], line)
+                self.templates[result_path] = _Template(
+                    origin, text, bool(foreign.get(name)), left == DELIMITERS[0], line
+                )
             return {name: as_bytes(texts[f"templates/{number}"]) for number, name in templated.items()}
         return {}
 

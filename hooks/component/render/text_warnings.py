@@ -1,6 +1,7 @@
-"""The warnings about text that a render has changed, probably without the author's intent.
+"""The warnings about text that a render has probably damaged, such as a URL in which a password has become empty.
 
-The changes are those of SAP's operator, and sources may rely on them. So they are neither prevented nor an error.
+The changes are those of SAP's operator and of Flux, and running objects may rely on them. So a render only reports
+them, and `controllers.desired.damaged_text` decides whether the objects may be written.
 """
 
 from collections.abc import Iterable
@@ -8,17 +9,23 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from hooks.common.advice import Message
+from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.common.text import list_first
 from hooks.component.model.names import DISABLE_SUBSTITUTION
 from hooks.component.render import remedies
 
 MAX_SUBJECT_LENGTH = 150
 
+ManifestName = tuple[str, str, str, str]
+"""The API group, kind, Namespace and name of a rendered object. The Namespace is empty if the manifest has none."""
+
 
 class Change(StrEnum):
     MISSING_VALUE = "missing-value"
     FOREIGN_TEMPLATE = "foreign-template"
+    UNRENDERED_CALL = "unrendered-call"
     UNSET_VARIABLE = "unset-variable"
+    REQUIRED_VARIABLE = "required-variable"
     BACKSLASH = "backslash"
     DOUBLE_DOLLAR = "double-dollar"
 
@@ -28,16 +35,27 @@ class TextWarning(NamedTuple):
 
     change: Change
     subject: str
-    """The name of a variable, or the path of a file in the source, or else the kind and the name of an object."""
+    """The path of a file in the source, or else the kind and the name of the object."""
     line: int = 0
     """The line in the file, if it is known."""
+    variable: str = ""
+    manifest: ManifestName = ("", "", "", "")
+    """The object that has the text. It is empty until that is known."""
 
     @property
     def place(self) -> str:
         subject = self.subject
         if len(subject) > MAX_SUBJECT_LENGTH:
             subject = f"…{subject[-MAX_SUBJECT_LENGTH:]}"
-        return f"{subject}:{self.line}" if self.line else subject
+        place = f"{subject}:{self.line}" if self.line else subject
+        return f"{self.variable[:MAX_SUBJECT_LENGTH]} in {place}" if self.variable else place
+
+
+def manifest_name(obj: Raw) -> ManifestName:
+    """Works also for a manifest that is not valid."""
+    meta = dict_at(obj, "metadata")
+    group = str(obj.get("apiVersion")).rpartition("/")[0]
+    return group, str(obj.get("kind")), str(meta.get("namespace") or ""), str(meta.get("name"))
 
 
 _DESCRIPTIONS = {
@@ -49,7 +67,18 @@ _DESCRIPTIONS = {
         "Templates replaced text that seems meant for another program in {} (spec.skipTemplates turns templates off)",
         remedies.KEEP_BRACES,
     ),
-    Change.UNSET_VARIABLE: ("These variables are not set, and became an empty text: {}", remedies.SET_VARIABLE),
+    Change.UNRENDERED_CALL: (
+        "A random function in {} is not rendered, and became a password (spec.skipTemplates: false renders it)",
+        remedies.RENDER_TEMPLATES,
+    ),
+    Change.UNSET_VARIABLE: (
+        "These variables are not set, and became an empty text: {} (spec.postBuild.substitute sets them)",
+        remedies.SET_VARIABLE,
+    ),
+    Change.REQUIRED_VARIABLE: (
+        "These variables are required with :?, but have no value: {} (spec.postBuild.substitute sets them)",
+        remedies.SET_VARIABLE,
+    ),
     Change.BACKSLASH: (
         "Substitution removed backslashes in {} (spec.postBuild.syntax: Flux keeps them)",
         remedies.KEEP_BACKSLASHES,
@@ -67,6 +96,6 @@ def describe_warnings(warnings: Iterable[TextWarning]) -> Message:
     ordered = sorted(warnings)
     parts = []
     for change, (cause, remedy) in _DESCRIPTIONS.items():
-        if places := [warning.place for warning in ordered if warning.change is change]:
-            parts.append(Message(cause.format(list_first(places)), (remedy.advise(),)))
+        if places := dict.fromkeys(warning.place for warning in ordered if warning.change is change):
+            parts.append(Message(cause.format(list_first(list(places))), (remedy.advise(),)))
     return Message.join(parts, ". ")

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import asyncio
 import json
+import re
 import tempfile
+from base64 import b64decode, b64encode
 from pathlib import Path
 
 import pytest
@@ -17,7 +19,15 @@ from hooks.common.advice.remedies import CONFIRM as REVIEW
 from hooks.component.model import remedies
 from hooks.component.model.names import APPLY_ORDER, DISABLE_SUBSTITUTION, PRUNE, ROLLBACK
 from hooks.component.names import KEY_SECRET, NAMESPACE
-from hooks.component.render.remedies import ESCAPE_VARIABLE, KEEP_BACKSLASHES, KEEP_BRACES, KEEP_DOLLARS, SET_VARIABLE
+from hooks.component.render.remedies import (
+    ESCAPE_VARIABLE,
+    KEEP_BACKSLASHES,
+    KEEP_BRACES,
+    KEEP_DOLLARS,
+    KEEP_GENERATING,
+    RENDER_TEMPLATES,
+    SET_VARIABLE,
+)
 from hooks.fakes.kubernetes import kubeconfig
 from tests.advice.catalog import REPO_ROOT
 from tests.advice.component import OTHER_CLUSTER, Row, as_cases
@@ -353,18 +363,58 @@ async def set_variable(problem: Problem) -> None:
     await problem.user.patch("Component", "app", {"spec": {"postBuild": {"substitute": {"b": "2"}}}})
 
 
-def changed_text(text: str):
+def changed_text(text: str, syntax: str = "SAP"):
     """Returns a step that deploys the ConfigMap `a` with this text, as a plain manifest and with a variable."""
 
     async def deploy(problem: Problem) -> None:
         problem.has_chart = False
-        await problem.deploy(config_map("a", text=text), postBuild={"substitute": {"a": "1"}})
+        await problem.deploy(config_map("a", text=text), postBuild={"substitute": {"a": "1"}, "syntax": syntax})
 
     return deploy
 
 
+def moves_into_variable(text: str):
+    async def move(problem: Problem) -> None:
+        await problem.user.patch("Component", "app", {"spec": {"postBuild": {"substitute": {"b": text}}}})
+        await problem.set_manifests(config_map("a", text="${b}"))
+
+    return move
+
+
+def password_secret(word: str, field: str = "stringData") -> str:
+    return json.dumps({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "data"}, field: {"word": word}})
+
+
+def encoded_password(word: str):
+    return publishes(password_secret(b64encode(word.encode()).decode(), "data"))
+
+
+def has_password(pattern: str):
+    async def solved(problem: Problem) -> bool:
+        live = await problem.user.get("Secret", "data")
+        word = b64decode(live["data"]["word"]).decode() if live else ""
+        return await problem.is_ready() and bool(re.fullmatch(pattern, word))
+
+    return solved
+
+
+async def dollars_in_secret(problem: Problem) -> None:
+    await problem.deploy(password_secret("pa$$w0rd"), postBuild={"substitute": {"a": "1"}})
+
+
+async def unrendered_password(problem: Problem) -> None:
+    problem.has_chart = False
+    await problem.deploy(password_secret("{{ randAlpha 9 }}"), skipTemplates=True)
+
+
+async def profile_over_a_password(problem: Problem) -> None:
+    problem.has_chart = False
+    await problem.install(password_secret("{{ randAlpha 9 }}"))
+    await problem.edit({"spec": {"profile": "recommended-v1"}})
+
+
 def sets(**spec: object):
-    return lambda problem: problem.user.patch("Component", "app", {"spec": spec})
+    return lambda problem: problem.edit({"spec": spec})
 
 
 def excludes_from_substitution(text: str):
@@ -769,6 +819,12 @@ CASES = as_cases(  # each row: remedy, what produces the problem, what the advic
             publishes(with_metadata(config_map("a", text="${!x}"), **{DISABLE_SUBSTITUTION: "true"})),
         ),
         Row(SET_VARIABLE, forgotten_variable, set_variable, has_text("1.2")),
+        Row(SET_VARIABLE, forgotten_variable, publishes(config_map("a", text="${a}.$${b}")), has_text("1.${b}")),
+        Row(SET_VARIABLE, forgotten_variable, publishes(config_map("a", text="${a}.${b:-}")), has_text("1.")),
+        Row(SET_VARIABLE, changed_text("v${b:?is missing}", "Flux"), set_variable, has_text("v2")),
+        Row(RENDER_TEMPLATES, unrendered_password, sets(skipTemplates=False), has_password(r"\w{9}")),
+        Row(RENDER_TEMPLATES, unrendered_password, encoded_password("{{ uuidv4 }}"), has_password("{{ uuidv4 }}")),
+        Row(KEEP_GENERATING, profile_over_a_password, sets(skipTemplates=False), has_password(r"\w{9}")),
         Row(KEEP_BRACES, changed_text("a{{ .b }}"), sets(skipTemplates=True), has_text("a{{ .b }}")),
         Row(KEEP_BRACES, changed_text("a{{ .b }}"), sets(values={"b": "c"}), has_text("ac")),
         Row(
@@ -785,8 +841,17 @@ CASES = as_cases(  # each row: remedy, what produces the problem, what the advic
         ),
         Row(KEEP_BACKSLASHES, changed_text(r"a\/b"), sets(postBuild={"syntax": "Flux"}), has_text(r"a\/b")),
         Row(KEEP_BACKSLASHES, changed_text(r"a\/b"), excludes_from_substitution(r"a\/b"), has_text(r"a\/b")),
-        Row(KEEP_DOLLARS, changed_text("a$$b"), excludes_from_substitution("a$$b"), has_text("a$$b")),
-        Row(KEEP_DOLLARS, changed_text("a$$b"), publishes(config_map("a", text="a$b")), has_text("a$b")),
+        Row(KEEP_BACKSLASHES, changed_text(r"a\/b"), moves_into_variable(r"a\/b"), has_text(r"a\/b")),
+        Row(KEEP_DOLLARS, dollars_in_secret, encoded_password("pa$$w0rd"), has_password(r"pa\$\$w0rd")),
+        *(
+            Row(KEEP_DOLLARS, changed_text("password=a$$b", syntax), step, has_text(result))
+            for syntax in ("SAP", "Flux")
+            for step, result in (
+                (excludes_from_substitution("password=a$$b"), "password=a$$b"),
+                (moves_into_variable("password=a$$b"), "password=a$$b"),
+                (publishes(config_map("a", text="password=a$b")), "password=a$b"),
+            )
+        ),
         Row(remedies.RESTORE_FILES, empty_source, publishes(VOLUME)),
         Row(remedies.RESTORE_CLAIM, dropped_claim, publishes(VOLUME, workload("db", pod_mounting("files")))),
         Row(remedies.RETRY_UPGRADE, rolled_back_in_an_outage, ends_the_outage, has_text("new")),

@@ -137,12 +137,12 @@ async def test_deploy_replaces_a_blueprint_that_was_deleted_by_mistake(user):
 
 
 async def test_templates_become_plain_text_only_on_request(user):
-    password = config_map("a", text="{{ randAlpha 8 }}")
-    await deploy(user, password)
+    template = config_map("a", text="{{ name }}")
+    await deploy(user, template)
     with pytest.raises(DeployError, match="--no-templates"):
-        await deploy(user, password, literal=True)
-    await deploy(user, password, literal=True, is_mode_explicit=True)
-    assert await config_map_text(user, "a") == "{{ randAlpha 8 }}"
+        await deploy(user, template, literal=True)
+    await deploy(user, template, literal=True, is_mode_explicit=True)
+    assert await config_map_text(user, "a") == "{{ name }}"
 
 
 async def test_deploy_does_not_wait_for_a_version_that_somebody_has_rolled_back(user):

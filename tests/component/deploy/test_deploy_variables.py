@@ -22,9 +22,10 @@ async def test_a_later_run_keeps_the_other_variables_and_the_rest_of_post_build(
     assert live["metadata"]["labels"]["team"] == "shop"
 
 
-async def test_a_forgotten_variable_is_named_until_it_is_set(user, capsys):
-    assert await deploy(user, FILES, "--substitute", "APP=api") == 0
-    assert "became an empty text: DOMAIN. Set each one" in capsys.readouterr().out
+async def test_a_forgotten_variable_stops_the_deployment_until_it_is_set(user, capsys):
+    assert await deploy(user, FILES, "--substitute", "APP=api") == 1
+    assert "became an empty text: DOMAIN in 0.yaml:1" in "".join(capsys.readouterr())
+    assert await user.get("ConfigMap", "a") is None
     assert await deploy(user, FILES, "--substitute", "DOMAIN=") == 0
     assert capsys.readouterr().out.endswith("All objects are ready (1)\n")
 

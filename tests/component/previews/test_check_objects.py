@@ -174,7 +174,7 @@ def test_with_several_clusters_findings_and_objects_name_their_cluster(run_check
         files[f"clusters/{cluster}/variables.yaml"] = config_map("cluster", f"{variable}: example.org")
     arguments = ("clusters/eu", "clusters/us", "--files=.")
     (error,), _ = run_check(files, *arguments)
-    assert re.fullmatch(r"base/web.yaml:.* the variable HOST, which is not set: .* \(in clusters/us\)", error)
+    assert re.fullmatch(r"apps/a.yaml:7: .* the variable HOST, which is not set: .* \(in clusters/us\)", error)
     printed = print_objects({}, *arguments)
     assert "# Source: Component default/web (in clusters/eu)\n" in printed.out
     assert printed.gaps == ["Component default/web is not rendered (in clusters/us)"]

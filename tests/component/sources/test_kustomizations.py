@@ -105,7 +105,7 @@ async def test_the_local_functions_describe_the_cluster_of_the_component(cluster
 
 @pytest.mark.component_scenario(39)
 async def test_variables_are_replaced(user) -> None:
-    text = "${A} ${B} ${B:=d} $${A} ${C}"
+    text = "${A} ${B:-} ${B:=d} $${A} ${C}"
     manifests = config_map("shown", text=text), config_map("script", text=text, disableSubstitution="true")
     await user.deploy(*manifests)
     await until_rendered_text(user, text)

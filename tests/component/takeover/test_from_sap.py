@@ -88,6 +88,18 @@ async def test_a_change_after_the_takeover_writes_only_the_affected_objects() ->
         await user.until_live("ConfigMap", "fixed", lambda live: live["data"]["text"] == "two")
 
 
+@pytest.mark.parametrize("is_taken_over", [False, True])
+@pytest.mark.parametrize(("text", "state"), [("hello${UNSET}", "Ready"), ("new${UNSET}", "Error")])
+async def test_damaged_text_is_kept_if_saps_operator_has_applied_it(is_taken_over, text, state) -> None:
+    async with observing_saps_component() as (cluster, user):
+        if is_taken_over:
+            await leave_observe_mode(cluster)
+        await user.patch(*APP, {"spec": {"values": {"text": text}, "postBuild": {"substitute": {"A": "a"}}}})
+        await leave_observe_mode(cluster)
+        await user.until_status(state, "UNSET in ConfigMap shown")
+        assert (await user.live("ConfigMap", "shown"))["data"]["text"] == "hello"
+
+
 async def test_the_digests_of_saps_operator_are_kept_if_the_first_pass_fails() -> None:
     async with observing_saps_component() as (cluster, user):
         await user.delete("Secret", "values")

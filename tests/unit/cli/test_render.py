@@ -129,5 +129,7 @@ def test_without_the_extra_the_command_says_what_to_install():  # the extra `com
 def test_a_variable_that_is_not_set_is_named(tmp_path, capsys):
     manifest = component(postBuild={"substitute": {"OTHER": "x"}})
     write_files(tmp_path, chart(a=config_map_template('"${DOMAIN}"')) | {"component.json": json.dumps(manifest)})
-    assert main(["render", "-f", str(tmp_path / "component.json"), "--files", str(tmp_path)]) == 0
-    assert "became an empty text: DOMAIN" in capsys.readouterr().err
+    assert main(["render", "-f", str(tmp_path / "component.json"), "--files", str(tmp_path)]) == 1
+    output = capsys.readouterr()
+    assert "became an empty text: DOMAIN in templates/a.yaml:5" in output.err
+    assert not output.out

@@ -47,7 +47,6 @@ from hooks.component.render.fault import BadInput
 from hooks.component.render.files import is_inside, read_values_files
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.renderer import Renderer
-from hooks.component.render.text_warnings import describe_warnings
 from hooks.component.sources.blueprints import blueprint_of
 from hooks.component.sources.secrets import referenced_objects
 
@@ -272,8 +271,7 @@ class RepositoryReader:
         self.rendered.add(component.key)
         origin = FileOrigin(path_of_component(component.raw), component)
         objects = [CheckedObject(raw, origin, Key.of(raw) in result.shared) for raw in result.objects]
-        warnings = (str(describe_warnings([warning])) for warning in result.warnings)
-        findings = [CheckFinding(Severity.WARNING, text, component) for text in warnings]
+        findings = []
         for kind in sorted(offline.cluster.assumed_kinds):
             text = f"it looks up an unknown kind, which fails in a cluster without that API: add --api-versions {kind}"
             findings.append(unchecked(text, component))

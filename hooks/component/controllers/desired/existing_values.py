@@ -81,10 +81,13 @@ async def read_existing_values(
     """Returns None if the render has the stored calls and the applied manifests, so that most passes read nothing."""
     generated = desired.rendered.generated
     records = {item.key: item for item in (*component.hooks, *component.status.inventory)}
-    names = {place.holder for position in generated.placed for place in generated.calls[position].places}
+    positions = (*generated.placed, *generated.unsupplied)
+    names = {place.holder for position in positions for place in generated.calls[position].places}
     names.update(holder_name(manifest) for manifest in desired.unhidden if manifest.get("kind") == "Secret")
     dependents = find_dependents(desired, names)
-    if generated.calls == release.private.calls and not generated.lost_by_helm:
+    # The name of an object from a generator of kustomize changes with its content, so only its manifest is compared.
+    unsupplied = {place.holder for position in generated.unsupplied for place in generated.calls[position].places}
+    if generated.calls == release.private.calls and not generated.lost_by_helm and unsupplied <= dependents.keys():
         dependents = {name: obj for name, obj in dependents.items() if _may_be_written(obj, records.get(obj.key))}
         if not dependents:
             return None

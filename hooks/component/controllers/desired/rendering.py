@@ -61,6 +61,7 @@ from hooks.component.model.status import ComponentStatus, Key, Operation, Operat
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import entry_folder, is_inside, read_values_files, select_path
 from hooks.component.render.generated.calls import plain_table
+from hooks.component.render.generated.namespaces import HolderName
 from hooks.component.render.job import RenderJob, SecretInputs
 from hooks.component.render.pool import SlowRenderError
 from hooks.component.render.process import RenderResult
@@ -110,6 +111,8 @@ class Desired(NamedTuple):
     """If generated values must be checked: the Helm hooks that are Secrets or ConfigMaps, running or not."""
     unhidden: Sequence[Raw] = ()
     """The manifests that the chart renders if its lookups see its own writes. Empty if no write is hidden."""
+    confirmed_holders: frozenset[HolderName] = frozenset()
+    """The objects whose generated values the user has agreed to replace with other text."""
 
     @property
     def running_hooks(self) -> dict[Key, Dependent]:
@@ -217,7 +220,8 @@ async def _with_other_hooks(
     has_tests = wants_tests(component.raw) and not component.spec.skipHooks
     has_new_calls = desired.private.calls != release.private.calls
     is_running = desired.operation.stage is not OperationStage.DONE
-    is_checked = desired.rendered.generated.placed and (is_running or has_new_calls)
+    generated = desired.rendered.generated
+    is_checked = (generated.placed or generated.unsupplied) and (is_running or has_new_calls)
     holders = [hook for hook in parts.hooks if hook["kind"] in ("Secret", "ConfigMap")] if is_checked else []
     if not (has_tests or holders):
         return desired

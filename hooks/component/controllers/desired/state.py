@@ -1,4 +1,4 @@
-"""Produces the render that a pass may apply: for the right operation, complete, and with the existing passwords."""
+"""Produces the render that a pass may apply: for the right operation, complete, undamaged, and with its passwords."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from types import MappingProxyType
 from hooks.common.deadline import Deadline
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.completeness import check_complete
+from hooks.component.controllers.desired.damaged_text import check_text
 from hooks.component.controllers.desired.existing_values import read_existing_values
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.own_objects import lookups_of
@@ -44,7 +45,7 @@ async def render_desired(
     deadline: Deadline,
     compared_as: Operation | None = None,
 ) -> Desired | Fault:
-    """Renders and validates the manifests. Refuses them if they may be incomplete, or would change passwords.
+    """Renders and validates the manifests. Refuses them if they may be incomplete or damaged, or change passwords.
 
     With `compared_as`, the templates see that operation. Such a result is only for a comparison, and is never applied.
     """
@@ -74,6 +75,8 @@ async def _render_checked(renders: _Renders, component: Component) -> Desired | 
     result = await renders.check_values(desired)
     if not isinstance(result, Desired):
         return result
+    if fault := await renders.check_text(result):  # the kept values decide whether an object changes
+        return fault
     return renders.with_result(result)._replace(seed_fingerprint=renders.seed.fingerprint)
 
 
@@ -230,7 +233,8 @@ class _Renders:
 
     async def check_values(self, desired: Desired) -> Desired | Question:
         component, release = self._component, self._release
-        if not (desired.rendered.generated.placed or desired.unhidden):
+        generated = desired.rendered.generated
+        if not (generated.placed or generated.unsupplied or desired.unhidden):
             return desired
         if not (self._ports.has_random_key() or release.private.calls):
             return desired  # a plan without the key cannot know the values, and would see a change in each
@@ -248,6 +252,10 @@ class _Renders:
         is_release_lost = component.status.release is not None and record is None
         keeper = ValueKeeper(component, stored, existing, is_release_lost)
         return await keeper.keep_or_ask(desired, partial(self._render, self._continued))
+
+    async def check_text(self, desired: Desired) -> Fault | None:
+        client = self._target.client
+        return await check_text(self._component, desired, self._release, client, self._ports, self._deadline)
 
     def _find_waiver(self) -> Reason | None:
         status = self._component.status

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked
 from hooks.common.kube_types.tool_keys import APP_INSTANCE, ARGO_INSTALLATION, MANAGED_BY, TOOL_KEYS
@@ -35,6 +36,7 @@ from hooks.component.model.messages import explain, join_messages
 from hooks.component.model.names import OWNER_ID, PREFIX
 from hooks.component.model.status import Key, Operation, OperationStage, Phase, Reason, State, Takeover
 from hooks.component.render.process import RenderResult
+from hooks.kube.dynamic import ClusterClient
 
 _TOOL_METADATA = TOOL_KEYS | {MANAGED_BY, ARGO_INSTALLATION}
 """The labels and annotations with which the tools mark their objects. A takeover removes them."""
@@ -100,6 +102,17 @@ def _restart_as_upgrade(operation: Operation) -> Outcome | None:
 
 
 async def _diff_update(dependent: Dependent, live: Raw, existing: NewDependents, rollout: Rollout) -> str:
+    """Describes the update of an object that the takeover writes."""
+    owner = existing.owner
+    must_skip = dependent.create_only or is_paused(live) or is_deleting(live) or uses_shared_crd(dependent, live, owner)
+    if must_skip or refuses_adoption(live, owner, dependent.adoption):  # the plan reports a conflict with another owner
+        return ""
+    return await describe_update(dependent, live, existing, rollout.client, rollout.deadline)
+
+
+async def describe_update(
+    dependent: Dependent, live: Raw, existing: NewDependents, client: ClusterClient, deadline: Deadline
+) -> str:
     """Describes how the update would change the object, without field values. Returns an empty text for no change.
 
     The values are left out, because the live object can contain passwords that the operator does not know, and so
@@ -107,21 +120,18 @@ async def _diff_update(dependent: Dependent, live: Raw, existing: NewDependents,
     """
     key, owner = dependent.key, existing.owner
     resource = existing.resources.find(key.group, key.kind, dependent.version)
-    must_skip = dependent.create_only or is_paused(live) or is_deleting(live) or uses_shared_crd(dependent, live, owner)
-    if must_skip or refuses_adoption(live, owner, dependent.adoption):  # the plan reports a conflict with another owner
-        return ""
     if resource is None or live["apiVersion"] != resource.api_version:
         return f"move {key} to the API version {dependent.version}"
-    kinds = await find_kinds({key: dependent}, {key: live}, existing.resources, rollout.client, rollout.deadline)
+    kinds = await find_kinds({key: dependent}, {key: live}, existing.resources, client, deadline)
     dependent = dependent._replace(instructions=kinds.instructions)
     update = without_fields_of_controllers(with_live_values(dependent, live), live)
     # As in the real update: a Job that has no label at all would get those of its template.
     meta = update.body["metadata"]
     labels = meta["labels"] | {OWNER_ID: owner.label}
     update = update._replace(body=update.body | {"metadata": meta | {"labels": labels}})
-    after = await try_update(update, live, resource, rollout.client, rollout.deadline)
+    after = await try_update(update, live, resource, client, deadline)
     if isinstance(after, Stale):
-        raise RequestFailed(KubeFailure(f"{key} changed during the takeover check"))
+        raise RequestFailed(KubeFailure(f"{key} changed during a dry run of its update"))
     if isinstance(after, KubeFailure) and after.permanent:
         return f"fail to update {key} ({one_line(after.text, _MAX_ERROR_LENGTH)})"
     marks = _TOOL_METADATA

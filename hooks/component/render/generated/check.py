@@ -4,7 +4,7 @@ The check does not know how the values were chosen. It recognises a value by its
 stored calls cannot tell, by the texts of the stored, the live and the proposed object.
 
 `moves` has the reasons for a move, and `Reason` those for a change. A value that the user supplies replaces a
-generated one without a question, because no call fills its place any more.
+generated one without a question (`supplied`), but the text of a file does not.
 """
 
 from collections import defaultdict
@@ -26,7 +26,7 @@ from hooks.component.render.generated.calls import (
     is_text_function,
 )
 from hooks.component.render.generated.layout import Layout, Places, find_interchangeable
-from hooks.component.render.generated.lines import find_changed_data, find_lost_values, has_result
+from hooks.component.render.generated.lines import find_changed_data, find_lost_values, has_result, is_replaced_by_text
 from hooks.component.render.generated.moves import MoveJudge, has_changed_section
 
 Texts = Mapping[str, str]
@@ -46,6 +46,8 @@ class Effect(Enum):
     """Its place gets the value of another call."""
     OVERWRITTEN = auto()
     """The object has a value that no stored call vouches for, and gets a generated one."""
+    NOT_GENERATED = auto()
+    """No call fills its place any more, and the place gets text that the user has not supplied as a value."""
     NOT_LOOKED_UP = auto()
     """The chart would keep the value if its lookup found the object."""
     UNKNOWN = auto()
@@ -118,10 +120,26 @@ def find_changes(
     """Returns all that a render does to existing values. `texts` has the render's fields in the objects with places."""
     comparison = _Comparison(stored, proposed, texts)
     changes = [*comparison.compare_calls(holders), *comparison.find_moved_texts(holders)]
+    unsupplied = [proposed.calls[position] for position in proposed.unsupplied]
     for holder in holders:
         changes += comparison.compare_texts(holder)
         changes += _compare_with_lookup(holder)
+        changes += _find_no_longer_generated(holder, unsupplied, texts)
     return list(dict.fromkeys(changes))
+
+
+def _find_no_longer_generated(holder: Holder, calls: Sequence[Call], texts: Mapping[Field, str]) -> Iterator[Change]:
+    """A random value in the metadata is a trigger or a part of a name, and no password."""
+    existing = holder.live or holder.stored
+    if existing is None or not holder.is_applied:
+        return
+    for call in calls:
+        for place in call.places:
+            if place.holder == holder.name and place.field in texts and "/metadata/" not in place.path:
+                old = existing.get(place.path, "")
+                new = holder.proposed.get(place.path, texts[place.field])
+                if old != new and is_replaced_by_text(call, place, old, new):
+                    yield Change(Effect.NOT_GENERATED, place)
 
 
 def _compare_with_lookup(holder: Holder) -> Iterator[Change]:

@@ -1,7 +1,9 @@
 """Reads the values at a place out of the texts of a field, and tells which of them a new text lacks."""
 
 import re
+from base64 import b64decode
 from collections.abc import Mapping
+from contextlib import suppress
 from textwrap import dedent
 
 from hooks.component.render.generated.calls import (
@@ -12,6 +14,7 @@ from hooks.component.render.generated.calls import (
     OWN,
     Call,
     Place,
+    is_text_function,
     result_digest,
 )
 
@@ -42,6 +45,33 @@ def has_result(call: Call, place: Place, text: str) -> bool:
     """Whether the text has the unchanged result of the call."""
     candidates = (*values_at(place, text), *_WORD.findall(text), *_private_keys(text))
     return any(_is_result(call, value) for value in candidates)
+
+
+def is_replaced_by_text(call: Call, place: Place, old: str, new: str) -> bool:
+    """Whether the new text has something else at the place of the call's result. Removing its line does not count.
+
+    A result that the template has transformed cannot be recognized, but the unrendered template can.
+    """
+    if _has_plain_or_encoded_result(call, place, new):
+        return False
+    if "{{" in new and "{{" not in old:
+        return True
+    label = place.label.rpartition(OTHER)[2]
+    old_lines, new_lines = ([line for line in text.strip().split("\n") if label in line] for text in (old, new))
+    is_whole_field = "\n" not in old.strip() or not is_text_function(call.function)
+    return _has_plain_or_encoded_result(call, place, old) and (is_whole_field or len(new_lines) >= len(old_lines))
+
+
+def _has_plain_or_encoded_result(call: Call, place: Place, text: str) -> bool:
+    decoded = map(decode_base64, values_at(place, text))
+    return has_result(call, place, text) or any(_is_result(call, value) for value in decoded)
+
+
+def decode_base64(text: str) -> str:
+    """Returns an empty text for anything else."""
+    with suppress(ValueError):
+        return b64decode(text, validate=True).decode()
+    return ""
 
 
 def values_at(place: Place, text: str) -> list[str]:

@@ -72,6 +72,10 @@ class Seeds:
         other._renewed, other._renewal = renewed, renewal
         return other
 
+    def repeat(self) -> "Seeds":
+        """Returns the seeds for another render with the same results, also for renewed calls."""
+        return self.again(self._renewed, self._renewal)
+
     def next_position(self, site: str, *, is_shared: bool) -> str:
         """Returns the position of a call. With `is_shared`, all executions at this site are the same call."""
         name = sha256(site.encode(errors="replace")).hexdigest()[:16]

@@ -20,6 +20,7 @@ from hooks.component.render.helm.gateway import CALL
 from hooks.component.render.helm.missing_values import MissingValueChecks
 from hooks.component.render.helm.rewrite import DELIMITERS, Replacement, rewrite
 from hooks.component.render.job import TRACE_FILE, RenderContext, RenderJob
+from hooks.component.render.text_warnings import Change, TextWarning
 
 SERVED_PREFIX = "served:"
 """Marks the API versions of the cluster. The library adds its own list to them, with versions that are long gone."""
@@ -72,7 +73,10 @@ helper got together with the context, as in `include "password" (dict "key" "adm
 
 
 class Dialect:
-    """The functions of one chart, or of one folder of templates, which can also read `files`."""
+    """The functions of one chart, or of one folder of templates, which can also read `files`.
+
+    With `mark`, a missing value prints the text that this function returns for it.
+    """
 
     def __init__(
         self,
@@ -80,7 +84,9 @@ class Dialect:
         context: RenderContext,
         files: Mapping[str, bytes] | None = None,
         delimiters: tuple[str, str] = DELIMITERS,
+        mark: Callable[[TextWarning], str] | None = None,
     ) -> None:
+        self._mark = mark
         self._delimiters = delimiters
         self._trace = job.trace
         self._context = context
@@ -153,9 +159,10 @@ class Dialect:
             return f'list "trace" {_quote(f"{origin}, line {line}")}{CALL}'
 
         def report_missing(line: int) -> str:
-            return f'list "missing" {_quote(origin)} {line if is_file else 0}{CALL}'
+            return self._report_missing(origin, line if is_file else 0)
 
-        checks = MissingValueChecks(report_missing) if check_values and self._delimiters[0] in text else None
+        has_checks = check_values and self._delimiters[0] in text
+        checks = MissingValueChecks(report_missing, once=self._mark is None) if has_checks else None
         is_traced = self._trace and is_file and bool(origin)
         if not (checks or is_traced or re.search(self._call_pattern, text)):
             return text
@@ -175,6 +182,12 @@ class Dialect:
 
     def _rewrite_text(self, text: str, origin: str) -> str:
         return self._rewrite(sha256(as_bytes(text)).hexdigest(), text, origin, bool(origin), is_file=False)
+
+    def _report_missing(self, origin: str, line: int) -> str:
+        """Returns the pipeline that runs when a template prints a missing value."""
+        if self._mark:
+            return _quote(self._mark(TextWarning(Change.MISSING_VALUE, origin, line)))
+        return f'list "missing" {_quote(origin)} {line}{CALL}'
 
     def _note_missing(self, origin: str, line: int) -> str:
         self.missing_values[origin] = min(line, self.missing_values.get(origin, line))

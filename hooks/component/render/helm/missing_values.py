@@ -9,8 +9,8 @@ from collections.abc import Callable, Iterator
 _BLOCKS = frozenset({"if", "with", "range"})
 _DEFINITIONS = frozenset({"define", "block"})
 _OTHER_KEYWORDS = frozenset({"else", "template", "break", "continue", "nil"})
-_FALLBACKS = frozenset({"default", "coalesce", "ternary", "and", "or"})
-"""An action with one of these functions has provided for a missing value."""
+_FALLBACKS = frozenset({"default", "coalesce", "ternary", "or"})
+"""An action with one of these functions has provided for a missing operand. Its fallback can still be missing."""
 _FORMATTERS = frozenset({"quote", "squote", "toString", "print", "printf", "println", "cat", "join", "urlquery"})
 """These functions turn a missing value into an empty text or `<nil>`. Others fail, or give a valid `null`."""
 _OPERAND = re.compile(r"\$[\w.]*|\.(?!\d)[\w.]*")
@@ -20,11 +20,12 @@ _DECLARATIONS = "$_printed := 0}}{{$_reported := false}}{{"
 class MissingValueChecks:
     """The checks of one template. `report` returns the pipeline that reports a line.
 
-    A report is slow, so each run of the template, or of a template that it defines, reports only once.
+    With `once`, each run of the template, or of a template that it defines, makes only one report, which may be slow.
     """
 
-    def __init__(self, report: Callable[[int], str]) -> None:
+    def __init__(self, report: Callable[[int], str], *, once: bool) -> None:
         self._report = report
+        self._once = once
         self._blocks: list[str] = []
         self._is_declared = [False]
         """For the template and each open definition: whether it has the variables of the checks already."""
@@ -44,9 +45,10 @@ class MissingValueChecks:
         if first in _BLOCKS:
             self._blocks.append(first)
             return self._declare() + action
-        if not words or first in _OTHER_KEYWORDS or "=" in words or _FALLBACKS.intersection(words):
+        if not words or first in _OTHER_KEYWORDS or "=" in words or "and" in words:
             return action
-        checks = (self._check(operand, line) for operand in ("$_printed", *_formatted_operands(tokens)))
+        operands = () if _FALLBACKS.intersection(words) else _formatted_operands(tokens)
+        checks = (self._check(operand, line) for operand in ("$_printed", *operands))
         return self._declare() + "}}{{".join((f"$_printed = {action}", *checks, "$_printed"))
 
     def _declare(self) -> str:
@@ -56,7 +58,7 @@ class MissingValueChecks:
 
     def _check(self, operand: str, line: int) -> str:
         condition = f'if and (not $_reported) (kindIs "invalid" {operand})'
-        return "}}{{".join((condition, "$_reported = true", self._report(line), "end"))
+        return "}}{{".join((condition, f"$_reported = {str(self._once).lower()}", self._report(line), "end"))
 
 
 def _formatted_operands(tokens: list[str]) -> Iterator[str]:

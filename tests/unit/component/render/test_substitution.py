@@ -6,16 +6,17 @@ import pytest
 
 from hooks.component.model.names import DISABLE_SUBSTITUTION
 from hooks.component.render.fault import BadInput
+from hooks.component.render.file_finder import FileFinder
 from hooks.component.render.parser import parse
 from hooks.component.render.substitution import substitute
 
 
 def with_variable(obj, value):
-    return substitute([obj], {"V": value}, {}, set())[0]
+    return substitute([obj], {"V": value}, FileFinder({}))[0]
 
 
 def test_without_variables_nothing_changes():
-    assert substitute([{"a": "${V} $$ ${"}], {}, {}, set()) == [{"a": "${V} $$ ${"}]
+    assert substitute([{"a": "${V} $$ ${"}], {}, FileFinder({})) == [{"a": "${V} $$ ${"}]
 
 
 @pytest.mark.parametrize(("annotation", "expected"), [("true", "${V}"), ("false", "x")])
@@ -81,20 +82,3 @@ def test_errors_name_object_and_field_but_no_value(item, problem):
     assert str(raised.value).startswith("spec.postBuild: Job a-${V}, spec.${V}[0]: ")
     assert problem in str(raised.value)
     assert "hunter2" not in str(raised.value)
-
-
-@pytest.mark.parametrize(
-    ("kind", "text", "expected"),
-    [
-        ("ConfigMap", "${A} ${B^^} ${A}", {"A", "B"}),
-        ("ConfigMap", "${V} ${EMPTY} ${A:=} $${B} $C", set()),
-        ("ConfigMap", "${A} ${V:-${B}} ${C:-${D}}", {"A", "D"}),
-        ("Secret", "pa${ssw}ord", {"a variable in Secret a"}),
-    ],
-)
-def test_the_variables_without_a_value_and_a_default_are_reported(kind, text, expected):
-    warnings = set()
-    substitute(
-        [{"kind": kind, "metadata": {"name": "a"}, "data": {"text": text}}], {"V": "x", "EMPTY": ""}, {}, warnings
-    )
-    assert {warning.subject for warning in warnings} == expected

@@ -70,6 +70,11 @@ def is_settled(item: Item) -> bool:
     return item.phase in (Phase.READY, Phase.COMPLETED)
 
 
+def is_run_of(item: Item, hook: Dependent) -> bool:
+    """Says whether the record is that of a run with exactly this manifest."""
+    return item.key == hook.key and _run_of(item).manifest == _short_digest(hook.body)
+
+
 def is_unfinished_post_hook(item: Item) -> bool:
     run = _run_of(item)
     return run.event.startswith("post-") and run.result is None

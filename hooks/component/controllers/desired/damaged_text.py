@@ -1,0 +1,131 @@
+"""Withholds a release that would write text which its render has probably damaged (`render.text_warnings`).
+
+An object that already has exactly this content is no obstacle. Its application may rely on the text, and refusing it
+would repair nothing. So that object is kept, repaired and restored as any other, until its content would change.
+"""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from hooks.common.deadline import Deadline
+from hooks.common.text import list_first
+from hooks.component.controllers.desired.rendering import Desired
+from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.stores.releases import Release
+from hooks.component.controllers.takeover.check import describe_update
+from hooks.component.engine.act.rollout import NewDependents
+from hooks.component.engine.decide.release.hook_steps import is_run_of
+from hooks.component.engine.observe.concurrency import gather_or_fail
+from hooks.component.engine.observe.kinds import read_owner_and_kinds
+from hooks.component.engine.observe.live import read_live_objects
+from hooks.component.engine.read.annotations import applied_digest
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.read.digest import digest
+from hooks.component.engine.read.helm_hooks import events_of, split_hooks
+from hooks.component.model.faults import Fault, refused
+from hooks.component.model.helm import ROLLBACK_EVENTS
+from hooks.component.model.messages import sentences
+from hooks.component.model.status import Item, Key, OperationStage, Phase
+from hooks.component.render.generated.fields import GENERATED_SUFFIX
+from hooks.component.render.text_warnings import Change, TextWarning, describe_warnings, manifest_name
+from hooks.kube.dynamic import ClusterClient
+
+
+def refuse_damaged_text(warnings: Sequence[TextWarning], written: Iterable[Key], namespace: str) -> Fault | None:
+    """Decides whether the warnings stop a release. `written` are the objects that it would create or change."""
+    concerned = _find_concerned(warnings, written, namespace)
+    if not concerned:
+        return None
+    found = sorted({warning for group in concerned.values() for warning in group})
+    cause = f"nothing is applied, because {list_first(list(map(str, concerned)))} would get damaged text"
+    details = dict.fromkeys(describe_warnings([warning]).cause for warning in found)
+    return refused(sentences(cause, describe_warnings(found)))._replace(details=tuple(details))
+
+
+def _find_concerned(
+    warnings: Sequence[TextWarning], keys: Iterable[Key], namespace: str
+) -> dict[Key, list[TextWarning]]:
+    """Returns the objects that have warnings. A manifest can lack its Namespace, or name one that its kind ignores."""
+    by_key: dict[Key, list[TextWarning]] = {}
+    for warning in warnings:
+        key = Key(*warning.manifest)
+        for possible in (key.namespace or namespace, ""):
+            by_key.setdefault(key._replace(namespace=possible), []).append(warning)
+    return {key: by_key[key] for key in keys if key in by_key}
+
+
+async def check_text(
+    component: Component, desired: Desired, release: Release, client: ClusterClient, ports: Ports, deadline: Deadline
+) -> Fault | None:
+    """Refuses the damaged objects and Helm hooks that are new or would change. At rest, it needs no request."""
+    warnings = list(_without_confirmed(desired))
+    if not warnings:
+        return None
+    is_running = desired.operation.stage is not OperationStage.DONE
+    hooks = [hook for group in desired.hooks.values() for hook in group] if is_running else []
+    objects = [obj for obj in desired.objects.values() if not obj.unmanaged]
+    concerned = _find_concerned(warnings, (obj.key for obj in (*objects, *hooks)), desired.namespace)
+
+    records = {item.key: item for item in component.status.inventory}
+    unknown = [obj for obj in objects if obj.key in concerned and not _was_applied(obj, records.get(obj.key))]
+    runs = component.hooks
+    unknown += (hook for hook in hooks if hook.key in concerned and not any(is_run_of(run, hook) for run in runs))
+    if _repeats_restored_release(component, desired, release):  # the backup may lack the objects themselves
+        unknown = [obj for obj in unknown if obj.key in records and not records[obj.key].is_unwritten]
+    changed = await _find_changed(component, unknown, client, ports, deadline) if unknown else []
+    if is_running:
+        changed += sorted(set(_find_rollback_hooks(component, desired)) - concerned.keys())
+    return refuse_damaged_text(warnings, changed, desired.namespace)
+
+
+def _without_confirmed(desired: Desired) -> Iterator[TextWarning]:
+    """The user is asked before an unrendered call replaces a password, and is not refused after the answer."""
+    for warning in desired.rendered.warnings:
+        _, kind, namespace, name = warning.manifest
+        is_confirmed = (kind, namespace, GENERATED_SUFFIX.sub("", name)) in desired.confirmed_holders
+        if not (is_confirmed and warning.change is Change.UNRENDERED_CALL):
+            yield warning
+
+
+def _was_applied(dependent: Dependent, record: Item | None) -> bool:
+    """A digest can end with that of the Component, which says nothing about the content."""
+    if record is None or record.phase is Phase.SCHEDULED_FOR_APPLICATION:
+        return False
+    recorded = record.standsFor or record.digest
+    return record.digest == dependent.digest or recorded.partition("@")[0] == digest(dependent.body)
+
+
+def _repeats_restored_release(component: Component, desired: Desired, release: Release) -> bool:
+    """Says whether the Component comes from a backup, and has the values and files of its stored release."""
+    is_restored = component.status.createdAt is not None
+    return is_restored and release.record is not None and release.record.operation.digest == desired.rendered.inputs
+
+
+async def _find_changed(
+    component: Component, dependents: Sequence[Dependent], client: ClusterClient, ports: Ports, deadline: Deadline
+) -> list[Key]:
+    """Returns the objects that are missing, or that an update would change. Another tool may have applied them."""
+    owner, resources = await read_owner_and_kinds(component, client, ports.kube, deadline)
+    by_key = {obj.key: obj for obj in dependents}
+    found = await read_live_objects((), by_key, owner, resources, client, deadline)
+    existing = NewDependents(by_key, found, owner, resources)
+
+    async def would_change(dependent: Dependent) -> bool:
+        live = found.get(dependent.key)
+        if live is None:
+            return True
+        has_digest = applied_digest(live) == dependent.digest
+        return not has_digest and bool(await describe_update(dependent, live, existing, client, deadline))
+
+    verdicts = await gather_or_fail(map(would_change, dependents))
+    return [obj.key for obj, is_changed in zip(dependents, verdicts, strict=True) if is_changed]
+
+
+def _find_rollback_hooks(component: Component, desired: Desired) -> Iterator[Key]:
+    """Yields the Helm hooks that the history stores. A rollback runs them without a render, and so without a check."""
+    if component.spec is None or component.spec.skipHooks or component.spec.rollback is None:
+        return
+    for hook in split_hooks(desired.rendered.objects, chart=desired.rendered.crds is not None).hooks:
+        if not events_of(hook).isdisjoint(ROLLBACK_EVENTS):
+            key = Key(*manifest_name(hook))
+            yield key._replace(namespace=key.namespace or desired.namespace)

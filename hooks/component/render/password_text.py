@@ -1,0 +1,112 @@
+"""Guesses which parts of an object's texts are passwords, and finds two kinds of damage in them.
+
+Elsewhere, the same text is usually intended: `$$` is the escape of Flux's users in scripts and relabel rules, and a
+random function can be part of a template for another program.
+"""
+
+import re
+from collections.abc import Iterator, Mapping
+from typing import Any, NamedTuple
+
+from hooks.common.kube_types.objects import Raw
+from hooks.component.render.file_finder import FileFinder, Span
+from hooks.component.render.generated.calls import is_secret_function
+from hooks.component.render.generated.fields import field_texts
+from hooks.component.render.helm import seeded_random
+from hooks.component.render.text_warnings import Change, TextWarning, manifest_name
+
+_SENSITIVE_NAME = (
+    r"(?:passw(?:or)?d[\w.-]{0,40}|pass|passphrase|pwd?|secret|token|credentials?|auth"
+    r"|(?:api|access|secret|auth|license|encryption|master|private)[-_.]?key)"
+)
+_PASSWORD_FIELD = re.compile(rf"{_SENSITIVE_NAME}\Z", re.IGNORECASE)
+_PASSWORD_IN_TEXT = re.compile(
+    rf"""(?:{_SENSITIVE_NAME}["']?[ \t]*(?:=>|[:=>])|password[ \t]|requirepass[ \t]|identified[ ]by[ ])
+        [ \t]*(?:"([^"\n]*)|'([^'\n]*)|(\S+))
+    |://[^\s/:]*:([^\s/]+)@""",
+    re.IGNORECASE | re.VERBOSE,
+)
+"""The value of a setting, of an option or of an XML element, or the password in a URL."""
+_INSIDE_WORD = re.compile(r"(?<![\w$])\w+\$\$(?!\d\b|[A-Z_]+\b)\w\S*")
+_ESCAPED_HASH = re.compile(r"\$\$(?:[156]|2[abxy]?|y|apr1|argon2\w+|scrypt|pbkdf2[\w-]*)\$\$")
+_ESCAPED_EXPRESSION = re.compile(r"\$\$(?:\{|\([\w./-]+[ )])")
+_ESCAPED_WORD = re.compile(r"""(?<![^\s"'=:/(>])\$\$(?:\(|(\w+)(?![^\s"'@:/,;)<{\\]))""")
+_VARIABLE_NAME = re.compile(r"\d|[A-Z]+|[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)+|__\w+")
+_RANDOM_FUNCTIONS = "|".join(filter(is_secret_function, seeded_random.FUNCTIONS))
+_RANDOM_CALL = re.compile(rf"\{{\{{[^{{}}\n]{{0,200}}?(?<![\w.$])({_RANDOM_FUNCTIONS})\b")
+
+
+class FieldText(NamedTuple):
+    """A key or a string of an object."""
+
+    text: str
+    name: str = ""
+    """The key that has the string, or else the name of its environment variable or of its option."""
+    is_in_secret: bool = False
+
+    @property
+    def is_one_line(self) -> bool:
+        return "\n" not in self.text.strip()
+
+    def find_passwords(self) -> Iterator[Span]:
+        is_secret_word = self.is_in_secret and len(self.text.split()) == 1
+        if is_secret_word or (self.is_one_line and _PASSWORD_FIELD.search(self.name)):
+            yield 0, len(self.text)
+        for found in _PASSWORD_IN_TEXT.finditer(self.text):
+            yield found.span(found.lastindex or 0)
+        if self.is_in_secret:
+            yield from (found.span() for found in _INSIDE_WORD.finditer(self.text))
+
+
+def read_fields(obj: Raw) -> Iterator[FieldText]:
+    for key, value in obj.items():
+        is_in_secret = obj.get("kind") == "Secret" and key in ("data", "stringData")
+        yield from (FieldText(text, name, is_in_secret) for name, text in _named_texts(value, key))
+
+
+def _named_texts(value: Any, name: str) -> Iterator[tuple[str, str]]:
+    if isinstance(value, str):
+        yield name, value
+    elif isinstance(value, dict):
+        for key, member in value.items():
+            yield "", key
+            yield from _named_texts(member, str(value.get("name", key)) if key == "value" else key)
+    elif isinstance(value, list):
+        for previous, item in zip([None, *value], value, strict=False):
+            follows_option = isinstance(previous, str) and re.fullmatch(r"--?[\w.-]+", previous)
+            yield from _named_texts(item, str(previous) if follows_option else name)
+
+
+def find_dollars_in_password(field: FieldText, offsets: list[int]) -> int | None:
+    """Returns the first of these offsets of `$$` that is probably a part of a password, and no deliberate escape."""
+    for start, end in field.find_passwords() if offsets else ():
+        if not _ESCAPED_HASH.search(field.text, start, end):
+            for offset in offsets:
+                if start <= offset < end and not _is_escape(field.text, offset):
+                    return offset
+    return None
+
+
+def _is_escape(text: str, offset: int) -> bool:
+    """Says whether the result is a variable or a command for another program, such as a shell."""
+    if _ESCAPED_EXPRESSION.match(text, offset):
+        return True
+    found = _ESCAPED_WORD.match(text, offset)
+    if found is None:
+        return False
+    name = found[1]
+    if name is None or _VARIABLE_NAME.fullmatch(name) or _PASSWORD_FIELD.search(name):
+        return True
+    return re.search(rf"(?<![\w$]){name}\b", text) is not None  # the script sets it
+
+
+def find_unrendered_calls(objects: list[Raw], verbatim_files: Mapping[str, bytes]) -> Iterator[TextWarning]:
+    """Yields the Secrets whose password would be the text of a template, which everybody knows."""
+    finder = FileFinder(verbatim_files)
+    for secret in (obj for obj in objects if obj.get("kind") == "Secret"):
+        decoded = (FieldText(text, path, path.startswith("/data/")) for path, text in field_texts(secret).items())
+        for field in (field for field in (*read_fields(secret), *decoded) if field.is_in_secret):
+            for call in _RANDOM_CALL.finditer(field.text):
+                is_password = field.is_one_line or any(a <= call.start() < b for a, b in field.find_passwords())
+                if is_password and (place := finder.find(field.text, call.span(1), secret)):
+                    yield TextWarning(Change.UNRENDERED_CALL, *place, manifest=manifest_name(secret))
