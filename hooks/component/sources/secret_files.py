@@ -28,6 +28,8 @@ DATA_KEY = "files"
 GUARD_PATH = "/needs an operator that knows spec.secretFilesDigest"
 """An entry of `spec.files`. An older operator refuses this path. It would otherwise prune the files' objects."""
 _FILES = TypeAdapter(dict[str, str])
+_KUSTOMIZATION = re.compile(r"(^|/)(kustomization\.ya?ml|Kustomization)$")
+_LITERAL = re.compile(rb"\w=(.+)")
 _MANIFEST = re.compile(rb"""\bmetadata["']?\s*:""")
 
 
@@ -69,6 +71,14 @@ async def read_secret_files(
 def sensitive_contents(encoded: Mapping[str, str]) -> tuple[bytes, ...]:
     """Returns the files whose values no message may show.
 
-    Manifests are left out: messages need their kinds and names, and their Secrets are known after the render.
+    Manifests are left out: messages need their kinds and names, and their Secrets are known after the render. Of a
+    kustomization, only the values of its literals count, because a plan must show its images and replicas.
     """
-    return tuple(content for content in map(b64decode, encoded.values()) if not _MANIFEST.search(content))
+    found: list[bytes] = []
+    for path, text in encoded.items():
+        content = b64decode(text)
+        if _KUSTOMIZATION.search(path):
+            found += _LITERAL.findall(content)
+        elif not _MANIFEST.search(content):
+            found.append(content)
+    return tuple(found)

@@ -101,3 +101,16 @@ async def test_neither_a_plan_nor_a_message_shows_the_content_of_secret_files(us
     assert await deploy(user, files_with("made-up", **failing)) == 1
     assert "(hidden)" in await user.message()
     assert "made-up" not in await text_readable_by_viewers(user)
+
+
+@pytest.mark.quick
+async def test_a_plan_shows_the_other_settings_of_a_kustomization_with_literals(user):
+    def packed(color):
+        generator = "secretGenerator:\n- name: db\n  literals:\n  - password=made-up\n"
+        text = f"resources: [a.yaml]\ncommonAnnotations: {{color: {color}}}\n{generator}"
+        return PackedFiles("files", {"a.yaml": config_map("a").encode(), "kustomization.yaml": text.encode()})
+
+    await deploy(user, packed("blue"))
+    assert "made-up" not in await text_readable_by_viewers(user)
+    bundle = build_bundle("app", packed("green"), values={}, secret_paths=["kustomization.yaml"])
+    assert (await plan(user, bundle.secret(namespace=None), *bundle.objects(namespace=None))).says("blue → green")
