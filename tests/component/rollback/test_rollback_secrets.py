@@ -63,6 +63,17 @@ async def test_a_requested_rollback_keeps_the_password_in_all_forms_and_undoes_t
     assert await data_of(user, "login") == expected
 
 
+@pytest.mark.quick
+async def test_a_rollback_keeps_a_password_that_has_moved_to_a_secret_since(user) -> None:
+    await user.install_files(chart_of(LOGIN), values={"password": "old-sesame", "host": "db"}, **WITH_QUICK_ROLLBACK)
+    await user.apply(secret("values", values="password: new-almond"))
+    await user.patch("Component", "app", {"spec": {"values": {"password": None}, "valuesFrom": [{"name": "values"}]}})
+    await user.until_ready(2)
+    await request_rollback(user, "1")
+    await until_rolled_back(user, state="Pending")
+    assert (await data_of(user, "login"))["url"] == "postgres://app:new-almond@db/app"
+
+
 async def test_an_automatic_rollback_keeps_the_password_of_a_variable(user) -> None:
     uses = config_map("a", text="db://app:${DB_PASSWORD}@db")
     await user.apply(secret("variables", DB_PASSWORD="old-sesame"))

@@ -6,7 +6,7 @@ import pytest
 
 from hooks.component.engine.report.diff import HiddenFields, diff_lines
 from hooks.component.model.redaction import Redactor
-from hooks.component.model.secret_fields import EVERYTHING, SecretFields, find_secret_fields, find_unknown_texts
+from hooks.component.model.secret_fields import SecretFields, find_secret_fields, find_unknown_texts
 from hooks.component.render.decoy import disguise, disguise_files
 
 
@@ -18,8 +18,8 @@ def fields_of(spec, decoy):
     return find_secret_fields([widget(spec)], [widget(decoy)], Redactor()).get("Widget/a", SecretFields())
 
 
-def diff(old, new, **hidden):
-    return list(diff_lines(widget(old), widget(new), Redactor(), HiddenFields(**hidden)))
+def diff(before, after, **hidden):
+    return list(diff_lines(widget(before), widget(after), Redactor(), HiddenFields(**hidden)))
 
 
 @pytest.mark.parametrize(
@@ -68,7 +68,7 @@ def test_the_order_of_secret_names_is_hidden():
 
 def test_an_object_with_a_secret_name_is_compared_and_one_without_a_decoy_is_hidden():
     found = find_secret_fields([widget(1, "x"), widget(1, "b")], [widget(1, "y")], Redactor())
-    assert (list(found["Widget/x"].public_parts), found["Widget/b"]) == (["metadata.name"], EVERYTHING)
+    assert (list(found["Widget/x"].public_parts), found["Widget/b"].hides_all) == (["metadata.name"], True)
 
 
 def test_an_old_text_that_no_manifest_has_is_hidden():

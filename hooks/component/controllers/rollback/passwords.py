@@ -18,23 +18,17 @@ async def keep_passwords(
     component: Component, stored: StoredManifests, release: Release, ports: Ports, deadline: Deadline
 ) -> StoredManifests:
     """Returns the revision with the current passwords. While their Secret is missing, the applied ones count."""
-    if stored.passwords == {}:
-        return stored
     secrets = await load_secrets(component, ports, deadline)
     values = await read_secret_values(component, secrets) if isinstance(secrets, ReferencedData) else None
-    if values == {} or (values and stored.passwords and stored.passwords.items() <= values.items()):
+    if values == {}:
         return stored
     target = component.status.release.target if component.status.release else None
     applied = await ports.releases.read_manifests(component, release, target, deadline) or stored
 
     def update() -> StoredManifests:
-        if values is None:
-            current = applied.passwords or {}
-        elif stored.passwords is None:
-            current = select_passwords(values, applied.objects)
-        else:
-            current = {name: values.get(name, old) for name, old in stored.passwords.items()}
-        passwords = Passwords(stored.passwords, current)
+        current = dict(applied.passwords or {}) if values is None else select_passwords(values, applied.objects)
+        current |= {name: values[name] for name in stored.passwords or () if values and name in values}
+        passwords = Passwords(stored.passwords, current, set((values or {}).values()))
         objects = with_current_passwords(stored.objects, stored.secret_fields, passwords, applied.objects)
         return stored._replace(objects=objects, passwords=current)
 

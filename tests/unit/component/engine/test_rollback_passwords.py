@@ -8,6 +8,7 @@ from hooks.component.engine.decide.rollback.passwords import Passwords, select_p
 from hooks.component.model.secret_fields import EVERYTHING, SecretFields
 
 OLD, NEW = "old-sesame", "new/almond"
+SETTING = "another-value-of-the-secret"
 MARKED = SecretFields({"data.text": ()})
 HASH_1, HASH_2 = (f"app:$2a$10${letter * 53}" for letter in "ab")
 
@@ -21,7 +22,7 @@ def encoded(text):
 
 
 def rolled_back(text, applied=None, *, old=OLD, fields=MARKED, kind="ConfigMap", **others):
-    passwords = Passwords(old and {"password": old, **others}, {"password": NEW, **others})
+    passwords = Passwords(old and {"password": old, **others}, {"password": NEW, **others}, [SETTING])
     by_object = fields and {f"{kind}/a": fields}
     live = [holder(applied, kind)] if applied else []
     [obj] = with_current_passwords([holder(text, kind)], by_object, passwords, live)
@@ -38,7 +39,7 @@ def rolled_back(text, applied=None, *, old=OLD, fields=MARKED, kind="ConfigMap",
         (HASH_1, HASH_2, HASH_2),
         ("N5WGILLTMVZWC3LF", "NZSXOL3BNRWW63TE", "NZSXOL3BNRWW63TE"),
         ("web:1", "web:2", "web:1"),
-        ("web:1", f"web:2 {NEW}", "web:1"),
+        ("a-long-name-of-a-feature", SETTING, "a-long-name-of-a-feature"),
     ],
 )
 def test_a_secret_field_gets_the_current_password_and_nothing_else(text, applied, expected):
@@ -91,3 +92,9 @@ def test_a_password_is_known_by_its_name_or_by_its_use():
     others = {"image.tag": "1.4", "auth.username": "app", "existingSecret": "login", "host": "db"}
     objects = [holder(encoded("in-secret"), "Secret"), holder("db://app:in-url@db"), holder("1.4")]
     assert select_passwords(passwords | others, objects) == passwords
+
+
+@pytest.mark.parametrize(("applied", "is_kept"), [(f"db://app:{NEW}@db", True), (f"feature=on\npassword={NEW}", False)])
+def test_a_password_that_has_moved_to_a_secret_since_the_revision_is_kept_in_a_single_line(applied, is_kept):
+    [obj] = with_current_passwords([holder("earlier")], {}, Passwords({}, {"password": NEW}), [holder(applied)])
+    assert obj == holder(applied if is_kept else "earlier")

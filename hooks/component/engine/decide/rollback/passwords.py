@@ -11,7 +11,7 @@ import json
 import re
 from base64 import b64decode, b64encode
 from collections import Counter
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from hashlib import sha256
 from typing import Any, NamedTuple
@@ -41,7 +41,7 @@ _SPELLINGS: tuple[Callable[[str], str], ...] = (
     lambda text: sha256(text.encode()).hexdigest(),
     str,
 )
-"""If two of them write the old password alike, the later one writes the new password."""
+"""If two of them write the old password alike, the later counts, unless the applied manifest uses the other."""
 
 
 class Passwords(NamedTuple):
@@ -50,12 +50,19 @@ class Passwords(NamedTuple):
     earlier: Mapping[str, str] | None
     """Those of the revision; None if they are unknown."""
     current: Mapping[str, str]
+    all_values: Collection[str] = ()
+    """The current values of the Secrets, including those that are no passwords."""
 
     @property
     def changed(self) -> list[tuple[str, str]]:
         """Each earlier password that has another value by now, with that value."""
         pairs = ((old, self.current.get(name, old)) for name, old in (self.earlier or {}).items())
         return sorted({(old, new) for old, new in pairs if old != new})
+
+    @property
+    def added(self) -> list[str]:
+        """The current passwords of which the revision knows no earlier value."""
+        return [value for name, value in self.current.items() if name not in (self.earlier or {})]
 
 
 def select_passwords(values: Mapping[str, str], objects: Sequence[Raw]) -> dict[str, str]:
@@ -78,13 +85,13 @@ def with_current_passwords(
     objects: Sequence[Raw], fields: FieldsByObject | None, passwords: Passwords, applied: Sequence[Raw]
 ) -> list[Raw]:
     """`fields` are the secret fields of `objects`, and `applied` are the manifests that were applied last."""
-    if not passwords.changed and (passwords.earlier is not None or not passwords.current):
+    if not (passwords.changed or passwords.added):
         return list(objects)
     by_name = {_name(obj): obj for obj in applied}
     updated = []
     for obj in objects:
-        secret = EVERYTHING if fields is None else fields.get(object_id(obj))
-        updated.append(_Updater(obj, secret, passwords).update(obj, by_name.get(_name(obj)), "") if secret else obj)
+        secret = EVERYTHING if fields is None else fields.get(object_id(obj), SecretFields())
+        updated.append(_Updater(obj, secret, passwords).update(obj, by_name.get(_name(obj)), ""))
     return updated
 
 
@@ -98,20 +105,20 @@ class _Updater:
     def __init__(self, obj: Raw, fields: SecretFields, passwords: Passwords) -> None:
         self._obj = obj
         self._fields = fields
-        self._changed = changed = passwords.changed
-        self._new = list(passwords.current.values()) if passwords.earlier is None else [new for _, new in changed]
+        changed = passwords.changed
+        self._new = [new for _, new in changed]
+        self._added = passwords.added
+        self._all_values = passwords.all_values
         uses = Counter([*(old for old, _ in changed), *passwords.current.values()])
         self._distinctive = [(old, new) for old, new in changed if _is_distinctive(old) and uses[old] == 1]
-        self._unambiguous = [(old, new) for old, new in changed if [one for one, _ in changed].count(old) == 1]
+        changes = Counter(old for old, _ in changed)
+        self._ordinary = [
+            (old, new) for old, new in changed if changes[old] == 1 and (old, new) not in self._distinctive
+        ]
 
     def update(self, value: Any, applied: Any, path: str) -> Any:
         if isinstance(value, str):
-            is_secret_field = path not in ("metadata.name", "metadata.namespace") and self._covers(path)
-            return (
-                self._update_text(value, applied if isinstance(applied, str) else None, path)
-                if is_secret_field
-                else value
-            )
+            return self._update_text(value, applied if isinstance(applied, str) else None, path)
         parts, applied_parts = members(value), members(applied) or {}
         if isinstance(value, dict):
             return {
@@ -126,27 +133,35 @@ class _Updater:
         others = applied if isinstance(applied, list) and len(applied) == len(value) else [None] * len(value)
         return [self.update(item, other, path) for item, other in zip(value, others, strict=True)]
 
-    def _covers(self, path: str) -> bool:
-        return self._fields.covers(data_path(self._obj, path))
-
     def _update_text(self, text: str, applied: str | None, path: str) -> str:
+        if path in ("metadata.name", "metadata.namespace"):
+            return text
+        is_data = _is_secret_data(self._obj, path)
+        if self._new and self._fields.covers(data_path(self._obj, path)):
+            text = self._replace_changed(text, applied, path)
+        if applied is None or applied == text:
+            return text
+        # A longer text may have got its password with the very change that is rolled back.
+        is_one_line = "\n" not in ((is_data and _decode(applied)) or applied).strip()
+        added = self._added if is_one_line or self._fields.hides_all else ()
+        return applied if _lacks(text, applied, [one for one in added if is_data or _is_distinctive(one)]) else text
+
+    def _replace_changed(self, text: str, applied: str | None, path: str) -> str:
         """A password such as `postgres` may be in a text by chance, so it needs more evidence than a random one."""
         is_certain = not self._fields.hides_all
-        updated = _replace(text, self._distinctive)
+        is_data = _is_secret_data(self._obj, path)
+        example = (is_data and _decode(applied or "")) or applied or ""
+        updated = _replace(text, _spell(self._distinctive, example))
         if is_certain and text != applied:
-            updated = _replace(
-                updated, [pair for pair in self._unambiguous if pair not in self._distinctive], once=True
-            )
+            updated = _replace(updated, _spell(self._ordinary, example), once=True)
         if is_certain and "template.metadata.annotations" in path and updated == text and _CHECKSUM.fullmatch(text):
             # The Pods must restart, whichever of the two checksums they have.
             return sha256(json.dumps([text, self._new]).encode()).hexdigest()
         if applied is None or applied == text:
             return updated
-        is_data = _is_secret_data(self._obj, path)
-        for password in (new for new in self._new if is_certain or is_data or _is_distinctive(new)):
-            if _contains(applied, password) and not _contains(updated, password):
-                return applied
-        if not is_certain or updated != text:
+        if _lacks(updated, applied, [new for new in self._new if is_certain or is_data or _is_distinctive(new)]):
+            return applied
+        if not is_certain or updated != text or example in self._all_values:
             return updated
         return applied if _is_opaque(text, is_data) and _is_opaque(applied, is_data) else text
 
@@ -165,13 +180,20 @@ def _is_distinctive(password: str) -> bool:
     return len(password) >= (12 if password.isalpha() else 8)
 
 
-def _contains(text: str, password: str) -> bool:
-    return _replace(text, [(password, "")]) != text
+def _lacks(text: str, applied: str, passwords: Sequence[str]) -> bool:
+    """Says whether the applied text has one of these passwords, and the other text does not."""
+    removals = (_spell([(password, "")]) for password in passwords)
+    return any(_replace(applied, removal) != applied and _replace(text, removal) == text for removal in removals)
 
 
-def _replace(text: str, changed: Sequence[tuple[str, str]], *, once: bool = False, levels: int = _MAX_ENCODINGS) -> str:
-    """Replaces passwords in their usual spellings, also inside of base64. With `once`, only those that occur once."""
-    spelled = {spell(old): spell(new) for old, new in changed for spell in _SPELLINGS}
+def _spell(changed: Sequence[tuple[str, str]], example: str = "") -> dict[str, str]:
+    """Returns the usual spellings of each old password, with that of the new one. `example` has new passwords."""
+    pairs = [(spell(old), spell(new)) for old, new in changed for spell in _SPELLINGS]
+    return dict(pairs) | {old: new for old, new in pairs if new in example}
+
+
+def _replace(text: str, spelled: Mapping[str, str], *, once: bool = False, levels: int = _MAX_ENCODINGS) -> str:
+    """Replaces passwords, also inside of base64. With `once`, only those that occur once."""
     found = [old for old in spelled if (text.count(old) == 1 if once else old in text)]
     if found:
         pattern = "|".join(map(re.escape, sorted(found, key=len, reverse=True)))
@@ -179,11 +201,11 @@ def _replace(text: str, changed: Sequence[tuple[str, str]], *, once: bool = Fals
 
     def replace_encoded(match: re.Match[str]) -> str:
         decoded = _decode(match[0])
-        if decoded is None or (updated := _replace(decoded, changed, once=once, levels=levels - 1)) == decoded:
+        if decoded is None or (updated := _replace(decoded, spelled, once=once, levels=levels - 1)) == decoded:
             return match[0]
         return _encode(updated)
 
-    return _BASE64.sub(replace_encoded, text) if levels and changed else text
+    return _BASE64.sub(replace_encoded, text) if levels and spelled else text
 
 
 def _encode(text: str) -> str:
