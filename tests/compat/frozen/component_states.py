@@ -18,6 +18,7 @@ from tests.compat.frozen.component_steps import (
     db,
     deploy,
     hook,
+    image,
     install,
     install_chart,
     until_asked,
@@ -196,6 +197,17 @@ async def upgrading_in_wave(cluster: UpgradeCluster) -> None:
     await deploy(user, chart(db=db("word", "added"), web=web(2, "never"), late=late))
     await user.until_live("Deployment", "web", lambda item: item["metadata"]["generation"] > 1)
     await until_waiting_for(user, "Deployment", "web")
+
+
+@STATES.add(since=WITH_HISTORY, until=WITH_STORED_SEEDS)  # later releases write the objects without waiting
+async def waiting_for_earlier_hook(cluster: UpgradeCluster) -> None:
+    """The third version waits, because the post-upgrade hook of the second is still running."""
+    user = cluster.user
+    await install_chart(user, web=web(1))
+    for version in (2, 3):
+        await deploy(user, chart(web=web(version), hook=hook("post-upgrade", "never" if version == 2 else "0s")))
+        await until_waiting_for(user, "Job", "hook")
+    assert await image(user) == "example.org/app:2"
 
 
 @STATES.add(since=WITH_COMPONENTS)

@@ -82,6 +82,10 @@ async def read_passwords(user: AppUser, name: str = "db", namespace: str = "defa
     return {key: b64decode(value).decode() for key, value in secret["data"].items()}
 
 
+async def image(user: AppUser) -> str:
+    return (await user.live("Deployment", "web"))["spec"]["template"]["spec"]["containers"][0]["image"]
+
+
 def printed_token(status: Object) -> str:
     """Returns the value of the annotation `confirm` that a status advises. Early releases have it in the message."""
     in_message = re.findall(rf"{re.escape(CONFIRM)}=([^\s`'\"]*\w)", whole_message(status))

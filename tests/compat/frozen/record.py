@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import asyncio
 import sys
+import traceback
 from pathlib import Path
 from tempfile import TemporaryDirectory, mkdtemp
 
@@ -45,8 +46,8 @@ async def record_missing_states(folder: Path) -> bool:
         try:
             async with clusters:
                 await record_state(state, release, tree, Path(mkdtemp(dir=folder)))
-        except AssertionError as error:
-            print(f"{label}: NOT REACHED: {error}", flush=True)
+        except AssertionError:
+            print(f"{label}: NOT REACHED\n{traceback.format_exc()}", flush=True)
             return False
         print(f"{label}: written", flush=True)
         return True

@@ -86,9 +86,16 @@ async def test_a_password_is_sent_again_only_if_it_changes(frozen):
         await system.until(system.all_active)
         assert await writes(system) == ["PUT password"]
 
-        source = {"passwordFrom": dbaas_user()["spec"]["passwordFrom"]}
-        await until_active(system, await system.patch("DBaaSUser", "legacy", {"spec": source}))
-        assert await writes(system) == ["PUT password"] * 2
+
+async def give_secret_to_adopted_user(system: System) -> None:
+    await system.patch("DBaaSUser", "legacy", {"spec": {"passwordFrom": dbaas_user()["spec"]["passwordFrom"]}})
+
+
+@each_release(states.database_users, quick=["dc96a66"])
+async def test_a_secret_that_an_adopted_user_got_while_no_operator_ran_is_sent(frozen):
+    async with upgraded_cloud(frozen, give_secret_to_adopted_user) as (system, _):
+        await system.until(system.all_active)
+        assert await writes(system) == ["PUT password"]
 
 
 @each_release(states.server_and_adopted_addresses)
@@ -168,7 +175,8 @@ async def test_differences_of_database_servers_cause_no_write_until_an_edit(froz
         for request in ("upgraded", "again"):
             await reconcile_now(system, await system.objects(), request)
         for name in ("resized", "edited", "redirected", "unnoticed"):
-            assert await ready_reason(system, "DBaaS", name) == "ChangeRefused"
+            refused = await system.until_reason("DBaaS", name, "ChangeRefused", within=0)
+            assert "only after an edit" in refused["status"]["message"]
         assert await ready_reason(system, "DBaaS", "matching") == "Available"
 
         await system.patch("DBaaS", "redirected", {"spec": {"elasticIPReference": ref("first")}})
@@ -205,12 +213,22 @@ async def test_a_resize_creates_one_server_with_the_same_volumes(frozen):
         assert (await writes(system)).count("POST cloudServers") == 1
 
 
-@each_release(states.restore_unanswered, quick=["1a334da"])
+@each_release(states.restore_unanswered)
 async def test_a_restore_that_may_have_run_is_not_sent_again(frozen):
     async with opened(frozen) as (system, _):
         system.clock.skipped += timedelta(hours=2)
         await reconcile_now(system, [kinds.subject("DBaaSRestore")], "later")
         assert await ready_reason(system, "DBaaSRestore", "shop") == "MayHaveRun"
+        assert await writes(system) == []
+
+
+@each_release(states.restore_unanswered, quick=["1a334da"])
+async def test_the_status_alone_keeps_a_restore_from_being_sent_again(frozen):
+    async def remove_mark(system: System) -> None:
+        await system.annotate("DBaaSRestore", "shop", create_pending=None)
+
+    async with upgraded_cloud(frozen, remove_mark) as (system, _):
+        await system.until_reason("DBaaSRestore", "shop", "MayHaveRun")
         assert await writes(system) == []
 
 
@@ -245,3 +263,14 @@ async def test_the_answer_deletes_only_the_volume_in_question(frozen):
         await asyncio.sleep(10)
         assert await writes(system) == ["DELETE blockStorages"]
         assert list(await resources_by_name(system, "BlockStorage")) == ["other"]
+
+
+@each_release(states.asking_under_protected_owner, quick=["1a334da"])
+async def test_a_question_outlasts_the_object_of_the_protected_owner(frozen):
+    async def remove_project_by_force(system: System) -> None:
+        await system.patch("Project", "shop", {"metadata": {"finalizers": None}})
+
+    async with upgraded_cloud(frozen, remove_project_by_force) as (system, _):
+        await asyncio.sleep(120)
+        assert await ready_reason(system, "BlockStorage", "asked") == "DeletionBlocked"
+        assert await writes(system) == []

@@ -15,6 +15,7 @@ from tests.compat.frozen.component_steps import (
     HEX_TOKENS,
     confirm,
     db,
+    image,
     install,
     install_chart,
     printed_token,
@@ -77,10 +78,6 @@ async def reapply(user: AppUser) -> None:
     await user.annotate("Component", "app", {RECONCILE_AT: "again"})
     await user.until_live("Component", "app", lambda item: item["status"].get("lastHandledReconcileAt") == "again")
     await asyncio.sleep(5)
-
-
-async def image(user: AppUser) -> str:
-    return (await user.live("Deployment", "web"))["spec"]["template"]["spec"]["containers"][0]["image"]
 
 
 async def expect_edit_keeps(user: AppUser, passwords: dict[str, str], *rolled_back: str, **templates: str) -> None:
@@ -252,6 +249,14 @@ async def test_an_upgrade_continues_with_its_next_wave(frozen):
         await user.until_status("Ready")
         assert sorted(upgrade.writes) == ["ADDED late", "DELETED old"]
         await expect_edit_keeps(user, before, late=config_map("late", text="{{ randAlpha 9 }}"))
+
+
+@each_release(states.waiting_for_earlier_hook, quick=["dc96a66", "145470f"])
+async def test_an_upgrade_waits_wherever_its_release_has_waited(frozen):
+    async with opened(frozen, "Processing") as (user, upgrade):
+        await finish_hook(user, upgrade)
+        await user.until_status("Ready")
+        assert upgrade.writes == ["MODIFIED web", "DELETED hook", "ADDED hook"]
 
 
 @each_release(states.after_failed_hook, quick=["166ccbf", "0aaf1e3a"])
