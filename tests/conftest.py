@@ -58,6 +58,7 @@ def pytest_configure(config: pytest.Config) -> None:
         "not_for_restore_kinds: creates twice or under another name, which a restore does only with a new consent",
         "needs_tags_or_region: is left out for kinds whose API has no tags, region or reason of failure",
         "cloud_keeps_tags: reads tags from the cloud, so the simulator keeps those of a SecurityRule too",
+        "prune_automatic: is about what follows the pruning of data, so the installation has `prune: automatic`",
         "not_for_kinds_named_by_cloud: finds a resource by the name of its object",
         "sample(count): is slow, so only this number of its cases run, other ones in each cycle of the CI",
         "quick: runs in `make test` although it starts the whole system; only for one kind if it takes several",
@@ -169,6 +170,13 @@ def _kept_tags(request: pytest.FixtureRequest) -> Iterator[None]:
     before = KEEPS_TAGS.set(request.node.get_closest_marker("cloud_keeps_tags") is not None)
     yield
     KEEPS_TAGS.reset(before)
+
+
+@pytest.fixture(autouse=True)
+def _prune_setting(request: pytest.FixtureRequest) -> None:
+    """Sets the variable that the operator and the commands read in local mode."""
+    if request.node.get_closest_marker("prune_automatic"):
+        request.getfixturevalue("monkeypatch").setenv("COMPONENT_PRUNE", "automatic")
 
 
 @pytest.fixture(

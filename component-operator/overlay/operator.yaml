@@ -322,8 +322,6 @@ spec:
               value: "info"
             - name: COMPONENT_MODE
               value: "manage"
-            - name: COMPONENT_PRUNE
-              value: "automatic"
             - name: COMPONENT_REMOTE_CLUSTERS
               value: "true"
             - name: COMPONENT_RENDER_TIMEOUT

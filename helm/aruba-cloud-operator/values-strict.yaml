@@ -6,6 +6,5 @@ settings:
   reference-policy: granted
   adoption-scope: namespace
   database-consent: true
-  blocked-prune-policy: confirm
 rbac:
   aggregateToEdit: false

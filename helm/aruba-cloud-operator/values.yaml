@@ -352,7 +352,8 @@ admission:
     # the API server rejects the deletion of objects that `arubacloud.com/deletion-protection: "true"` protects
     enabled: true
   inUse:
-    # the API server warns about or rejects the deletion of volumes and addresses that a server uses
+    # the API server warns about or rejects the deletion of volumes and addresses that a server uses, and warns
+    # that a deletion waits for a confirmation
     enabled: true
     # `Warn`: the deletion is accepted and waits for the server; `Deny`: it is rejected
     action: "Warn"

@@ -1,8 +1,7 @@
 # The values of `aruba-hooks install --strict`: nothing is trusted across Namespaces until the owner of the target
-# consents, and data is pruned only after a confirmation. See docs/reference/strict.md.
+# consents. See docs/reference/strict.md.
 options:
   defaultServiceAccount: deployer
-  prune: confirm-data
   crossNamespaceSources: false
   sharedSources: true
   crossNamespaceDependencies: false

@@ -50,10 +50,9 @@ options:
   defaultServiceAccount: ""
   # allow Components and their templates to reach other clusters with a kubeconfig
   remoteClusters: true
-  # with `confirm-data`, the operator prunes objects that hold data only after a confirmation. With `confirm-
-  # deletion`, it also asks before it deletes a Component with data. A Component can override this with its
-  # annotation `prune`
-  prune: "automatic"
+  # the default of a Component's annotation `prune`. If empty, data whose manifest is removed waits for a
+  # confirmation. With `confirm-deletion`, a deletion by hand waits too. With `automatic`, nothing waits
+  prune: ""
   # resources to watch besides workloads, such as `[configmaps, ingresses.networking.k8s.io]`; Metacontroller
   # gets permission to watch them
   watched: []
@@ -310,3 +309,7 @@ dashboard:
   # labels by which Grafana finds that ConfigMap
   labels:
     grafana_dashboard: "1"
+
+# do not set this. If it is missing, `helm upgrade --reuse-values` has kept the defaults of an earlier chart,
+# and the chart then ignores `options.prune: automatic`
+defaultsVersion: 2

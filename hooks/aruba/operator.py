@@ -128,7 +128,6 @@ def engine_settings(settings: Settings) -> EngineSettings:
     return EngineSettings(
         phase_timeout=settings.phase_timeout,
         deletion_delay=settings.deletion_delay,
-        confirms_blocked_prunes=settings.blocked_prune_policy == "confirm",
         confirms_deletion=settings.confirm_deletion,
         protects_old_volumes=not settings.confirm_deletion,
         create_window=settings.create_window,

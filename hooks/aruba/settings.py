@@ -63,7 +63,6 @@ class Settings(CommonSettings):
     suspend: str = field(default="", metadata=parsed_by(one_of("false", "true"), protects=True))
     deletion_protection: str = field(default="", metadata=parsed_by(one_of("false", "true"), protects=True))
     deletion_delay: timedelta = field(default=timedelta(seconds=5), metadata=parsed_by(duration(0)))
-    blocked_prune_policy: str = field(default="resume", metadata=parsed_by(one_of("resume", "confirm"), protects=True))
     confirm_deletion: bool = field(default=False, metadata=parsed_by(flag, protects=True))
     phase_timeout: timedelta = field(default=DEFAULT_PHASE_TIMEOUT, metadata=parsed_by(duration(1)))
     propagation_window: timedelta = field(default=timedelta(minutes=1), metadata=parsed_by(duration(1)))

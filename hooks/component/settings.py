@@ -54,10 +54,10 @@ class Settings(CommonSettings):
     remote_clusters: bool = field(default=True, metadata=parsed_by(flag, protects=True))
     """Whether Components and their templates may use kubeconfigs."""
     prune: str = field(
-        default="automatic", metadata=parsed_by(one_of("automatic", "confirm-data", "confirm-deletion"), protects=True)
+        default="", metadata=parsed_by(one_of("automatic", "confirm-data", "confirm-deletion"), protects=True)
     )
-    """With `confirm-data`, data is pruned only after a confirmation. With `confirm-deletion`, the deletion of a
-    Component with data needs one too. A Component's annotation `prune` overrides it."""
+    """The default of a Component's annotation `prune`. If empty, data whose manifest is removed waits for a
+    confirmation, unless it has a consent in advance."""
     watched: tuple[str, ...] = field(default=(), metadata=parsed_by(_parse_resources))
     """Resources whose changes start a pass of their Component, in addition to workloads."""
     events: str = field(default="changes", metadata=parsed_by(one_of("all", "changes")))

@@ -27,7 +27,7 @@ SAFE, UNSAFE = (
     ],
 )
 def test_the_tool_that_applied_an_object_is_recognized_by_labels_and_annotations(labels, annotations, applier):
-    assert Applier.of(labels, annotations) == applier
+    assert Applier.of({"labels": labels, "annotations": annotations}) == applier
 
 
 def test_advice_to_annotate_an_object_that_flux_applies_also_says_to_change_its_source():

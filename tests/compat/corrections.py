@@ -1,7 +1,7 @@
 """Deliberate differences from the latest release, such as the correction of a wrong default.
 
 To accept a difference, copy its line from the failing test to CORRECTIONS, with the reason as a comment. If users
-must act, add the step to docs/reference/upgrade-notes.md. For example:
+must act, add the step to "Upgrading" in CHANGELOG.md. For example:
 
     CORRECTIONS = {
         "1a334da": [

@@ -360,9 +360,9 @@ async def volume_with_orphaned_backup(system: System) -> None:
     await system.delete_and_wait("Backup", "shop")
 
 
-async def pruned_while_in_use(system: System) -> str:
-    """Argo CD has pruned a volume that has a snapshot."""
-    await kinds.create_subject(system, "Snapshot")
+async def pruned_by_tool(system: System) -> str:
+    """Argo CD has pruned a volume."""
+    await kinds.create_subject(system, "BlockStorage")
     await system.patch("BlockStorage", "shop", {"metadata": {"annotations": {ARGO_TRACKING_ID: "shop:"}}})
     await system.delete("BlockStorage", "shop")
     return "BlockStorage"
@@ -376,7 +376,6 @@ async def back_in_source(system: System) -> str:
     return "BlockStorage"
 
 
-CONFIRMS_PRUNES = {"kinds": ("Snapshot",), "environ": {"ARUBA_BLOCKED_PRUNE_POLICY": "confirm"}}
 ASKS_FIRST = {"environ": {"ARUBA_CONFIRM_DELETION": "true"}}
 SUBNET = "Subnet default/shop"
 BLOCKED_DELETIONS = [
@@ -393,7 +392,7 @@ BLOCKED_DELETIONS = [
     Situation(
         "A Component has the pruned object again", "DeletionPaused", back_in_source, options={"kinds": ["Backup"]}
     ),
-    Situation("A prune has had to wait", "DeletionBlocked", pruned_while_in_use, options=CONFIRMS_PRUNES),
+    Situation("A tool may have pruned it", "ConfirmationRequired", pruned_by_tool),
     Situation("A server outside the deletion uses it", "InUse", used_by_server, must_name="CloudServer default/shop"),
     Situation("The spec drops a protected address", "DetachBlocked", protected_address, "ElasticIP default/shop"),
 ]

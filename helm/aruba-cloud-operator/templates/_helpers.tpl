@@ -140,7 +140,6 @@ settings:
   reference-policy: any
   adoption-scope: any
   database-consent: false
-  blocked-prune-policy: resume
   confirm-deletion: false
 rbac:
   aggregate: true

@@ -167,7 +167,8 @@ spec:
   policyName: cascade-orphan.{{ $kinds.group }}
   validationActions: [Deny]
 {{- end }}
-{{- if eq (toString (get .Values.settings "confirm-deletion")) "true" }}
+{{- $asksAlways := eq (toString (get .Values.settings "confirm-deletion")) "true" }}
+{{- if or $asksAlways .Values.admission.inUse.enabled }}
 ---
 # Without this warning, kubectl delete would wait for the confirmation without saying why.
 apiVersion: admissionregistration.k8s.io/v1
@@ -185,6 +186,15 @@ spec:
         operations: [DELETE]
         resources:
           {{- toYaml $kinds.withData | nindent 10 }}
+  {{- if not $asksAlways }}
+  matchConditions:
+    - name: applied-by-a-tool
+      expression: >-
+        has(oldObject.metadata.labels) && oldObject.metadata.labels.exists(key,
+        key in ['kustomize.toolkit.fluxcd.io/name', 'helm.toolkit.fluxcd.io/name', 'argocd.argoproj.io/instance'])
+        || has(oldObject.metadata.annotations) && oldObject.metadata.annotations.exists(key,
+        key in ['meta.helm.sh/release-name', 'argocd.argoproj.io/tracking-id'])
+  {{- end }}
   validations:
     - expression: "request.userInfo.username.startsWith('system:serviceaccount:')"
       messageExpression: >-

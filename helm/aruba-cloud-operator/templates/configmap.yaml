@@ -38,7 +38,7 @@ data:
   vault-ca-file: /etc/aruba/vault-ca/ca.crt
   {{- end }}
   {{- end }}
-  {{- range $key, $said := .Values.settings }}
+  {{- range $key, $said := omit .Values.settings "blocked-prune-policy" }}
   {{- if and (not (has $key $once)) (include "aruba.text" $said) }}
   {{ $key }}: {{ include "aruba.text" $said | quote }}
   {{- end }}

@@ -77,7 +77,7 @@ items:
   - section:
       - options
     name: prune
-    default: automatic
+    default: ''
     always: true
   - section:
       - options
@@ -583,3 +583,7 @@ items:
     default:
       grafana_dashboard: '1'
     always: false
+  - section: []
+    name: defaultsVersion
+    default: 2
+    always: true

@@ -25,6 +25,19 @@ groups:
             Component {{ $labels.namespace }}/{{ $labels.name }} has not been Ready for an hour, or its deletion hangs.
           description: *why
           runbook_url: docs/troubleshooting.md#a-rollout-is-stuck
+      - alert: ComponentAwaitsConfirmation
+        expr: max by (namespace, name) (component_unconfirmed) > 0
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            Component {{ $labels.namespace }}/{{ $labels.name }} has waited for an hour for the confirmation of a
+            deletion. The data is kept, and is still billed.
+          description: >-
+            To see the data and to answer, run: kubectl component confirm {{ $labels.name }} --namespace
+            {{ $labels.namespace }}
+          runbook_url: docs/operate/protect-data.md#confirm-a-deletion
       - alert: ComponentOperatorNotWorking
         expr: >-
           absent(component_listing_success == 1)

@@ -18,13 +18,23 @@
 {{ .Values.options.namespace | default .Release.Namespace }}
 {{- end }}
 
+{{/*
+`helm upgrade --reuse-values` keeps the defaults of the earlier chart, which had `prune: automatic` and no
+defaultsVersion. A template cannot tell that default from a user's value, so it takes the choice that loses no data.
+*/}}
+{{- define "component.ignoresPrune" -}}
+{{- if and (eq .Values.options.prune "automatic") (not (hasKey .givenValues "defaultsVersion")) }}true{{ end -}}
+{{- end }}
+
 {{/* Variables instead of a ConfigMap: when the rollout has ended, no Pod works with the old mode or permissions. */}}
 {{- define "component.env" -}}
 - name: COMPONENT_HOOK_AUTH
   value: {{ .Values.hookAuth.mode | default "required" }}
 - name: COMPONENT_NAMESPACE
   value: {{ include "component.keyNamespace" . | quote }}
-{{- range $name, $value := omit .Values.options "namespace" }}
+{{- $options := omit .Values.options "namespace" }}
+{{- if include "component.ignoresPrune" . }}{{ $options = omit $options "prune" }}{{ end }}
+{{- range $name, $value := $options }}
 {{- with ternary (join "," $value) (include "component.text" $value) (kindIs "slice" $value) }}
 - name: COMPONENT_{{ snakecase $name | upper }}
   value: {{ quote . }}

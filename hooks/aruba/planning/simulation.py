@@ -153,7 +153,7 @@ class PlanSimulation:
         self._objects = objects
         self._resources = resources
         self._clock = clock
-        self._settings = settings._replace(confirms_deletion=False)  # a plan shows what a confirmation destroys
+        self._settings = settings._replace(assumes_confirmation=True)
         self._ports = Ports(resources, objects, clock)
         self.planned: list[PlannedAction] = []
 

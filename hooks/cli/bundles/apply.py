@@ -24,8 +24,7 @@ from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.parsing.documents import merge_values
 from hooks.common.times import format_precise
-from hooks.component.model.names import API_VERSION, PRUNE
-from hooks.component.model.policies import PrunePolicy, to_kebab
+from hooks.component.model.names import API_VERSION
 from hooks.component.model.profiles import expand_profile
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
 from hooks.component.sources import secret_files
@@ -69,20 +68,13 @@ def preview_bundle(bundle: Bundle, live: LiveDeployment) -> list[Raw]:
     return [item for item in objects if item]
 
 
-async def apply_bundle(
-    bundle: Bundle, live: LiveDeployment, cluster: ApiClient, notify: Notify, *, confirm_data: bool = False
-) -> Raw:
-    """Writes the objects, unless they have changed since `live`. Returns the stored Component. Raises `DeployError`.
-
-    With `confirm_data`, the same write tells the operator to prune data only after a confirmation.
-    """
+async def apply_bundle(bundle: Bundle, live: LiveDeployment, cluster: ApiClient, notify: Notify) -> Raw:
+    """Writes the objects, unless they have changed since `live`. Returns the stored Component. Raises `DeployError`."""
     namespace, source, component = live
     desired = _desired_component(bundle, namespace, component)
     write = build_write(collection_path(COMPONENT, namespace), desired, component, (*MANAGED_FIELDS, "rollback"))
     if "rollback" in bundle.component:
         write = write.with_metadata(component, "labels", history.DEFAULT_LABEL, None)
-    if confirm_data:
-        write = write.with_metadata(component, "annotations", PRUNE, to_kebab(PrunePolicy.CONFIRM_DATA))
     if bundle.git:
         return await _write_with_repository(bundle, namespace, cluster, source, write)
     return await _write_with_blueprint(bundle, namespace, cluster, source, component, write, notify)

@@ -4,8 +4,6 @@ kind: Component
 metadata:
   name: shop
   namespace: default
-  annotations:
-    component-operator.cs.sap.com/prune: confirm-data   # a disk that leaves the chart is deleted only after consent
 spec:
   sourceRef:
     blueprint: {name: environment}

@@ -4,8 +4,6 @@ kind: Component
 metadata:
   name: blog
   namespace: default
-  annotations:
-    component-operator.cs.sap.com/prune: confirm-data
 spec:
   sourceRef:
     blueprint: {name: wordpress}

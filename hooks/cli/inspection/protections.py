@@ -6,9 +6,7 @@
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
-from hooks.aruba.engine.decide.objections import DELAYED
 from hooks.aruba.engine.observe.deletion.dependents import CONFIRMATION_REQUIRED
-from hooks.aruba.engine.read.remembered import BLOCKED
 from hooks.aruba.engine.read.tenancy import ADOPTION_NOT_ALLOWED, NOT_ALLOWED, NOT_PERMITTED
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import ALLOW_DELETE, DELETE_POLICY, PROTECTION
@@ -17,13 +15,15 @@ from hooks.cli.inspection.teams import TEAM_OPTIONS, TeamOption
 from hooks.cli.installation.operators import OperatorChart
 from hooks.cli.objects.object_client import require
 from hooks.cli.objects.views import ObjectView, parse_cloud_object, parse_component
-from hooks.common.advice import Tool
+from hooks.common.advice.subject import Applier
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.tool_keys import DELETION_CONFIRMED
+from hooks.component.engine.decide.pruning.advance_consent import allows_deletion_of_data
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.confirmation import is_deletion_confirmed
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.names import API_VERSION
+from hooks.component.model.policies import PrunePolicy
 from hooks.component.model.status import Key, Phase
 from hooks.component.sources.untrusted_http import is_allowed
 
@@ -39,7 +39,7 @@ class Protection(NamedTuple):
     section: str
     name: str
     levels: tuple[str, ...]
-    """Values as text, from the default, which protects nothing, upwards. Any other value is stricter than these."""
+    """Values as text, from the weakest upwards. Any other value is stricter. The default is the empty or first one."""
     holds: Callable[[ObjectView, ValuePair], bool] = lambda _obj, _change: False
     """Whether the object is held back before the change, and no longer afterwards."""
     guards_data: bool = False
@@ -49,11 +49,14 @@ class Protection(NamedTuple):
         return self._level(change.after) < self._level(change.before)
 
     def describe(self, values: Raw) -> str:
-        return f"{self.section}.{self.name}={as_text(dig(values, self.section, self.name))}"
+        name, text = f"{self.section}.{self.name}", as_text(dig(values, self.section, self.name))
+        return f"{name}={text}" if text else f"{name} (unset)"
 
     def _level(self, values: Raw) -> int:
-        text = as_text(dig(values, self.section, self.name)) or self.levels[0]
-        return self.levels.index(text) if text in self.levels else len(self.levels)
+        text = as_text(dig(values, self.section, self.name))
+        if text in self.levels:
+            return self.levels.index(text)
+        return len(self.levels) if text else 0
 
 
 class DroppedProtection(NamedTuple):
@@ -100,19 +103,16 @@ def as_text(value: object) -> str:
 
 
 def _has_unconfirmed_data(obj: ObjectView, _change: ValuePair) -> bool:
-    """A deletion that waits for something else, such as a server that uses the volume, would ask afterwards."""
+    """A deletion that waits for something else, such as a server that uses the volume, would ask afterwards.
+
+    The data of an object that a tool has applied waits without the setting too.
+    """
     kind = discover().get(obj.key.kind) if obj.deleting and not obj.deletion_sent else None
-    if not (kind and kind.may_contain_data):
+    if not (kind and kind.may_contain_data) or obj.subject.applier.prunes_without_asking:
         return False
     is_confirmed = ALLOW_DELETE in obj.annotations or obj.annotations.get(DELETION_CONFIRMED) == obj.uid
     is_kept = obj.annotations.get(DELETE_POLICY) == "orphan"
     return obj.reason == CONFIRMATION_REQUIRED or not (is_confirmed or is_kept)
-
-
-def _is_blocked_prune(obj: ObjectView, change: ValuePair) -> bool:
-    is_pruned = obj.subject.applier.tool not in (Tool.HAND, Tool.COMPONENT) and obj.reason in (BLOCKED, DELAYED)
-    asks_anyway = as_text(dig(change.after, "settings", "confirm-deletion")) == "true"
-    return is_pruned and not asks_anyway and _has_unconfirmed_data(obj, change)
 
 
 def _is_protected_by_default(obj: ObjectView, _change: ValuePair) -> bool:
@@ -129,12 +129,18 @@ def _would_stop_asking(obj: ObjectView, change: ValuePair) -> bool:
         return bool(dig(obj.raw, "status", "unconfirmed"))
     before, after = (component._replace(default_prune=dig(values, "options", "prune") or "") for values in change)
     if component.deleting:
-        stops_asking = before.confirms_deletion and not (after.confirms_deletion or is_deletion_confirmed(component))
+        stops_asking = _asks_in_deletion(before) and not (_asks_in_deletion(after) or is_deletion_confirmed(component))
         has_data = any(may_hold_data(item.key) for item in component.status.inventory)
     else:
-        stops_asking = before.confirms_pruning and not after.confirms_pruning
+        stops_asking = before.prune_policy is not PrunePolicy.AUTOMATIC and after.prune_policy is PrunePolicy.AUTOMATIC
         has_data = bool(find_unpruned_data(obj.raw))
     return stops_asking and (has_data or bool(component.status.unconfirmed))
+
+
+def _asks_in_deletion(component: Component) -> bool:
+    may_be_pruned = Applier.of(component.raw["metadata"]).prunes_without_asking
+    has_consent = allows_deletion_of_data(component.raw, component.default_prune)
+    return component.confirms_deletion or (may_be_pruned and not has_consent)
 
 
 def find_unpruned_data(raw: Raw) -> list[Key]:
@@ -166,7 +172,6 @@ def _as_protection(option: TeamOption) -> Protection:
 
 _OF_CLOUD = (
     Protection("settings", "confirm-deletion", ("false",), _has_unconfirmed_data, guards_data=True),
-    Protection("settings", "blocked-prune-policy", ("resume",), _is_blocked_prune, guards_data=True),
     Protection("settings", "deletion-protection", ("false",), _is_protected_by_default, guards_data=True),
     Protection("settings", "reference-policy", ("any", "same-tenant"), _has_reason(NOT_PERMITTED)),
     Protection("settings", "database-consent", ("false",), _has_reason(NOT_PERMITTED)),
@@ -176,7 +181,7 @@ _OF_CLOUD = (
     Protection("rbac", "aggregateToEdit", ("true",)),
 )
 _OF_COMPONENTS = (
-    Protection("options", "prune", ("automatic", "confirm-data"), _would_stop_asking, guards_data=True),
+    Protection("options", "prune", ("automatic", "", "confirm-data"), _would_stop_asking, guards_data=True),
     Protection("options", "defaultServiceAccount", ("",), _lacks_own_identity),
     Protection("options", "artifactServers", ("any",), _uses_other_server),
     *map(_as_protection, TEAM_OPTIONS),

@@ -28,10 +28,10 @@ from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.settings import SettingsWatcher
 from hooks.common.text import list_first
+from hooks.component.engine.act.deletion_preview import PreviewAccess
 from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.planning.changes import ChangeVerb
-from hooks.component.planning.deletions import PreviewAccess
 from hooks.component.planning.offline import read_manifests
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.planning.planner import ComponentPlanner

@@ -1,4 +1,4 @@
-"""Previews the deletion of a Component's objects for a command. `hooks.component.planning.deletions` does the work."""
+"""Previews the deletion of a Component's objects for a command. The engine's `deletion_preview` does the work."""
 
 from collections.abc import Iterable, Sequence
 
@@ -11,14 +11,7 @@ from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.common.text import MAX_LISTED, list_first
 from hooks.component.engine.act.deletion_checks import describe_foreign_instance
-from hooks.component.engine.observe.ownership import OwnerId
-from hooks.component.engine.read.component import Component
-from hooks.component.model.descriptions import default_kinds
-from hooks.component.model.kinds import is_custom
-from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME
-from hooks.component.model.remedies import ORPHAN
-from hooks.component.model.status import Item, Key
-from hooks.component.planning.deletions import (
+from hooks.component.engine.act.deletion_preview import (
     IN_OTHER_CLUSTER,
     DeletionPreview,
     DeletionRequest,
@@ -26,6 +19,13 @@ from hooks.component.planning.deletions import (
     preview_from_records,
     preview_request,
 )
+from hooks.component.engine.observe.ownership import OwnerId
+from hooks.component.engine.read.component import Component
+from hooks.component.model.descriptions import default_kinds
+from hooks.component.model.kinds import is_custom
+from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME
+from hooks.component.model.remedies import ORPHAN
+from hooks.component.model.status import Item, Key
 from hooks.kube.dynamic import DynamicClient
 
 READ_TIMEOUT = 120.0

@@ -13,6 +13,7 @@ from hooks.common.advice import Message, Subject, Tool
 from hooks.common.advice.subject import Applier
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, or_failure
+from hooks.component.engine.act.deletion_preview import PreviewAccess
 from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.decide.pruning.data_loss import DataLoss, find_loss
 from hooks.component.engine.observe.kinds import read_kinds
@@ -25,7 +26,6 @@ from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import COMPONENT_KIND, CRD, PVC
 from hooks.component.model.status import Key
 from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave
-from hooks.component.planning.deletions import PreviewAccess
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.sources.flux import FluxSource
 

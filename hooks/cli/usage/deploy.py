@@ -90,8 +90,8 @@ def add_reuse_options(parser: ArgumentParser) -> None:
         "--reset-values", action="store_true", help="replace the values of the last run, even with --reuse-values"
     )
     help_text = (
-        "continue even if objects with data, such as PersistentVolumeClaims, are deleted as a result; "
-        "if the Component itself asks before it deletes data, you must still answer with `confirm`"
+        "delete the objects with data, such as PersistentVolumeClaims, that the manifests no longer have; without this "
+        "option, with --timeout 0, or if the Component's policy requires an answer, the data waits for `confirm`"
     )
     group.add_argument("--delete-data", action="store_true", help=help_text)
 

@@ -71,8 +71,8 @@ def add_arguments(parser: ArgumentParser) -> None:
     )
     parser.add_argument("--image-tag", type=_parse_image_tag, metavar="TAG", help=help_text)
     help_text = (
-        "ask before any data is deleted, also if kubectl, a Namespace or a GitOps tool deletes it. The command confirm "
-        "answers. Upgrades keep this option"
+        "ask before any data is deleted, also if you delete it by hand. Without this option, the operators ask only "
+        "if a removed manifest may be the cause. The command confirm answers. Upgrades keep this option"
     )
     parser.add_argument("--confirm-deletion", action="store_true", help=help_text)
 

@@ -9,7 +9,9 @@ from typing import Any, NamedTuple
 
 from hooks.common.advice.message import ObjectName
 from hooks.common.kube_types.tool_keys import (
+    APP_INSTANCE,
     ARGO_INSTANCE,
+    ARGO_MANAGERS,
     ARGO_TRACKING_ID,
     COMPONENT_OWNER,
     FLUX_KEPT_MANAGER,
@@ -53,8 +55,9 @@ class Applier(NamedTuple):
     name: str = ""
 
     @classmethod
-    def of(cls, labels: Mapping[str, str], annotations: Mapping[str, str]) -> Applier:
+    def of(cls, metadata: Mapping[str, Any]) -> Applier:
         """Returns the tool that has marked an object. A Component comes first: it may have taken the object over."""
+        labels, annotations = metadata.get("labels") or {}, metadata.get("annotations") or {}
         if owner := annotations.get(COMPONENT_OWNER):
             return cls(Tool.COMPONENT, "/".join(owner.split("/")[-2:]))
         for tool, found, (namespace, name) in (
@@ -65,7 +68,17 @@ class Applier(NamedTuple):
             if found.get(name):
                 return cls(tool, "/".join(filter(None, (found.get(namespace), found[name]))))
         application = annotations.get(ARGO_TRACKING_ID, "").partition(":")[0] or labels.get(ARGO_INSTANCE)
+        managers = (entry.get("manager") for entry in metadata.get("managedFields") or ())
+        if not application and any(manager in ARGO_MANAGERS for manager in managers):
+            application = labels.get(APP_INSTANCE)
         return cls(Tool.ARGO_CD, application) if application else cls()
+
+    @property
+    def prunes_without_asking(self) -> bool:
+        """Whether the tool deletes an object as soon as its manifest is missing. A finalizer cannot tell that from a
+        deletion by hand, so the operators ask before they destroy the data of such an object.
+        """
+        return self.tool in (Tool.FLUX, Tool.ARGO_CD, Tool.HELM)
 
     @property
     def manifests(self) -> str:
@@ -91,9 +104,9 @@ class Subject(NamedTuple):
     @classmethod
     def of(cls, group: str, kind: str, metadata: Mapping[str, Any]) -> Subject:
         """Returns the subject for the metadata of a live object."""
-        labels, annotations = metadata.get("labels") or {}, metadata.get("annotations") or {}
         key = ObjectName(kind, metadata.get("namespace") or "", metadata.get("name") or "", group)
-        return cls(key, Applier.of(labels, annotations), annotations, bool(metadata.get("deletionTimestamp")))
+        annotations = metadata.get("annotations") or {}
+        return cls(key, Applier.of(metadata), annotations, bool(metadata.get("deletionTimestamp")))
 
     @property
     def arguments(self) -> tuple[str, ...]:

@@ -9,7 +9,7 @@ limits, so that it disappears when a person overwrites them. An older release ig
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Mapping
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
@@ -17,6 +17,9 @@ from hooks.common.kube_types.tool_keys import CONFIRMED_DATA
 
 _PREFIX = "only="
 _SEPARATOR = "+"
+_TOKENS = "tokens"
+"""An entry that replaces the tokens beside the list, so that a long list need not repeat them."""
+_MAX_REPEATED = 20
 LIMITS_ALLOW_DELETE = "allow-delete"
 """An entry that says that `confirm`, and not a person, has written this annotation of a cloud object."""
 
@@ -59,10 +62,12 @@ class ConfirmedData(NamedTuple):
     entries: frozenset[str] = frozenset()
 
     @classmethod
-    def find(cls, words: Iterable[str]) -> ConfirmedData | None:
+    def find(cls, words: Collection[str]) -> ConfirmedData | None:
         """Returns the list among the words of an annotation, or None if the consent is not limited."""
         for word in filter(is_list, words):
             entries = word.removeprefix(_PREFIX).split(_SEPARATOR)
+            if _TOKENS in entries:
+                entries = [*(entry for entry in entries if entry != _TOKENS), *filter(_is_entry, words)]
             return cls(frozenset(filter(None, entries)))
         return None
 
@@ -75,6 +80,13 @@ class ConfirmedData(NamedTuple):
     @property
     def word(self) -> str:
         return _PREFIX + _SEPARATOR.join(sorted(self.entries))
+
+    def word_beside(self, tokens: Collection[str]) -> str:
+        """Returns the word for an annotation that also has these tokens."""
+        named = frozenset(filter(_is_entry, tokens))
+        if len(named) <= _MAX_REPEATED or not named <= self.entries:
+            return self.word
+        return ConfirmedData(self.entries - named | {_TOKENS}).word
 
     def as_annotation(self, uid: str) -> str:
         """Returns the value of `confirmed-data` for the object with this UID."""
@@ -95,3 +107,8 @@ class ConfirmedData(NamedTuple):
 
 def is_list(word: str) -> bool:
     return word.startswith(_PREFIX)
+
+
+def _is_entry(word: str) -> bool:
+    """Says whether the word is the token of an object. Every other token has a prefix."""
+    return "@" in word and ":" not in word and not is_list(word)

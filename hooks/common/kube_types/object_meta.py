@@ -4,7 +4,7 @@ from datetime import datetime
 
 from pydantic import BaseModel, ConfigDict, Field
 
-from hooks.common.kube_types.objects import FencedObject
+from hooks.common.kube_types.objects import FencedObject, Raw
 
 
 class ObjectMeta(BaseModel):
@@ -20,6 +20,8 @@ class ObjectMeta(BaseModel):
     finalizers: tuple[str, ...] = ()
     creationTimestamp: datetime | None = None
     deletionTimestamp: datetime | None = None
+    managedFields: tuple[Raw, ...] | None = Field(default=None, exclude=True)
+    """An entry may have only the name of its manager."""
 
     @property
     def deleting(self) -> bool:

@@ -8,8 +8,12 @@ from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.tool_keys import TOOL_KEYS
 
 
+class FieldManager(TypedDict, total=False):
+    manager: Any
+
+
 class SlimMetadata(TypedDict, total=False):
-    """All metadata but `managedFields`, so that the parser skips those."""
+    """All metadata. Of `managedFields` it has only the names of the managers, so that the parser skips the fields."""
 
     name: Any
     namespace: Any
@@ -24,6 +28,7 @@ class SlimMetadata(TypedDict, total=False):
     annotations: Any
     finalizers: Any
     ownerReferences: Any
+    managedFields: list[FieldManager] | None
 
 
 class SlimObject(TypedDict, total=False):

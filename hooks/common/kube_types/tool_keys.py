@@ -14,6 +14,7 @@ TOOL_KEYS = frozenset(
     (COMPONENT_OWNER, *FLUX_KUSTOMIZATION, *FLUX_RELEASE, *HELM_RELEASE, ARGO_TRACKING_ID, ARGO_INSTANCE)
 )
 
+ARGO_MANAGERS = ("argocd-controller", "argocd-application-controller")
 KEPT_MANAGER = "kept-by-hand"
 """A field manager whose fields a Component does not remove."""
 FLUX_KEPT_MANAGER = "flux-client-side-apply"

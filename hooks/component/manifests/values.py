@@ -54,10 +54,9 @@ OPTIONS = (
     ),
     _option(
         "prune",
-        one_of("automatic", "confirm-data", "confirm-deletion"),
-        "with `confirm-data`, the operator prunes objects that hold data only after a confirmation. With "
-        "`confirm-deletion`, it also asks before it deletes a Component with data. A "
-        "Component can override this with its annotation `prune`",
+        one_of("", "automatic", "confirm-data", "confirm-deletion"),
+        "the default of a Component's annotation `prune`. If empty, data whose manifest is removed waits for a "
+        "confirmation. With `confirm-deletion`, a deletion by hand waits too. With `automatic`, nothing waits",
     ),
     _option(
         "watched",
@@ -129,4 +128,11 @@ VALUES = (
     *NETWORK_VALUES,
     flag_value("uninstallCheck.enabled", True, "block `helm uninstall` while objects have the operator's finalizer"),
     *ALERTING_VALUES,
+    ChartValue(
+        "defaultsVersion",
+        2,
+        integer(1, 1000),
+        "do not set this. If it is missing, `helm upgrade --reuse-values` has kept the defaults of an earlier chart, "
+        "and the chart then ignores `options.prune: automatic`",
+    ),
 )

@@ -64,7 +64,10 @@ class DeletePolicy(StrEnum):
 
 
 class PrunePolicy(StrEnum):
-    """Whether objects that hold data are pruned like all others, or only after a confirmation."""
+    """Whether objects that hold data are pruned like all others, or only after a confirmation.
+
+    Without a policy, data needs a confirmation unless the user has consented in advance (`pruning.advance_consent`).
+    """
 
     AUTOMATIC = "Automatic"
     CONFIRM_DATA = "ConfirmData"

@@ -646,7 +646,7 @@ class ComponentStatus(ApiModel):
     unconfirmed: tuple[str, ...] = ()
     """Values for the deletions that wait for your confirmation.
 
-    To allow a deletion, put its value in the Component's confirm annotation. A long list is cut off.
+    To allow a deletion, put its value in the Component's confirm annotation.
     """
     staleSource: bool = False
     """True if the source is failing, so that the operator uses the last version that it got."""

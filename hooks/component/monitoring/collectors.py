@@ -96,6 +96,7 @@ class StateCollector(Collector):
         unready_help = "Objects that are neither Ready nor Completed."
         unready = _gauge(f"{SAP_PREFIX}_unready_dependents_total", unready_help, *LABELS)
         suspended = _gauge("suspended", "Whether the Component is suspended.", "namespace", "name")
+        unconfirmed = _gauge("unconfirmed", "Deletions that wait for a confirmation.", "namespace", "name")
         for summary in self._summaries or ():
             labels = (CONTROLLER, COMPONENT.group, COMPONENT.kind, *summary["names"])
             for state in State:
@@ -103,7 +104,8 @@ class StateCollector(Collector):
             dependents.add_metric(labels, summary["dependents"])
             unready.add_metric(labels, summary["unready"])
             suspended.add_metric(summary["names"], summary["suspended"])
-        yield from (listed, states, dependents, unready, suspended)
+            unconfirmed.add_metric(summary["names"], summary["unconfirmed"])
+        yield from (listed, states, dependents, unready, suspended, unconfirmed)
 
 
 def _gauge(name: str, text: str, *labels: str) -> GaugeMetricFamily:
@@ -117,6 +119,7 @@ def _summarize(component: Raw) -> Raw:
         "names": (meta["namespace"], meta["name"]),
         "state": status.get("state") or State.PENDING,
         "dependents": len(inventory),
+        "unconfirmed": len(status.get("unconfirmed") or ()),
         "unready": sum(item.get("phase") not in (Phase.READY, Phase.COMPLETED) for item in inventory),
         "suspended": bool((component.get("spec") or {}).get("suspend")) and not meta.get("deletionTimestamp"),
     }

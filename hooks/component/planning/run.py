@@ -16,6 +16,7 @@ from hooks.component.controllers.dependencies import LiveDependencies
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.reconcile import apply_component
 from hooks.component.controllers.stores.cascade import Propagation
+from hooks.component.engine.act.deletion_preview import PreviewAccess, preview_snapshot
 from hooks.component.engine.act.forecast import RemovalForecast
 from hooks.component.engine.decide.handover.progress import is_dropped
 from hooks.component.engine.decide.other_components.dependencies import ComponentName, dependency_names
@@ -37,7 +38,6 @@ from hooks.component.model.names import CONFIRM
 from hooks.component.model.status import Item, Key, Reason, State
 from hooks.component.names import KEY_SECRET
 from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave, hold_change, summarize_writes
-from hooks.component.planning.deletions import PreviewAccess, preview_snapshot
 from hooks.component.planning.hidden_fields import find_secret_texts, hide_secret_fields, read_versions
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.planning.ports import NoPlanError, OperatorObjects, PassObservations, PlannedKube, ReleaseSecrets

@@ -4,6 +4,7 @@ Every template includes this, and the first one does the work. */}}
 {{- if not (hasKey . "defaultsApplied") -}}
 {{- $_ := set . "defaultsApplied" true -}}
 {{- $given := deepCopy (merge dict .Values) -}}
+{{- $_ := set . "givenValues" $given -}}
 {{- range $value := (.Files.Get "generated/defaults.yaml" | fromYaml).items -}}
 {{- $place := $.Values -}}
 {{- $before := $given -}}

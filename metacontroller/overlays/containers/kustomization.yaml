@@ -142,6 +142,16 @@ patches:
         value: kaases
   - target:
       kind: ValidatingAdmissionPolicy
+      name: confirm-deletion.arubacloud.com
+    patch: |
+      - op: add
+        path: /spec/matchConstraints/resourceRules/0/resources/-
+        value: containerregistries
+      - op: add
+        path: /spec/matchConstraints/resourceRules/0/resources/-
+        value: kaases
+  - target:
+      kind: ValidatingAdmissionPolicy
       name: names.arubacloud.com
     patch: |
       - op: add

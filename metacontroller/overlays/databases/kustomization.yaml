@@ -214,6 +214,19 @@ patches:
         value: dbaasusers
   - target:
       kind: ValidatingAdmissionPolicy
+      name: confirm-deletion.arubacloud.com
+    patch: |
+      - op: add
+        path: /spec/matchConstraints/resourceRules/0/resources/-
+        value: dbaasbackups
+      - op: add
+        path: /spec/matchConstraints/resourceRules/0/resources/-
+        value: dbaasdatabases
+      - op: add
+        path: /spec/matchConstraints/resourceRules/0/resources/-
+        value: dbaases
+  - target:
+      kind: ValidatingAdmissionPolicy
       name: names.arubacloud.com
     patch: |
       - op: add

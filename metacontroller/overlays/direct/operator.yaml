@@ -524,6 +524,57 @@ spec:
   policyName: cascade-orphan.arubacloud.com
   validationActions: [Deny]
 ---
+# Without this warning, kubectl delete would wait for the confirmation without saying why.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: confirm-deletion.arubacloud.com
+  labels:
+    app.kubernetes.io/name: aruba-cloud-operator
+    app.kubernetes.io/instance: aruba
+    app.kubernetes.io/component: hooks
+    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/part-of: aruba-cloud-operator
+spec:
+  failurePolicy: Ignore
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [arubacloud.com]
+        apiVersions: ["*"]
+        operations: [DELETE]
+        resources:
+          - backups
+          - blockstorages
+          - elasticips
+          - projects
+          - snapshots
+  matchConditions:
+    - name: applied-by-a-tool
+      expression: >-
+        has(oldObject.metadata.labels) && oldObject.metadata.labels.exists(key,
+        key in ['kustomize.toolkit.fluxcd.io/name', 'helm.toolkit.fluxcd.io/name', 'argocd.argoproj.io/instance'])
+        || has(oldObject.metadata.annotations) && oldObject.metadata.annotations.exists(key,
+        key in ['meta.helm.sh/release-name', 'argocd.argoproj.io/tracking-id'])
+  validations:
+    - expression: "request.userInfo.username.startsWith('system:serviceaccount:')"
+      messageExpression: >-
+        'if the deletion of ' + oldObject.metadata.name + ' destroys data, it waits for a confirmation. ' +
+        'To see what is waiting, run: kubectl aruba confirm -n ' + request.namespace
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: confirm-deletion.arubacloud.com
+  labels:
+    app.kubernetes.io/name: aruba-cloud-operator
+    app.kubernetes.io/instance: aruba
+    app.kubernetes.io/component: hooks
+    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/part-of: aruba-cloud-operator
+spec:
+  policyName: confirm-deletion.arubacloud.com
+  validationActions: [Warn]
+---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

@@ -160,6 +160,19 @@ patches:
         value: kmskeys
   - target:
       kind: ValidatingAdmissionPolicy
+      name: confirm-deletion.arubacloud.com
+    patch: |
+      - op: add
+        path: /spec/matchConstraints/resourceRules/0/resources/-
+        value: kmips
+      - op: add
+        path: /spec/matchConstraints/resourceRules/0/resources/-
+        value: kmses
+      - op: add
+        path: /spec/matchConstraints/resourceRules/0/resources/-
+        value: kmskeys
+  - target:
+      kind: ValidatingAdmissionPolicy
       name: names.arubacloud.com
     patch: |
       - op: add

@@ -155,7 +155,7 @@ async def test_components_are_named_that_would_get_the_permissions_of_the_operat
 
 
 async def test_data_counts_whose_pruning_waits_for_a_broken_workload():
-    async with running_components(prune="confirm-data") as system:
+    async with running_components() as system:
         user = system.user()
         api, current = ApiClient(user.client, system.clock), component_crds()
         await user.apply(blueprint("app", config_map("a"), claim("data")), component("app"))
@@ -166,5 +166,5 @@ async def test_data_counts_whose_pruning_waits_for_a_broken_workload():
 
         (finding,) = [item async for item in check_downgrade(api, current, current)]
         assert finding.what.endswith("may delete at once: PersistentVolumeClaim default/data")
-        check = install(api, COMPONENT, {"options": {"prune": "confirm-data"}}, {})
+        check = install(api, COMPONENT, {}, {"options": {"prune": "automatic"}})
         assert await refused_objects(check) == ["Component default/app"]

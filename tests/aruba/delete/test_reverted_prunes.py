@@ -6,11 +6,12 @@ import asyncio
 
 import pytest
 
-from hooks.common.kube_types.tool_keys import ARGO_TRACKING_ID, BACK_IN_SOURCE
+from hooks.common.kube_types.tool_keys import APP_INSTANCE, ARGO_TRACKING_ID, BACK_IN_SOURCE
 from tests.docs.situations_adopting_and_policies import volume_with_orphaned_backup
 from tests.support import kinds
 from tests.support.apply_and_delete import until_all_deleted
 from tests.support.cloud_commands import run_command
+from tests.support.component.user import User
 from tests.support.deletions import assert_nothing_is_deleted, until_objects_are_gone
 from tests.support.shop import SHOP_KINDS, apply_and_wait, database_server, network, until_all_ready, volume_and_backup
 from tests.support.system import System, running_system
@@ -83,17 +84,14 @@ async def test_a_cascade_that_is_under_way_stops_before_the_data(then):
 
 # Other tools
 
-CONFIRM = {"ARUBA_BLOCKED_PRUNE_POLICY": "confirm"}
-
 
 async def prune_volume(system: System) -> None:
     await system.patch(*VOLUME, {"metadata": {"annotations": {ARGO_TRACKING_ID: "shop:"}}})
     await system.delete(*VOLUME)
 
 
-@pytest.mark.parametrize("environ", [{}, CONFIRM], ids=["resume", "confirm"])
-async def test_the_setting_decides_whether_a_pruned_volume_is_deleted_when_its_last_backup_ends(environ):
-    async with running_system(kinds=["Backup"], environ=environ) as system:
+async def test_a_pruned_volume_outlasts_its_last_backup():
+    async with running_system(kinds=["Backup"]) as system:
         await volume_with_orphaned_backup(system)
         await prune_volume(system)
         await system.until_reason(*VOLUME, "BackupsExist")
@@ -101,19 +99,32 @@ async def test_the_setting_decides_whether_a_pruned_volume_is_deleted_when_its_l
         assert (await advice_of(system, "BlockStorage"))[0] == "undelete-applied"
         [backup] = await system.resources("Backup")
         await system.admin("DELETE", f"resources/{backup['id']}")
-        if environ:
-            await system.until_reason(*VOLUME, "DeletionBlocked", within=120)
-            await assert_nothing_is_deleted(system)
-            await system.annotate(*VOLUME, allow_delete="shop")
+        await system.until_reason(*VOLUME, "ConfirmationRequired", within=120)
+        await assert_nothing_is_deleted(system)
+        await run_command(system, "confirm blockstorage/shop --yes")
         await until_objects_are_gone(system, VOLUME, within=120)
 
 
-@pytest.mark.parametrize("pause", [10, 31])
-async def test_with_the_setting_a_volume_is_deleted_with_its_server_only_in_the_same_commit(pause):
-    async with running_system(kinds=["CloudServer"], environ=CONFIRM) as system:
+async def test_a_pruned_volume_outlasts_its_server():
+    async with running_system(kinds=["CloudServer"]) as system:
         await kinds.create_subject(system, "CloudServer")
         await prune_volume(system)
-        await asyncio.sleep(pause)
+        await system.until_reason(*VOLUME, "InUse")
+        assert "then needs a confirmation" in (await system.status(*VOLUME))["message"]
         await system.delete_and_wait("CloudServer", "shop")
-        await asyncio.sleep(60)
-        assert (await system.get(*VOLUME) is None) == (pause < 30)
+        await system.until_reason(*VOLUME, "ConfirmationRequired")
+
+
+@pytest.mark.quick
+async def test_a_volume_that_argo_cd_tracks_by_its_label_waits_also_after_an_undelete():
+    volume = volume_and_backup()[0]
+    volume["metadata"]["labels"] = {APP_INSTANCE: "shop"}
+    async with running_system(kinds=["BlockStorage"]) as system:
+        await apply_and_wait(system, network()[0])
+        await User(system.kube, system.clock, manager="argocd-controller").apply(volume)
+        await until_all_ready(system)
+        await system.delete(*VOLUME)
+        await system.until_reason(*VOLUME, "ConfirmationRequired")
+        await run_command(system, "undelete blockstorage/shop")
+        await system.delete(*VOLUME)
+        await system.until_reason(*VOLUME, "ConfirmationRequired")

@@ -26,6 +26,7 @@ def with_directive(text: str, directive: str, metadata_field: str = "annotations
 
 
 @pytest.mark.quick
+@pytest.mark.prune_automatic
 async def test_objects_outlast_the_pruning_and_the_deletion_as_the_annotations_of_other_tools_say(user) -> None:
     cases = {  # the directive, where it is, and whether it keeps the object in a pruning and in a deletion
         "flux": (f"{FLUX}/prune: disabled", "annotations", True, True),

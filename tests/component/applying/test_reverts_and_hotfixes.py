@@ -37,6 +37,7 @@ async def revisions(user):
 
 
 @pytest.mark.quick
+@pytest.mark.prune_automatic
 async def test_a_hotfix_beside_a_crashing_workload_stays_prunes_and_is_the_target_of_the_next_rollback(user):
     await user.install(web(), OTHER, ACCOUNT, claim("data"), **WITH_QUICK_ROLLBACK)
     await crash(user)

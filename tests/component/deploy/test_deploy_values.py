@@ -104,7 +104,7 @@ async def test_dropping_a_value_with_a_git_source_keeps_the_pvc_until_the_prune_
         assert await deploy_git(flux.user, URL, "--tag", "v2", *ENABLE_DISK) == 0
         assert (await deploy_git(flux.user, URL, "--tag", "v2"), await has_claim(flux.user)) == (0, True)
         printed = capsys.readouterr()
-        assert ("prune: confirm-data" in printed.err, "kubectl component confirm" in printed.out) == (True, True)
+        assert "kubectl component confirm" in printed.out
 
 
 async def test_the_namespace_is_created_on_request(user):

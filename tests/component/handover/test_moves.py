@@ -94,7 +94,7 @@ async def test_objects_move_between_the_children_of_a_parent_that_is_rolled_back
 async def test_a_removed_grandchild_does_not_claim_to_repair_what_it_has_handed_over(tmp_path):
     async with git_team(tmp_path, repository("inner"), root_prune="confirm-data") as team:
         await team.merge(repository("apps", without=("left", "inner")))
-        assert "repaired" not in await team.message("inner")
+        assert "repaired" not in " ".join(await team.user.event_messages())
 
 
 async def test_a_removed_child_that_hands_over_only_a_part_of_its_data_needs_a_confirmation(tmp_path):

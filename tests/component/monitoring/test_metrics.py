@@ -5,12 +5,14 @@ from __future__ import annotations
 import asyncio
 import re
 
+import pytest
 import yaml
 
 from hooks.component.monitoring.collectors import LISTING_TTL  # seconds for which scrapes share a list
 from tests.support.alerts import check_names, queries
 from tests.support.component.app import deployment
 from tests.support.component.monitoring import metric_values, scrape
+from tests.support.component.rollbacks import claim
 from tests.support.component.running import HOOKS, running_components
 from tests.support.component.user import blueprint, component, config_map
 from tests.support.faults import KUBE_FOR_HOOKS
@@ -18,6 +20,15 @@ from tests.support.pages import REPO_ROOT
 
 MONITORING = REPO_ROOT / "helm/component-operator/monitoring"
 METRICS_PAGE = REPO_ROOT / "docs/reference/component-operator/metrics.md"
+
+
+@pytest.mark.quick
+async def test_an_open_question_is_a_metric_although_the_component_is_ready(cluster, user) -> None:
+    await user.install(config_map("a"), claim("orders"), claim("logs"))
+    assert metric_values(await scrape(cluster, HOOKS), "component_unconfirmed") == [0]
+    await user.install(config_map("a"), as_revision=2)
+    await asyncio.sleep(LISTING_TTL)
+    assert metric_values(await scrape(cluster, HOOKS), "component_unconfirmed") == [2]
 
 
 async def test_an_idle_replica_reports_the_same_components_and_drops_deleted_ones(cluster, user) -> None:

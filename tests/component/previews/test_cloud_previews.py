@@ -274,6 +274,7 @@ async def test_a_server_does_not_wait_for_one_that_another_component_removes(mon
 
 
 @pytest.mark.quick
+@pytest.mark.prune_automatic
 async def test_a_plan_says_which_removal_waits_for_a_stuck_object(monkeypatch: pytest.MonkeyPatch) -> None:
     stuck = disk("next", projectReference="missing")
     async with running_with_cloud(monkeypatch) as platform:
@@ -295,6 +296,7 @@ async def test_a_plan_says_which_removal_waits_for_a_stuck_object(monkeypatch: p
 
 
 @pytest.mark.quick
+@pytest.mark.prune_automatic
 async def test_a_plan_says_that_a_network_waits_with_the_data_that_a_rollback_may_need(monkeypatch) -> None:
     stuck, history = cloud_manifest("ElasticIP", "next", projectReference="missing"), {"history": 3, "automatic": False}
     async with running_with_cloud(monkeypatch) as platform:

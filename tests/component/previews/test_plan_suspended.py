@@ -29,7 +29,7 @@ class Team:
         self.platform, self.user, self.system, self._file = platform, platform.user, platform.system, file
         # The user has the API key, but not the operator's settings.
         environ = {name: value for name, value in self.system.environ.items() if "SUSPEND" not in name}
-        self.run = Commands(self.user, fake_host(self.system.net, environ))
+        self.run = Commands(self.user, fake_host(self.system.net, environ | {"COMPONENT_PRUNE": "automatic"}))
 
     async def apply(self, *manifests):
         await self.user.apply(*manifests)

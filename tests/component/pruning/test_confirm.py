@@ -6,7 +6,7 @@ import pytest
 import yaml
 
 from hooks.cli.objects.object_client import CommandError
-from hooks.component.model.names import CONFIRM, PRUNE
+from hooks.component.model.names import CONFIRM, DELETE_POLICY, PRUNE
 from tests.support.component.app import deployment, manifest
 from tests.support.component.cloud_objects import PROJECT, PROTECTED, disk, running_both_operators
 from tests.support.component.commands import Commands
@@ -130,10 +130,11 @@ async def test_remove_with_delete_data_is_not_asked_again():
 async def test_a_confirmation_that_destroys_no_data_does_not_warn_of_data():
     async with running_components(prune="confirm-data") as cluster:
         user = cluster.user()
-        await user.apply(blueprint("child", claim("orders", delete_policy="orphan")))
+        await user.apply(blueprint("child", claim("orders")))
         await user.install(config_map("a"), yaml.safe_dump(component("child")))
         await user.deploy(config_map("a"))
         await user.until_status("Ready", "need your confirmation")
+        await user.patch(PVC, "orders", {"metadata": {"annotations": {DELETE_POLICY: "orphan"}}})
         printed = await Commands(user)("component confirm app --dry-run")
         assert ("destroys no data" in printed, "with all data" in printed) == (True, False)
 

@@ -189,6 +189,7 @@ def cases(*quick):
 
 @pytest.mark.parametrize("case", cases("built-in owner of a PVC"))
 @pytest.mark.parametrize("command", ["plan", "deploy", "remove", "rollback"])
+@pytest.mark.prune_automatic
 async def test_a_command_predicts_what_then_disappears(user, command, case):
     trial = Trial(user, case)
     predicted = await getattr(trial, command)()

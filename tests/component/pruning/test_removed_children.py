@@ -62,6 +62,7 @@ async def test_the_answer_for_a_child_also_applies_to_what_it_needs(answer, rema
 
 
 @pytest.mark.parametrize("step", ["prune", "delete"])
+@pytest.mark.prune_automatic
 async def test_a_child_deletes_its_objects_before_it_loses_its_permissions(step):
     async with running_components() as cluster:
         user = cluster.user()

@@ -81,6 +81,7 @@ async def test_an_owner_is_not_pruned_with_a_claim_that_is_kept_or_still_in_the_
 @pytest.mark.parametrize(
     "looked_up", [pytest.param((PVC, "data"), marks=pytest.mark.quick), ("ConfigMap", "once")], ids=[PVC, "ConfigMap"]
 )
+@pytest.mark.prune_automatic
 async def test_an_object_that_is_created_once_is_kept_until_its_template_is_removed(user, looked_up) -> None:
     rest = chart(other=config_map("other", text="{{ .Values.n }}"))
     files = rest | chart(

@@ -143,6 +143,7 @@ async def test_a_reverted_removal_of_a_child_keeps_its_volume_until_it_is_undele
 
 
 @pytest.mark.quick
+@pytest.mark.prune_automatic
 async def test_a_mounted_claim_is_not_deleted_so_that_a_revert_keeps_it(user):
     database = workload("db", pod_mounting("data"))
     await user.install(database, claim("data"))

@@ -79,6 +79,7 @@ async def test_without_the_permission_to_read_secrets_nothing_is_shown(cluster, 
 
 
 @pytest.mark.parametrize("spec", [{}, {"serviceAccountName": "deployer"}])
+@pytest.mark.prune_automatic
 async def test_a_read_only_user_sees_all_changes(cluster, user, spec) -> None:
     await user.apply(binding("deployer", "default", "admin"))
     web = deployment("web", ready_after="0s")
@@ -90,6 +91,7 @@ async def test_a_read_only_user_sees_all_changes(cluster, user, spec) -> None:
     assert "the rollback would finish" in text
 
 
+@pytest.mark.prune_automatic
 async def test_a_team_member_previews_as_the_service_account(cluster, user) -> None:
     await user.apply(binding("deployer", "default", "admin"))
     await upgrade(user, (role_text("reader", "get"),), (role_text("reader", "list"),), serviceAccountName="deployer")
@@ -109,6 +111,7 @@ async def test_a_missing_permission_of_the_service_account_stops_the_rollback(cl
     assert "the rollback would not finish" in text
 
 
+@pytest.mark.prune_automatic
 async def test_objects_that_the_user_may_not_read_are_unknown_and_do_not_prevent_the_rollback(cluster, user) -> None:
     same = role_text("same", "get")
     old = same, role_text("changed", "get"), role_text("dropped", "get")
@@ -135,6 +138,7 @@ async def test_a_child_whose_objects_the_user_may_not_read_is_unknown(cluster, u
     assert "Would stop" not in text
 
 
+@pytest.mark.prune_automatic
 async def test_without_access_to_the_other_cluster_the_preview_still_warns_of_an_empty_volume(cluster, user) -> None:
     cluster.net.hosts["far.test"] = KubernetesApi(cluster.clock, seeded_random(2)).app
     await user.apply(secret("far", value=kubeconfig("http://far.test")))
@@ -145,6 +149,7 @@ async def test_without_access_to_the_other_cluster_the_preview_still_warns_of_an
     assert "also has PersistentVolumeClaim default/old: if it is created again, it comes back EMPTY" in text
 
 
+@pytest.mark.prune_automatic
 async def test_the_preview_needs_neither_the_source_nor_a_dependency_nor_the_end_of_a_suspension(cluster, user) -> None:
     await user.apply(blueprint("base", config_map("base")), component("base"))
     await upgrade(user, dependencies=[{"name": "base"}])

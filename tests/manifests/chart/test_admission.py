@@ -209,6 +209,14 @@ def test_a_person_is_warned_that_the_deletion_of_data_waits_for_a_confirmation()
     assert policy.rejection(cloud_object(), username="system:serviceaccount:flux-system:kustomize") is None
 
 
+def test_by_default_a_person_is_warned_only_about_an_object_that_a_tool_has_applied():
+    policy = Policy("confirm-deletion.arubacloud.com", INSTALLATIONS["token"])
+    assert policy.rejection(cloud_object()) is None
+    assert policy.rejection(cloud_object({"note": "a"}, labels={"app": "shop"})) is None
+    assert "confirm" in policy.rejection(cloud_object(labels={"kustomize.toolkit.fluxcd.io/name": "shop"}))
+    assert "confirm" in policy.rejection(cloud_object({"meta.helm.sh/release-name": "shop"}))
+
+
 def test_each_policy_is_bound_and_covers_the_core_kinds(catalog):
     found = render(INSTALLATIONS["options on"])
     plurals = [kind.names.plural for kind in catalog]
@@ -225,4 +233,4 @@ def test_each_policy_is_bound_and_covers_the_core_kinds(catalog):
         }
         binding = only("ValidatingAdmissionPolicyBinding", found, name)["spec"]
         assert binding == {"policyName": name, "validationActions": ["Warn" if name == NAMES else "Deny"]}
-    assert len(of_kind("ValidatingAdmissionPolicy", found)) == len(operations_of)
+    assert len(of_kind("ValidatingAdmissionPolicy", found)) == len(operations_of) + 1  # the warning about confirmations

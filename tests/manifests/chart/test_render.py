@@ -95,6 +95,7 @@ def test_the_default_values_render_the_policies_and_controllers_but_no_secret_or
         "deletion-protection.arubacloud.com",
         "in-use.arubacloud.com",
         "cascade-orphan.arubacloud.com",
+        "confirm-deletion.arubacloud.com",
         "names.arubacloud.com",
     ]
     assert {"NetworkPolicy", "PodDisruptionBudget", "CustomResourceDefinition", "CompositeController"} <= kinds

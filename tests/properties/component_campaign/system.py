@@ -12,6 +12,7 @@ from hooks.common.clock import seeded_random
 from hooks.component.controllers.stores import random_key
 from hooks.component.model.names import RECONCILE_AT
 from hooks.fakes.kubernetes import KubernetesApi
+from tests.properties.driver.questions import prepare_operator
 from tests.properties.driver.replicas import DelayedDelivery
 from tests.properties.driver.result import Result, ViolationError, until_no_problem
 from tests.properties.driver.traffic import Traffic
@@ -44,7 +45,7 @@ async def component_system(
     asyncio.get_running_loop().set_default_executor(_InlineExecutor())
     delivery = DelayedDelivery(seeded_random(result.seed + 1))
     api = KubernetesApi(LoopClock(), seeded_random(cluster_number))
-    cluster = await ComponentSystem(delivery, api=api).prepare()
+    cluster = await prepare_operator(result, delivery, api)
     traffic = Traffic(cluster.net)
     try:
         with patch.object(random_key, "token_bytes", seeded_random(cluster_number).randbytes):  # for a stable trace

@@ -24,6 +24,7 @@ class Kind(StrEnum):
     FALSE_ALARM = "Ready against the prediction"
     WRONG_WAIT = "pruned or kept against the prediction"
     LOST_IN_MOVE = "moved but deleted"
+    WITHOUT_CONSENT = "destroyed without a consent"
     WITHDRAWN = "withdrawn but created"
 
 

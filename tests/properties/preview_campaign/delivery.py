@@ -49,7 +49,7 @@ class GitDelivery:
     async def preview_deletion(self) -> Prediction | None:
         """Returns None if the preview refuses the deletion."""
         if not self._is_deployed:
-            return Prediction("delete")  # with `confirm-deletion`, nothing is destroyed before the question
+            return Prediction("delete")  # nothing is destroyed before the question
         output = await self._env.commands.run(f"component remove {ROOT} --dry-run")
         return None if output.code else read_removal(output.stdout)
 

@@ -29,9 +29,12 @@ COMPONENT_POLICIES = (Policy.AUTOMATIC, Policy.CONFIRM_DATA, Policy.CONFIRM_DELE
 class Editor:
     """Each public method is one kind of change. It returns a summary, which is empty if the change is not possible."""
 
-    def __init__(self, rng: Random, *, has_cloud: bool, has_components: bool) -> None:
+    def __init__(self, rng: Random, consents: Random, *, has_cloud: bool, has_components: bool) -> None:
         self.repository: Repository = {}
+        self.has_consents = False
+        """Some manifest has allowed a deletion in advance."""
         self._rng = rng
+        self._consents = consents
         self._has_cloud = has_cloud
         self._has_components = has_components
         self._numbers = count(1)
@@ -242,6 +245,16 @@ class Editor:
         return name
 
     def _draw_policy(self, kind: str) -> Policy:
+        policy = self._draw_other_policy(kind)
+        consents = [Policy.DELETE] if self._has_components else []
+        if kind in CLOUD_DATA_KINDS:
+            consents.append(Policy.ALLOW_DELETE)
+        if consents and self._consents.random() < 0.25:
+            policy = self._consents.choice(consents)
+        self.has_consents |= policy in (*consents, Policy.AUTOMATIC)
+        return policy
+
+    def _draw_other_policy(self, kind: str) -> Policy:
         if kind == "Component":
             return self._rng.choice(COMPONENT_POLICIES)
         policies = [Policy.ORPHAN] if self._has_components else []

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import TypeVar
 
 from hooks.common.clock import Random, seeded_random
+from tests.properties.driver.questions import DEFAULT_SETTINGS_SHARE
 from tests.properties.preview_campaign.edits import COMPONENT_POLICIES, Editor
 from tests.properties.preview_campaign.history import WITHDRAWAL, Action, Answer, Delivery, History, LateData, Step
 from tests.properties.preview_campaign.repository import ROOT, Policy, key_of
@@ -35,23 +36,28 @@ OUTAGE_TIME = 20.0
 
 
 def draw_history(seed: int) -> History:
-    return _Generator(seeded_random(seed)).draw()
+    return _Generator(seeded_random(seed), seeded_random(f"consents {seed}")).draw()
 
 
 class _Generator:
     """Each episode adds its steps, or none if the repository lacks what it needs."""
 
-    def __init__(self, rng: Random) -> None:
+    def __init__(self, rng: Random, consents: Random) -> None:
+        """`consents` draws who is asked, so that those choices do not change the steps."""
         self._rng = rng
+        self._consents = consents
         self._delivery = self._choose(DELIVERIES)
         self._has_components = self._delivery is not Delivery.KUBECTL
         has_cloud = not self._has_components or rng.random() < 0.4
-        self._editor = Editor(rng, has_cloud=has_cloud, has_components=self._has_components)
+        self._editor = Editor(rng, consents, has_cloud=has_cloud, has_components=self._has_components)
         self._steps: list[Step] = []
 
     def draw(self) -> History:
         rng = self._rng
         default_policy = rng.choice(COMPONENT_POLICIES)
+        if self._consents.random() < DEFAULT_SETTINGS_SHARE:
+            default_policy = Policy.NONE
+        is_applied_by_flux = self._delivery is not Delivery.DEPLOY and self._consents.random() < 0.5
         root_policy = rng.choice(COMPONENT_POLICIES) if self._has_components and rng.random() < 0.3 else Policy.NONE
         self._add_first_commit()
         episodes = {
@@ -70,12 +76,15 @@ class _Generator:
         while len(self._steps) < length:
             self._choose(episodes)()
         # No command previews the deletion of a root in Git, unless it asks.
-        has_preview = self._delivery is not Delivery.GIT or (root_policy or default_policy) is Policy.CONFIRM_DELETION
+        policy = root_policy or default_policy
+        asks = policy is Policy.CONFIRM_DELETION or (is_applied_by_flux and not (policy or self._editor.has_consents))
+        has_preview = self._delivery is not Delivery.GIT or asks
         if has_preview and rng.random() < 0.7:
             self._add_step(Action.DELETE)
         replicas = 2 if rng.random() < 0.2 else 1
         is_member = rng.random() < 0.2
-        return History(self._delivery, tuple(self._steps), default_policy, root_policy, replicas, is_member)
+        steps = tuple(self._steps)
+        return History(self._delivery, steps, default_policy, root_policy, replicas, is_member, is_applied_by_flux)
 
     def _add_first_commit(self) -> None:
         for _ in range(self._rng.randint(1, 2) if self._has_components else 3):

@@ -70,12 +70,14 @@ class Step(NamedTuple):
 class History(NamedTuple):
     delivery: Delivery
     steps: tuple[Step, ...]
-    default_policy: Policy = Policy.AUTOMATIC
+    default_policy: Policy = Policy.NONE
     """The setting `prune`. With `confirm-deletion`, the Aruba operator asks too."""
     root_policy: Policy = Policy.NONE
     replicas: int = 1
     is_member: bool = False
     """The user has only the role `edit` in the Namespace."""
+    is_applied_by_flux: bool = False
+    """The root Component, or else each cloud object, has the labels of a Kustomization."""
 
     @property
     def cloud_kinds(self) -> set[str]:
@@ -88,7 +90,9 @@ class History(NamedTuple):
 
     @property
     def summary(self) -> str:
-        parts = [self.delivery, f"default {self.default_policy}"]
+        parts = [self.delivery, f"prune: {self.default_policy}" if self.default_policy else "default settings"]
+        if self.is_applied_by_flux:
+            parts.append("applied by Flux")
         if self.root_policy:
             parts.append(f"root {self.root_policy}")
         if self.replicas > 1:

@@ -19,7 +19,7 @@ TEAM_ACCOUNT = "deployer"
 
 
 def component_settings(history: History) -> dict[str, str]:
-    settings = {"prune": str(history.default_policy)}
+    settings = {"prune": str(history.default_policy)} if history.default_policy else {}
     if history.is_member:
         settings["default_service_account"] = TEAM_ACCOUNT
     return settings

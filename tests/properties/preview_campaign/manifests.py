@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from typing import NamedTuple
 
+from hooks.common.kube_types.tool_keys import FLUX_KUSTOMIZATION
 from hooks.component.model.names import API_VERSION, DELETE_POLICY, PREFIX
 from tests.properties.preview_campaign.repository import CLOUD_KINDS, PVC, ROOT, Entry, Option, Policy, Repository
 from tests.support.artifacts import Repository as FluxRepository
@@ -19,6 +20,8 @@ _ANNOTATIONS = {
     Policy.ORPHAN: {DELETE_POLICY: "orphan"},
     Policy.CLOUD_ORPHAN: {"arubacloud.com/delete-policy": "orphan"},
     Policy.PROTECTED: {"arubacloud.com/deletion-protection": "true"},
+    Policy.DELETE: {DELETE_POLICY: "delete"},
+    Policy.ALLOW_DELETE: {},
     Policy.AUTOMATIC: {f"{PREFIX}prune": "automatic"},
     Policy.CONFIRM_DATA: {f"{PREFIX}prune": "confirm-data"},
     Policy.CONFIRM_DELETION: {f"{PREFIX}prune": "confirm-deletion"},
@@ -31,6 +34,9 @@ class Manifests(NamedTuple):
     adopted_project: str = ""
     """The ID of the project that was made in the console."""
     keeps_revisions: bool = False
+    is_applied_by_flux: bool = False
+    top_owner: str = ""
+    """The owner of the entries that no Component applies."""
 
     def files(self, repository: Repository) -> dict[str, str]:
         """Returns a folder for each Component. Each also has a constant ConfigMap, so that no source is empty."""
@@ -38,18 +44,30 @@ class Manifests(NamedTuple):
         entries = repository | {f"base-{name}": Entry("ConfigMap", name) for name in components}
         return {f"{entry.owner}/{name}.yaml": json.dumps(self.build(name, entry)) for name, entry in entries.items()}
 
-    def build(self, name: str, entry: Entry) -> Object:
+    def _metadata(self, name: str, entry: Entry) -> Object:
         annotations = dict(_ANNOTATIONS[entry.policy])
         metadata = {"name": name, "namespace": "default", "labels": dict([LABEL]), "annotations": annotations}
-        head = {"kind": entry.kind, "metadata": metadata}
         if entry.moved_from:
             annotations["arubacloud.com/moved-from"] = entry.moved_from
+        if entry.policy is Policy.ALLOW_DELETE:
+            annotations["arubacloud.com/allow-delete"] = name
+        if self.is_applied_by_flux and entry.owner == self.top_owner:
+            metadata["labels"] |= dict(zip(FLUX_KUSTOMIZATION, ("flux-system", "apps"), strict=True))
         if entry.option is Option.ADOPTED:
             annotations["arubacloud.com/resource-id"] = self.adopted_project
+        return metadata
+
+    def build(self, name: str, entry: Entry) -> Object:
+        metadata = self._metadata(name, entry)
+        annotations = metadata["annotations"]
+        head = {"kind": entry.kind, "metadata": metadata}
         if entry.kind in CLOUD_KINDS:
             return head | {"apiVersion": "arubacloud.com/v1alpha1", "spec": _cloud_spec(name, entry)}
         if entry.kind == "Component":
             spec = self._component_spec(name)
+            if entry.policy is Policy.DELETE:
+                del annotations[DELETE_POLICY]
+                spec["deletePolicy"] = "Delete"
             if entry.policy is Policy.CONFIRM_DELETION and _uses_profile(name):
                 del annotations[f"{PREFIX}prune"]
                 spec = self._with_profile(spec)

@@ -7,6 +7,7 @@ from collections.abc import Iterable
 
 from tests.properties.driver.result import Result, ViolationError
 from tests.properties.preview_campaign.comparison import Comparison, Difference, Kind
+from tests.properties.preview_campaign.consents import has_consent
 from tests.properties.preview_campaign.delivery import GitDelivery, KubectlDelivery
 from tests.properties.preview_campaign.disturbances import Disturbances
 from tests.properties.preview_campaign.environment import Environment
@@ -21,7 +22,7 @@ from tests.properties.preview_campaign.predictions import (
     read_rollback,
 )
 from tests.properties.preview_campaign.removals import check_removals
-from tests.properties.preview_campaign.repository import Repository, key_of, kind_of, name_of
+from tests.properties.preview_campaign.repository import ROOT, Repository, key_of, kind_of, name_of
 from tests.properties.preview_campaign.tolerated import Situation, find_tolerance
 from tests.support.types import Object
 
@@ -33,18 +34,22 @@ _DISTURBING = (Action.CLOUD_OUTAGE, Action.OPERATOR_OUTAGE, Action.CONSOLE_EDIT)
 
 async def run_history(env: Environment, history: History, result: Result) -> None:
     project = await env.system.admin("POST", "resources", {"kind": "Project", "name": "old"}) if env.system else {}
-    manifests = Manifests(project.get("id", ""), history.has_rollback)
     is_kubectl = history.delivery is Delivery.KUBECTL
+    top_owner = ROOT if is_kubectl else ""
+    manifests = Manifests(project.get("id", ""), history.has_rollback, history.is_applied_by_flux, top_owner)
     delivery = KubectlDelivery(env, manifests) if is_kubectl else GitDelivery(env, history, manifests)
-    user = PreviewingUser(env, delivery, result)
+    user = PreviewingUser(env, history, delivery, result)
     await user.start()
     for step in history.steps:
         await user.take(step)
 
 
 class PreviewingUser:
-    def __init__(self, env: Environment, delivery: GitDelivery | KubectlDelivery, result: Result) -> None:
+    def __init__(
+        self, env: Environment, history: History, delivery: GitDelivery | KubectlDelivery, result: Result
+    ) -> None:
         self._env = env
+        self._history = history
         self._observer = env.observer
         self._delivery = delivery
         self._result = result
@@ -53,6 +58,7 @@ class PreviewingUser:
         self._steps: list[Step] = []
         self._repository: Repository = {}
         self._objects_at_preview: set[str] = set()
+        self._confirmed: set[str] = set()
         self._is_disturbed = False
         self._has_destroyed = False
 
@@ -66,6 +72,7 @@ class PreviewingUser:
         self._is_disturbed |= step.action in _DISTURBING
         self._has_destroyed = False
         self._objects_at_preview = set(self._observer.live)
+        asking = set(self._observer.questions())
         prediction = await self._preview_and_act(step)
         if prediction is None:
             self._result.log("skipped")
@@ -73,7 +80,7 @@ class PreviewingUser:
         else:
             self._result.counts[f"steps: {step.action}"] += 1
         if step.pause is None:
-            await self._finish(step, prediction)
+            await self._finish(step, prediction, asking)
         else:
             await self._env.admin.clock.sleep(step.pause)
             self._compare_losses(prediction, await self._take_effects())
@@ -147,8 +154,12 @@ class PreviewingUser:
         await self._env.commands.run(f"aruba resume {_argument(key)} --timeout=1s")
         return prediction
 
-    async def _finish(self, step: Step, prediction: Prediction) -> None:
+    async def _finish(self, step: Step, prediction: Prediction, asked_before: set[str]) -> None:
         effects = await self._wait_for_rest()
+        if step.action is Action.COMMIT and len(self._steps) > 1 and not self._history.default_policy:
+            self._result.counts["default settings: later commits"] += 1
+            has_asked = not asked_before.issuperset(self._observer.questions())
+            self._result.counts["default settings: later commits that asked"] += has_asked
         self._compare_losses(prediction, effects)
         self._report(self._comparison.compare_changes(prediction, effects))
         self._report(self._comparison.compare_waits(prediction, effects))
@@ -203,6 +214,8 @@ class PreviewingUser:
         prediction = read_keeping(reviews[0]) if keeps else read_confirmation(reviews[0])
         self._log_prediction(prediction)
         self._comparison.expect_answer(prediction)
+        self._confirmed |= set() if keeps else prediction.losses
+        self._result.counts["answers: yes, with nothing to lose"] += not (keeps or prediction.losses)
         effects = await self._wait_for_rest()
         self._compare_losses(prediction, effects)
         is_released = keeps and message != self._observer.message(key)
@@ -271,6 +284,10 @@ class PreviewingUser:
     def _compare_losses(self, prediction: Prediction, effects: Effects) -> None:
         self._has_destroyed |= bool(effects.destroyed)
         self._report(self._comparison.compare_losses(prediction, effects))
+        for key in sorted(effects.destroyed):
+            is_confirmed = not self._confirmed.isdisjoint(self._observer.other_names(key))
+            if not (is_confirmed or has_consent(self._history, self._steps, key)):
+                self._report([Difference(Kind.WITHOUT_CONSENT, key, prediction)])
         # The steps since the last rest, with the commit that was applied then.
         recent = self._steps[-len(self._comparison.unfinished) :]
         earlier = [step for step in self._steps[: -len(recent)] if step.action is Action.COMMIT]

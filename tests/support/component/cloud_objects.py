@@ -165,6 +165,7 @@ class PlatformTeam:
 
 @asynccontextmanager
 async def running_both_operators(prune: str = "automatic", **options: Any) -> AsyncIterator[PlatformTeam]:
+    """Most tests are about what follows the pruning of data. `prune=""` gives the operator's default."""
     environ = {"ARUBA_KIND_GROUPS": "databases,keys,operations", **options.pop("environ", {})}
     async with (
         running_components(prune=prune) as cluster,

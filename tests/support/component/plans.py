@@ -23,9 +23,9 @@ from hooks.component.planning.changes import ObjectChange
 from hooks.component.planning.planner import ComponentPlanner
 from hooks.component.planning.sources import LocalFiles
 from hooks.component.render.pool import WorkerPool
-from hooks.component.settings import Settings
 from hooks.fakes.loopback import Loopback
 from tests.support.component.app import AppUser, manifest
+from tests.support.component.running import settings_of
 from tests.support.component.user import blueprint, component, config_map, crd_manifest, custom_object
 from tests.support.rendering import InProcessWorker
 from tests.support.types import Object
@@ -61,7 +61,7 @@ async def plan(user: AppUser, *objects: Object, net: Any = None, files: Any = No
     """Returns what the command `plan` shows for these objects. `files` replaces their source, as `--files` does."""
     net = net or Loopback({})
     planner = ComponentPlanner(
-        Settings(**settings),
+        settings_of(settings),
         user.client,
         AsyncClient(transport=net),
         lambda access: AsyncClient(transport=net, base_url=access.server),

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import io
 import json
+import os
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
 from typing import Any
@@ -38,6 +39,11 @@ HOOKS = "hooks.test"
 def controllers_with_flux(names: OperatorNames) -> list[Object]:
     """Returns the controllers that the chart installs in a cluster with Flux."""
     return all_controllers(operator_names(names.base_url, tuple(kind.plural for kind in flux.KINDS)))
+
+
+def settings_of(chosen: dict[str, Any]) -> Settings:
+    """Returns the operator's settings, with the variable that the marker `prune_automatic` sets."""
+    return Settings(**{"prune": os.environ.get("COMPONENT_PRUNE", ""), **chosen})
 
 
 class ComponentSystem(FakeCluster, Waiting):
@@ -76,7 +82,7 @@ class ComponentSystem(FakeCluster, Waiting):
     def start_hooks(self, host: str = HOOKS, **settings: Any) -> assembly.OperatorApp:
         """Starts a new replica of the webhooks under a host name."""
         operator = assemble(
-            Settings(**settings),
+            settings_of(settings),
             kube=self._client(KUBE_FOR_HOOKS, self._record_request),
             http=AsyncClient(transport=self.net),
             clock=self.clock,

@@ -37,7 +37,7 @@ def test_the_documented_defaults():
 def test_every_key_can_be_a_file_or_a_variable_and_the_file_has_priority():
     samples = {
         "vault_enabled": "false", "tenant_policy": "any", "reference_policy": "any", "mode": "manage",
-        "deletion_delay": "9s", "blocked_prune_policy": "confirm", "database_consent": "true",
+        "deletion_delay": "9s", "database_consent": "true",
         "phase_timeout": "7m", "propagation_window": "19s", "listing_age": "8s", "rate_limit": "7/s", "replicas": "3",
         "body_limit": "99", "in_flight": "5", "log_level": "debug", "api_gateway": "https://x.example/y",
         "keycloak_url": "https://x.example/auth", "vault_address": "https://x.example",

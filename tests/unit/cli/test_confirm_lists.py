@@ -4,7 +4,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from hooks.cli.commands.confirm.review import Change, _annotation_patch, _limit_tokens, _with_earlier_list
+from hooks.cli.commands.confirm.review import Change, _annotation_patch, _complete_keeping, _limit_tokens
 from hooks.common.kube_types.confirmed_data import ConfirmedData
 from hooks.component.model.names import CONFIRM
 
@@ -12,7 +12,7 @@ SHOWN = ConfirmedData(frozenset({"new"}))
 
 
 def answered(earlier, deleting=False):
-    return SimpleNamespace(annotations={CONFIRM: earlier}, deleting=deleting)
+    return SimpleNamespace(raw={}, annotations={CONFIRM: earlier}, deleting=deleting)
 
 
 @pytest.mark.parametrize(
@@ -30,4 +30,4 @@ def test_a_second_question_about_the_same_deletion_adds_to_the_list(component, e
 @pytest.mark.parametrize(("earlier", "expected"), [("a,only=old", "a,keep,only=old"), ("a", "a,keep")])
 def test_the_answer_keep_leaves_an_earlier_consent_as_limited_as_it_was(earlier, expected):
     keeping = Change(answered(earlier), _annotation_patch({CONFIRM: "a,keep"}))
-    assert _with_earlier_list(keeping).annotations == {CONFIRM: expected}
+    assert _complete_keeping(keeping).annotations == {CONFIRM: expected}

@@ -1,4 +1,4 @@
-"""`deploy` counts data as safe only if all plans are complete, and none of them loses any."""
+"""`deploy` applies nothing if changed values would delete data."""
 
 from contextlib import nullcontext
 from types import SimpleNamespace
@@ -16,31 +16,20 @@ from tests.unit.component.engine.deletions import component, live, record
 
 VOLUME = live("PersistentVolumeClaim", "data")
 WITH_DATA = component(record(VOLUME), record(live("ConfigMap", "settings"))).raw
-COMPLETE = ComponentPlan("app", unchanged={})
-INCOMPLETE = ComponentPlan("child")
 
 
 @pytest.fixture
 def check_data(monkeypatch):
     """Runs the check with these plans."""
 
-    async def check_data(*plans, deployed=WITH_DATA):
+    async def check_data(*plans):
         planner = SimpleNamespace(plan=AsyncMock(return_value=plans))
-        monkeypatch.setattr(data_guard, "preview_bundle", lambda *_: [deployed])
+        monkeypatch.setattr(data_guard, "preview_bundle", lambda *_: [WITH_DATA])
         monkeypatch.setattr(data_guard, "open_planner", lambda *_: nullcontext(planner))
-        bundle, deployment = SimpleNamespace(git=None), SimpleNamespace(component=deployed)
+        bundle, deployment = SimpleNamespace(git=None), SimpleNamespace(component=WITH_DATA)
         return await data_guard.check_data(bundle, deployment, None, object, drops_values=True)
 
     return check_data
-
-
-async def test_one_incomplete_plan_makes_the_loss_unknown(check_data):
-    assert await check_data(COMPLETE, COMPLETE)
-    assert not await check_data(COMPLETE, INCOMPLETE)
-
-
-async def test_the_data_of_an_unreadable_component_is_not_safe(check_data):
-    assert not await check_data(COMPLETE, deployed=WITH_DATA | {"status": {"inventory": "damaged"}})
 
 
 @pytest.mark.parametrize("loss", [DataLoss((Key.of(VOLUME),)), DataLoss(unknown=True)])

@@ -37,7 +37,7 @@ VAULT = vault(auth="kubernetes", role="aruba")
 STRICT, STRICT_COMPONENTS = (
     yaml.safe_load((chart.folder / "values-strict.yaml").read_text()) for chart in (ARUBA, COMPONENT)
 )
-EARLIER_STRICT = {section: values for section, values in STRICT.items() if section != "config"}
+EARLIER_STRICT = {"settings": STRICT["settings"] | {"blocked-prune-policy": "confirm"}, "rbac": STRICT["rbac"]}
 COPIED_PROJECT = cloud_object("Project", "shop", {"tenant": "blue"}, "green")
 
 
@@ -123,11 +123,10 @@ async def test_going_back_names_each_strict_value_that_the_older_chart_refuses(c
     assert await going_back(cluster, ARUBA, older) == {
         "fail rbac.aggregateToEdit: false",
         "fail settings.database-consent: true",
-        "fail settings.blocked-prune-policy: confirm",
     }
     cluster = installed(COMPONENT, merged(STRICT_COMPONENTS, IMAGE, HOOK_TOKEN), has_release=has_release)
     dropped = {text.partition(":")[0] for text in await going_back(cluster, COMPONENT, older)}
-    assert dropped == {"fail options.prune", "fail options.sharedSources", "fail options.artifactServers"}
+    assert dropped == {"fail options.sharedSources", "fail options.artifactServers"}
 
 
 @pytest.mark.parametrize(

@@ -10,8 +10,7 @@ from hooks.component.model.names import PRUNE
 from tests.unit.cli.stored_cluster import DELETING, PVC, StoredCluster, record
 
 BY_FLUX = {"labels": {"kustomize.toolkit.fluxcd.io/name": "apps", "kustomize.toolkit.fluxcd.io/namespace": "flux"}}
-CONFIRM, BLOCKED_PRUNE = {"confirm-deletion": True}, {"blocked-prune-policy": "confirm"}
-PROTECT = {"deletion-protection": True}
+CONFIRM, PROTECT = {"confirm-deletion": True}, {"deletion-protection": True}
 SPEC = {"sourceRef": {"blueprint": {"name": "app"}}}
 REMOVED = {"since": "2020-01-01T00:00:00Z", "phase": "ScheduledForDeletion"}
 ARTIFACT = {"sourceRef": {"artifact": {"url": "http://other.example/a.tgz"}}}
@@ -39,12 +38,7 @@ async def is_held(cluster, chart, section, before, after):
         (CONFIRM, {}, annotated(delete_policy="orphan"), {}, False),
         (CONFIRM, {}, {"uid": "a", "annotations": {DELETION_CONFIRMED: "a"}}, {}, False),
         (CONFIRM, {}, annotated(allow_delete="data"), with_reason("ConfirmationRequired"), True),
-        (BLOCKED_PRUNE, {}, BY_FLUX, with_reason("DeletionBlocked"), True),
-        (BLOCKED_PRUNE, {}, BY_FLUX, with_reason("DeletionDelayed"), True),
-        (BLOCKED_PRUNE, {}, BY_FLUX, with_reason("Deleting"), False),
-        (BLOCKED_PRUNE, {}, {}, with_reason("DeletionBlocked"), False),
-        (BLOCKED_PRUNE, {}, BY_FLUX | annotated(allow_delete="data"), with_reason("DeletionBlocked"), False),
-        (BLOCKED_PRUNE, CONFIRM, BY_FLUX, with_reason("DeletionBlocked"), False),
+        (CONFIRM, {}, BY_FLUX, with_reason("ConfirmationRequired"), False),
         (PROTECT, {}, annotated(deletion_protection="true"), {}, False),
         (PROTECT, {}, {}, {"cloudState": "Deleting"}, False),
     ],

@@ -11,10 +11,9 @@ from hooks.component.model.descriptions import Kinds
 from tests.support.pages import REPO_ROOT
 
 
-def test_only_the_rbac_module_of_the_component_operator_names_the_aruba_api_group():
-    assert [
-        path.name for path in (REPO_ROOT / "hooks/component").rglob("*.py") if "arubacloud" in path.read_text()
-    ] == ["rbac.py"]
+def test_the_component_operator_names_the_aruba_api_group_only_for_its_permissions_and_for_the_project():
+    files = (REPO_ROOT / "hooks/component").rglob("*.py")
+    assert {path.name for path in files if "arubacloud" in path.read_text()} == {"kinds.py", "rbac.py"}
 
 
 def test_each_field_that_a_description_names_is_in_the_schema():

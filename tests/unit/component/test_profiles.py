@@ -61,7 +61,7 @@ def test_a_history_of_zero_turns_rollbacks_off(spec):
 )
 def test_the_annotation_prune_wins(policy, asks_to_prune, asks_to_delete):
     component = read_component(with_prune(RECOMMENDED, policy))
-    assert (component.confirms_pruning, component.confirms_deletion) == (asks_to_prune, asks_to_delete)
+    assert (confirms_pruning(component.raw, ""), component.confirms_deletion) == (asks_to_prune, asks_to_delete)
 
 
 def test_the_profile_wins_over_the_default_of_the_installation():

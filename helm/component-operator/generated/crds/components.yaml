@@ -1048,7 +1048,7 @@ spec:
                       type: string
                 unconfirmed:
                   description: Values for the deletions that wait for your confirmation. To allow a deletion, put its value
-                    in the Component's confirm annotation. A long list is cut off.
+                    in the Component's confirm annotation.
                   type: array
                   items:
                     type: string

@@ -1,13 +1,22 @@
-"""Asks for a confirmation before any data is deleted, if the setting `confirm-deletion` is on.
+"""Asks for a confirmation before data is deleted, unless a person has asked for that deletion.
+
+Flux, Argo CD and Helm delete an object as soon as its manifest is missing, and a finalizer cannot see who has deleted.
+So the data of the objects that these tools have applied always needs a confirmation. A Component asks its own question
+before it deletes an object. With the setting `confirm-deletion`, deletions by hand ask too.
 
 One confirmation covers a whole deletion: an owner asks for all the data inside it, and its children then do not ask.
-A confirmation with a list covers only the listed data, whether or not the setting is on.
+A confirmation with a list covers only the listed data, whoever has applied the objects.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from hooks.aruba.engine.decide.objections import Objection, ask_consent
-from hooks.aruba.engine.observe.deletion.deleted_together import deleting_chain, find_confirmed_data, outermost_deleting
+from hooks.aruba.engine.observe.deletion.deleted_together import (
+    deleting_chain,
+    find_confirmed_data,
+    has_passed_guards,
+    outermost_deleting,
+)
 from hooks.aruba.engine.observe.deletion.dependents import CONFIRMATION_REQUIRED
 from hooks.aruba.engine.observe.deletion.facts import DeletionFacts
 from hooks.aruba.engine.observe.shared_advice import advise_undelete
@@ -27,7 +36,7 @@ def check_confirmation(ctx: Context, facts: DeletionFacts) -> Iterator[Objection
         return
     lost = find_lost_data(ctx, facts)
     limit = find_confirmed_data(ctx)
-    if ctx.settings.confirms_deletion and not any(map(_has_confirmation, chain)):
+    if lacks_confirmation(ctx, lost):
         cause = "it needs a confirmation, because it destroys the data of"
     elif limit is not None:
         cause = "it needs a confirmation, because the earlier confirmation did not list the data of"
@@ -41,6 +50,21 @@ def check_confirmation(ctx: Context, facts: DeletionFacts) -> Iterator[Objection
         undelete = advise_undelete(ctx, outermost_deleting(ctx))
         cause = f"{cause} {list_first(list(map(str, lost)))}"
         yield ask_consent(ctx, cause, ctx.as_object, confirm, *undelete, reason=CONFIRMATION_REQUIRED)
+
+
+def lacks_confirmation(ctx: Context, lost: Iterable[OtherObject] = ()) -> bool:
+    """Whether the deletion must ask before it destroys the data of these objects, and nobody has answered."""
+    chain = deleting_chain(ctx)
+    if ctx.settings.assumes_confirmation or any(map(_has_confirmation, chain)):
+        return False
+    if ctx.settings.confirms_deletion:
+        return True
+    if any(map(has_passed_guards, chain[:-1])):  # that owner was deleted by hand, or has destroyed no data
+        return False
+    subjects = [ctx.subject]
+    if ctx.namespace_subject.deleting:  # nobody has named this object, so its deletion is no consent for the others
+        subjects += [ctx.namespace_subject, *(other.subject for other in lost)]
+    return any(subject.applier.prunes_without_asking for subject in subjects)
 
 
 def find_lost_data(ctx: Context, facts: DeletionFacts) -> list[OtherObject]:

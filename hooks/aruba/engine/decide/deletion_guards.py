@@ -22,7 +22,7 @@ from collections.abc import Iterator
 
 from hooks.aruba.engine.decide.confirmation import check_confirmation
 from hooks.aruba.engine.decide.objections import DELAYED, Objection, ObjectionEffect, ask_consent, wait_for
-from hooks.aruba.engine.decide.reverted_prunes import check_back_in_source, check_blocked_prune
+from hooks.aruba.engine.decide.reverted_prunes import check_back_in_source
 from hooks.aruba.engine.observe.deletion.claimants import ClaimBasis, ResourceClaim
 from hooks.aruba.engine.observe.deletion.deleted_together import UserFate, awaited_owner
 from hooks.aruba.engine.observe.deletion.dependents import WAITING_FOR_OWNER, has_cascade_started
@@ -54,7 +54,7 @@ _LASTING_CLAIMS = (ClaimBasis.UNRESOLVED_MOVE, ClaimBasis.REVERTED_MOVE, ClaimBa
 
 def find_objections(ctx: Context, facts: DeletionFacts) -> tuple[Objection, ...]:
     """Returns nothing if the deletion may continue. A confirmation is asked for last, when it would take effect."""
-    guards = (*GUARDS, check_back_in_source, check_blocked_prune)
+    guards = (*GUARDS, check_back_in_source)
     objections = tuple(dict.fromkeys(objection for guard in guards for objection in guard(ctx, facts)))
     return objections or tuple(check_confirmation(ctx, facts))
 

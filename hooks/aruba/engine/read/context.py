@@ -57,7 +57,7 @@ from hooks.aruba.model.installation import Installation
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.moves import moved_from
 from hooks.aruba.model.replaced import Replaced
-from hooks.common.advice import Subject, Tool
+from hooks.common.advice import Subject
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.requeue import USUAL_FIRST_POLL
@@ -283,20 +283,14 @@ class Context:
     def as_object(self) -> OtherObject:
         """This object as an `OtherObject`."""
         meta = self.parent.metadata
-        raw = {"metadata": meta.model_dump(mode="json"), "spec": self.parent.spec, "status": self.previous.raw}
+        metadata = meta.model_dump(mode="json") | {"managedFields": meta.managedFields}
+        raw = {"metadata": metadata, "spec": self.parent.spec, "status": self.previous.raw}
         return OtherObject(self.kind, meta.namespace or "", meta.name, raw)
 
     @property
     def subject(self) -> Subject:
         """This object as the subject of advice."""
         return self.as_object.subject
-
-    @property
-    def confirms_blocked_prune(self) -> bool:
-        """Whether `blocked-prune-policy: confirm` applies. A Component reports a revert, and copies must expire."""
-        if not self.settings.confirms_blocked_prunes or not self.kind.may_contain_data or self.kind.source:
-            return False
-        return self.subject.applier.tool not in (Tool.HAND, Tool.COMPONENT) and not self.as_object.allows_deletion
 
     @property
     def api_key_label(self) -> str:

@@ -57,10 +57,10 @@ class EngineSettings(NamedTuple):
     """Also records the Normal Events that only repeat the status."""
     deletion_delay: timedelta = timedelta(seconds=5)
     """How long a deletion waits for the other changes of the same commit."""
-    confirms_blocked_prunes: bool = False
-    """Data whose prune has had to stop is deleted only with `allow-delete`."""
     confirms_deletion: bool = False
-    """No data is deleted without a confirmation."""
+    """The deletion of data needs a confirmation also if no tool has applied the object."""
+    assumes_confirmation: bool = False
+    """A plan asks no question, so that it shows what a confirmation would destroy."""
     protects_old_volumes: bool = True
     """A rebuild protects the old boot volume if the new one may only be its new name."""
     is_adoption_narrowed: bool = False

@@ -3,6 +3,7 @@
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.decide.confirmation import lacks_confirmation
 from hooks.aruba.engine.decide.objections import DELAYED, ObjectionEffect
 from hooks.aruba.engine.decide.reverted_prunes import PAUSED
 from hooks.aruba.engine.decide.step import MAX_RESEND_BACKOFF, Step
@@ -162,7 +163,9 @@ def _warn_of_data_loss(assessment: Assessment, report: PassReport) -> PassReport
     if not _is_pruned_data(assessment):
         return report
     text = f"{report.message}. This {assessment.kind} is then deleted with its data"
-    if assessment.subject.applier.tool is not Tool.COMPONENT:
+    if lacks_confirmation(assessment):
+        text = f"{report.message}. The deletion of this {assessment.kind} then needs a confirmation"
+    elif assessment.subject.applier.tool is not Tool.COMPONENT:
         text += ", even if its manifest is back"
     return _or_undelete(assessment, report._replace(message=text))
 

@@ -25,7 +25,6 @@ _ENUMS = MappingProxyType(
         "drift-policy": ["correct", "report"],
         "suspend": ["false", "true", False, True],
         "deletion-protection": ["false", "true", False, True],
-        "blocked-prune-policy": ["resume", "confirm"],
         "confirm-deletion": ["false", "true", False, True],
         "events": ["all", "changes"],
         "log-level": ["trace", "debug", "info", "warn", "error"],
@@ -38,6 +37,8 @@ def _setting_schemas() -> dict[str, Schema]:
     schemas: dict[str, Schema] = {key: {} for key in keys if key not in _WITH_OWN_VALUE}
     schemas |= {key: {"enum": choices} for key, choices in _ENUMS.items()}
     schemas["cloud-overrides"] = {"type": ["string", "object"]}
+    # Helm would refuse to upgrade a strict release that has stored this key. The templates do not pass it on.
+    schemas["blocked-prune-policy"] = {"description": "has no effect"}
     return schemas
 
 

@@ -144,7 +144,8 @@ _CLUSTER_INTEGRATION = (
     flag_value(
         "admission.inUse.enabled",
         True,
-        "the API server warns about or rejects the deletion of volumes and addresses that a server uses",
+        "the API server warns about or rejects the deletion of volumes and addresses that a server uses, and warns "
+        "that a deletion waits for a confirmation",
     ),
     # The default only warns. After a refusal, `kubectl delete -f` of a server with its volumes would delete the server,
     # and leave the volumes billed.

@@ -12,6 +12,7 @@ from hooks.cli.previews.deletion import find_obstacles, preview_deletions
 from hooks.common.advice import Message
 from hooks.common.kube_types.confirmed_data import Identity
 from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.act.deletion_preview import DeletedObject, DeletionPreview, DeletionRequest
 from hooks.component.engine.decide.pruning.data_loss import RESOURCE_IS_KEPT, DataLoss
 from hooks.component.engine.decide.pruning.inventory_verdicts import find_mounting
 from hooks.component.engine.decide.pruning.keep_or_delete import Wait, delete_policies, token_subject
@@ -25,10 +26,9 @@ from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.kinds import SERVING_KINDS
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.status import Item, Key
-from hooks.component.planning.deletions import DeletedObject, DeletionPreview, DeletionRequest
 from hooks.component.settings import Settings
 
-_KEEP_PREFIX = "keep:"
+KEEP_PREFIX = "keep:"
 
 
 async def find_component_losses(reader: CachedReader, obj: ObjectView, tokens: Collection[str]) -> Losses:
@@ -38,11 +38,11 @@ async def find_component_losses(reader: CachedReader, obj: ObjectView, tokens: C
         raise CommandError(f"{obj.key}: {component.text}")
     subjects = {token.rpartition("@")[0] for token in tokens}
     confirmed = {item.key for item in component.status.inventory if token_subject(item.key) in subjects}
-    ends_obstacle = any(token.startswith(_KEEP_PREFIX) for token in tokens)
+    ends_obstacle = any(token.startswith(KEEP_PREFIX) for token in tokens)
     if not (obj.deleting or confirmed or ends_obstacle):
         return Losses()
     cluster, catalog = reader.objects.cluster, reader.objects.catalog
-    variables, _ = await read_installed_settings(cluster)  # without the setting, the list is longer than necessary
+    variables, _ = await read_installed_settings(cluster)
     component = component._replace(default_prune=variables.get(Settings.variable("prune"), ""))
     request = _build_request(component, confirmed, tokens)
     preview = await preview_deletions(cluster, request)
@@ -84,7 +84,7 @@ def _may_need_data(item: Item) -> bool:
 
 
 def _find_confirmed(preview: DeletionPreview, confirmed: Collection[Key]) -> list[DeletedObject]:
-    """Leaves out what waits for a later question, for which the message had no room."""
+    """Leaves out what waits for a later question."""
     deletions = preview.forecast.deletions.objects
     waiting = {key for key, deletion in deletions.items() if deletion.wait is Wait.CONFIRMATION}
     return [obj for obj in preview.deleted if obj.root in confirmed or obj.root not in waiting]

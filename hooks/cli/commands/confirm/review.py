@@ -6,7 +6,7 @@ from typing import NamedTuple
 from hooks.aruba.engine.observe.deletion.dependents import CONFIRMATION_REQUIRED
 from hooks.aruba.model.annotations import ALLOW_DELETE, DELETE_POLICY, INSTALLATION
 from hooks.cli.commands.confirm.cloud import find_cloud_losses
-from hooks.cli.commands.confirm.component import find_component_losses, is_unlisted_token
+from hooks.cli.commands.confirm.component import KEEP_PREFIX, find_component_losses, is_unlisted_token
 from hooks.cli.commands.confirm.losses import Losses
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.consents import Annotation, consent_annotations, keeping_annotations
@@ -15,14 +15,14 @@ from hooks.cli.objects.views import ObjectKey, ObjectView, component_key
 from hooks.cli.remedies import EXPLAIN
 from hooks.common.advice import Message
 from hooks.common.kube_types.confirmed_data import LIMITS_ALLOW_DELETE, ConfirmedData
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.tool_keys import CONFIRMED_DATA, DELETION_CONFIRMED
 from hooks.component.model.advisor import split_tokens
 from hooks.component.model.names import CONFIRM
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.remedies import KEEP_OBJECTS
 
-MAX_LIST_LENGTH = 100_000
+MAX_LIST_LENGTH = 220_000
 """Characters of a consent with its list. Kubernetes allows 256 KiB for all annotations of an object."""
 
 
@@ -66,7 +66,7 @@ async def review_object(reader: CachedReader, obj: ObjectView) -> Review:
     losses = Losses.join([found for _, found in answers])
     copies = await _as_changes(reader, map(_allow_deletion, losses.copies))
     consents = [*(change for change, _ in answers), *copies]
-    keeping = list(map(_with_earlier_list, await _as_changes(reader, keeping_annotations(obj.message.advice))))
+    keeping = list(map(_complete_keeping, await _as_changes(reader, keeping_annotations(obj.message.advice))))
     if keeping and not obj.key.is_component:  # the copies were deleted together with the data, and would go on waiting
         keeping += (Change(copy.target, _annotation_patch({DELETE_POLICY: "orphan"})) for copy in copies)
     if any(advice.name == KEEP_OBJECTS.name for advice in obj.message.advice):
@@ -78,7 +78,7 @@ async def _limit_consent(reader: CachedReader, waiting: ObjectView, change: Chan
     """Returns the change together with the list of what it destroys, and those losses."""
     target, annotations = change.target, change.annotations
     if CONFIRM in annotations:
-        tokens = split_tokens(annotations[CONFIRM])
+        tokens = _with_whole_question(target, split_tokens(annotations[CONFIRM]))
         losses = await find_component_losses(reader, target, tokens)
         annotations[CONFIRM] = _limit_tokens(target, tokens, losses.confirmed_data)
     elif ALLOW_DELETE in annotations or (INSTALLATION in annotations and target.deleting):
@@ -105,13 +105,19 @@ async def _confirm_blocked_deletion(reader: CachedReader, obj: ObjectView) -> tu
     return Change(obj, _annotation_patch(annotations)), losses._replace(obstacles=Message())
 
 
+def _with_whole_question(component: ObjectView, tokens: Sequence[str], prefix: str = "") -> list[str]:
+    """Adds the objects for which the message had no room, if these tokens answer the question about pruned data."""
+    question = [prefix + token for token in dig(component.raw, "status", "unconfirmed") or ()]
+    return list(tokens) if set(tokens).isdisjoint(question) else list(dict.fromkeys((*tokens, *question)))
+
+
 def _limit_tokens(component: ObjectView, tokens: Sequence[str], shown: ConfirmedData) -> str:
     """Returns the value of `confirm`. A further question about the same deletion adds to the earlier list."""
     earlier = split_tokens(component.annotations.get(CONFIRM, ""))
     consents = [token for token in tokens if not is_unlisted_token(token)]
     if component.deleting or not set(earlier).isdisjoint(consents):
         shown = shown.union(ConfirmedData.find(earlier))
-    return ",".join([*consents, shown.word])
+    return ",".join([*consents, shown.word_beside(consents)])
 
 
 def _limit_cloud_consent(target: ObjectView, annotations: Container[str], shown: ConfirmedData) -> str:
@@ -121,13 +127,14 @@ def _limit_cloud_consent(target: ObjectView, annotations: Container[str], shown:
     return shown.union(ConfirmedData.of_object(target.annotations, target.uid)).as_annotation(target.uid)
 
 
-def _with_earlier_list(keeping: Change) -> Change:
-    """The answer `keep` repeats the tokens of earlier confirmations, which must remain limited."""
-    annotations = keeping.annotations
-    earlier = ConfirmedData.find(split_tokens(keeping.target.annotations.get(CONFIRM, "")))
-    if CONFIRM not in annotations or earlier is None:
+def _complete_keeping(keeping: Change) -> Change:
+    """The answer `keep` covers the whole question. It repeats earlier confirmations, which must remain limited."""
+    if CONFIRM not in keeping.annotations:
         return keeping
-    return Change(keeping.target, _annotation_patch({CONFIRM: f"{annotations[CONFIRM]},{earlier.word}"}))
+    tokens = _with_whole_question(keeping.target, split_tokens(keeping.annotations[CONFIRM]), KEEP_PREFIX)
+    if earlier := ConfirmedData.find(split_tokens(keeping.target.annotations.get(CONFIRM, ""))):
+        tokens.append(earlier.word_beside(tokens))
+    return Change(keeping.target, _annotation_patch({CONFIRM: ",".join(tokens)}))
 
 
 def _allow_deletion(key: ObjectKey) -> Annotation:

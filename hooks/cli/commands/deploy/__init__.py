@@ -46,7 +46,6 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.text import list_first
 from hooks.common.times import format_duration
-from hooks.component.model.remedies import CONFIRM_DELETION
 from hooks.component.model.resources import COMPONENT
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import Worker
@@ -203,21 +202,14 @@ async def _apply(
     bundle: Bundle, live: LiveDeployment, args: Namespace, cluster: ApiClient, new_worker: Callable[[], Worker]
 ) -> Raw:
     """--reuse-values is checked too: Helm would also keep the defaults of the earlier chart, and so their objects."""
-    reuses, is_safe = reuses_values(args), True
+    reuses = reuses_values(args)
     if live.component and not args.delete_data and (reuses or find_dropped(bundle, live.component)):
         from hooks.cli.commands.deploy.data_guard import check_data  # noqa: PLC0415 - slow to import
 
-        is_safe = await check_data(bundle, live, cluster, new_worker, drops_values=not reuses)
+        await check_data(bundle, live, cluster, new_worker, drops_values=not reuses)
     if args.create_namespace and not (live.component or live.source):
         await create_namespace(live.namespace, cluster)
-    component = await apply_bundle(bundle, live, cluster, _print_stderr, confirm_data=not is_safe)
-    if not is_safe:
-        _print_stderr(
-            "note: it is unknown whether these values delete data, so this command has set the annotation "
-            "prune: confirm-data on the Component. While it is set, the operator prunes data only after your "
-            "confirmation"
-        )
-    return component
+    return await apply_bundle(bundle, live, cluster, _print_stderr)
 
 
 async def _print_plan(objects: list[Raw], args: Namespace, cluster: ApiClient) -> int:
@@ -241,12 +233,12 @@ async def _follow(bundle: Bundle, component: Raw, args: Namespace, cluster: ApiC
     """Waits for the result, and prints it with the next steps. A new Component has no earlier edits to report."""
     namespace = component["metadata"]["namespace"]
     read_source = partial(read_fetched, cluster, namespace, bundle.name) if bundle.git else None
-    code, message = await wait_for_component(
-        component, cluster, args.timeout or default_timeout(component), read_source
-    )
+    timeout = args.timeout or default_timeout(component)
+    wait = partial(wait_for_component, cluster=cluster, timeout=timeout, read_source=read_source)
+    code, message = await wait(component)
+    if args.delete_data and not code and (answered := await _answer_question(component, cluster, args)):
+        code, message = await wait(answered)
     key = component_key(namespace, bundle.name)
-    if args.delete_data and any(advice.name == CONFIRM_DELETION.name for advice in message.advice):
-        _print_stderr("note: --delete-data does not answer the Component's own question, so the data is kept for now")
     if code:
         _print_stderr(for_cluster(message.with_advice(key.advise(EXPLAIN)), args))
         return code
@@ -262,6 +254,20 @@ async def _follow(bundle: Bundle, component: Raw, args: Namespace, cluster: ApiC
     if has_tests(bundle.files):
         _print_stderr(for_cluster(Message("note: the chart has tests", (key.advise(RUN_TESTS),)), args))
     return 0
+
+
+async def _answer_question(component: Raw, cluster: ApiClient, args: Namespace) -> Raw | None:
+    """Confirms the deletion of the data that waits. Returns the Component with that answer, if there is one."""
+    name = (component["metadata"]["namespace"], component["metadata"]["name"])
+    live = await get_named(cluster, COMPONENT, *name)
+    if not (live and dig(live, "status", "unconfirmed")):
+        return None
+    from hooks.cli.commands.deploy.data_guard import confirm_pruning  # noqa: PLC0415 - slow to import
+
+    if await confirm_pruning(live, cluster, args):
+        return await get_named(cluster, COMPONENT, *name)
+    _print_stderr("note: --delete-data does not answer the Component's own question, so the data is kept for now")
+    return None
 
 
 async def _find_kept_crds(cluster: ApiClient, before: Raw, after: Raw) -> list[str]:

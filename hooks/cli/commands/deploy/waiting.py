@@ -22,7 +22,9 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import one_line
 from hooks.common.times import format_duration
+from hooks.component.model.advisor import split_tokens
 from hooks.component.model.kinds import CRD
+from hooks.component.model.names import CONFIRM
 from hooks.component.model.status import Key, OperationStage, Phase, Reason, State
 
 POLL_INTERVAL = 0.5
@@ -109,7 +111,7 @@ async def wait_for_component(
             return EXIT_FAILED, Message("someone else changed the files or values of the Component")
         elif source and source.failed:
             return EXIT_FAILED, source.message
-        elif outdated := _explain_outdated(live, source, awaits_retry=has_retried):
+        elif outdated := _explain_outdated(live, applied, source, awaits_retry=has_retried):
             message = outdated
         elif not has_retried and repeats_failed_attempt(applied, live):
             print_line("  the last attempt with these files and values has failed: trying again")
@@ -130,15 +132,24 @@ async def wait_for_component(
         await clock.sleep(FIRST_POLL_INTERVAL if now - started < QUICK_POLLING else POLL_INTERVAL)
 
 
-def _explain_outdated(live: Raw, source: SourceState | None, *, awaits_retry: bool) -> Message | None:
+def _explain_outdated(live: Raw, applied: Raw, source: SourceState | None, *, awaits_retry: bool) -> Message | None:
     """Says why the status is not yet about this run."""
     if source and not _has_attempted(live, source):
         shown = message_of(live).cause or "it has no status"
         return source.message or Message(f"the Component does not have the new files yet: {shown}")
-    if not _is_current(live) or (awaits_retry and not is_request_handled(parse_component(live))):
+    lacks_retry = awaits_retry and not is_request_handled(parse_component(live))
+    if not _is_current(live) or lacks_retry or _has_unread_answer(live, applied):
         check = remedies.CHECK_OPERATOR.advise(plugin="component")
         return Message("the operator has not processed this change yet", (check,))
     return None
+
+
+def _has_unread_answer(live: Raw, applied: Raw) -> bool:
+    """An answer is an annotation, which begins a revision but changes no generation."""
+    answer = split_tokens(dig(live, "metadata", "annotations", CONFIRM) or "")
+    is_answered = not set(answer).isdisjoint(dig(live, "status", "unconfirmed") or ())
+    is_shown = dig(live, "metadata", "resourceVersion") == dig(applied, "metadata", "resourceVersion")
+    return is_answered and is_shown
 
 
 def _has_attempted(live: Raw, source: SourceState) -> bool:

@@ -155,6 +155,8 @@ def _read_restrictions(chart: OperatorChart, crd: Raw | None) -> Raw | None:
     if recorded is None:
         return None
     defaults = effective_values(chart, {})
+    if dig(recorded, "options", "prune") == "automatic":  # it is no restriction, and may have been a chart's default
+        del recorded["options"]["prune"]
     sections = {
         section: {key: value for key, value in values.items() if value != dig(defaults, section, key)}
         for section, values in recorded.items()

@@ -43,7 +43,7 @@ def _is_restricted(key: str, value: object) -> bool:
     """Whether an earlier value is a restriction of the administrator's own, which the strict value must not replace."""
     if isinstance(value, list):
         return value != ["any"]
-    return value in ("none", "confirm-deletion") or (key == "defaultServiceAccount" and bool(value))
+    return value == "none" or (key == "defaultServiceAccount" and bool(value))
 
 
 def cloud_needs_binding(values: Raw) -> bool:

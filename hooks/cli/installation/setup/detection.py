@@ -105,7 +105,7 @@ def _in_group(listed: list[Raw] | KubeFailure | None, chart: OperatorChart) -> l
 
 
 def _applier_of(item: Raw) -> Applier:
-    return Applier.of(meta(item).get("labels") or {}, meta(item).get("annotations") or {})
+    return Applier.of(meta(item))
 
 
 async def _read_release(cluster: ApiClient, chart: OperatorChart, marked: Raw) -> tuple[ReleaseRecord, bool] | None:

@@ -2,12 +2,15 @@
 
 from enum import Enum, auto
 
+from hooks.common.advice.subject import Applier
+from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
-from hooks.component.controllers.deletion.terminating_namespace import namespace_is_terminating
+from hooks.component.controllers.deletion.terminating_namespace import read_terminating_namespace
 from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.stores.cascade import can_lose_data
+from hooks.component.controllers.stores.cascade import Propagation, can_lose_data
 from hooks.component.engine.act.deletion_checks import find_data
 from hooks.component.engine.act.rollout import Rollout
+from hooks.component.engine.decide.pruning.advance_consent import allows_deletion_of_data
 from hooks.component.engine.decide.pruning.keep_or_delete import has_hooks_to_run
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.confirmation import deletion_confirmation, is_deletion_confirmed
@@ -25,23 +28,28 @@ class Question(Enum):
     """The Component may have been deleted with `--cascade=orphan`."""
     BY_POLICY = auto()
     """The setting or the annotation `prune` is `confirm-deletion`."""
+    MAY_BE_PRUNED = auto()
+    """Flux, Argo CD or Helm has applied the Component or its terminating Namespace, and may only miss the manifest."""
 
 
 async def await_confirmation(
-    question: Question, component: Component, rollout: Rollout, ports: Ports
+    propagation: Propagation, component: Component, rollout: Rollout, ports: Ports
 ) -> Outcome | None:
     """Returns the outcome of a deletion that must wait, or None if it is confirmed or loses nothing."""
     if not can_lose_data(component) or is_deletion_confirmed(component):
         return None
-    is_terminating = await namespace_is_terminating(component, ports, rollout.deadline)
-    if is_terminating and not component.confirms_deletion:
+    terminating = await read_terminating_namespace(component, ports, rollout.deadline)
+    question = _find_question(propagation, component, terminating)
+    if question is None:
         return None
-    data = await find_data(component, rollout.client, rollout.kube, rollout.deadline)
-    if is_terminating:
+    accepts_consents = question is Question.MAY_BE_PRUNED and component.prune_policy is None
+    access = rollout.client, rollout.kube, rollout.deadline
+    data = await find_data(component, *access, accepts_consents=accepts_consents)
+    if terminating:
         data = [key for key in data if not _is_in_own_namespace(key, component)]
     effects = [f"delete {list_first(list(map(str, data)))} with the data"] if data else []
     cause = "it needs a confirmation, because it would"
-    if question is Question.MAY_BE_ORPHANED and not is_terminating:
+    if question is Question.MAY_BE_ORPHANED:
         cause = (
             "the Lease of this Component is missing, so the operator cannot tell whether --cascade=orphan was used. "
             "The deletion would"
@@ -55,6 +63,19 @@ async def await_confirmation(
     delete = confirmation.advise(component, remedies.CONFIRM_DELETION, objects="the objects")
     message = explain(f"{cause} {' and '.join(effects)}", advisor.review(), keep, delete)
     return deletion_blocked(message)._replace(unconfirmed=(confirmation.token,))
+
+
+def _find_question(propagation: Propagation, component: Component, terminating: Raw | None) -> Question | None:
+    """A terminating Namespace deletes the Lease, so its absence then means nothing."""
+    if propagation is Propagation.UNKNOWN and not terminating:
+        return Question.MAY_BE_ORPHANED
+    if component.confirms_deletion:
+        return Question.BY_POLICY
+    deleted = filter(None, (component.raw, terminating))
+    may_be_pruned = any(Applier.of(obj["metadata"]).prunes_without_asking for obj in deleted)
+    if may_be_pruned and not allows_deletion_of_data(component.raw, component.default_prune):
+        return Question.MAY_BE_PRUNED
+    return None
 
 
 def _is_in_own_namespace(key: Key, component: Component) -> bool:

@@ -8,7 +8,7 @@ from hooks.common.kube_types.results import KubeFailure, RequestFailed, none_if_
 from hooks.common.text import list_first
 from hooks.component.clusters.remotes import no_slot_failure
 from hooks.component.clusters.target import TargetCluster
-from hooks.component.controllers.deletion.confirmation import Question, await_confirmation
+from hooks.component.controllers.deletion.confirmation import await_confirmation
 from hooks.component.controllers.deletion.delete_hooks import run_delete_hooks
 from hooks.component.controllers.deletion.terminating_namespace import namespace_is_terminating, release_finalizers
 from hooks.component.controllers.handover.offers import check_handed_over
@@ -122,25 +122,19 @@ async def delete_inventory(component: Component, propagation: Propagation, ports
         if await ports.clusters.is_gone(component, deadline):
             return DELETED
         return deletion_pending(sentences(target.message, _abandon_advice(component)), RETRY_DELAY)
-    question = None if started else _question_before_deletion(component, propagation)
+    unless_started = None if started else propagation
     return check_cluster_change(component, target.location) or await _delete_in_cluster(
-        target, component, question, ports, deadline
+        target, component, unless_started, ports, deadline
     )
 
 
-def _question_before_deletion(component: Component, propagation: Propagation) -> Question | None:
-    if propagation is Propagation.UNKNOWN:
-        return Question.MAY_BE_ORPHANED
-    return Question.BY_POLICY if component.confirms_deletion else None
-
-
 async def _delete_in_cluster(
-    target: TargetCluster, component: Component, question: Question | None, ports: Ports, deadline: Deadline
+    target: TargetCluster, component: Component, propagation: Propagation | None, ports: Ports, deadline: Deadline
 ) -> Outcome:
     async with ports.clusters.slot(component, target) as has_slot:
         if not has_slot:
             raise RequestFailed(no_slot_failure(target.location.server))
-        result = await or_failure(target.run(_run_stages(component, question, target, ports, deadline)))
+        result = await or_failure(target.run(_run_stages(component, propagation, target, ports, deadline)))
     if isinstance(result, Fault):
         return fault_result(result)
     return await _handle_failure(result, component, ports, deadline) if isinstance(result, KubeFailure) else result
@@ -168,13 +162,13 @@ def _abandon_advice(component: Component) -> Message:
 
 
 async def _run_stages(
-    component: Component, question: Question | None, target: TargetCluster, ports: Ports, deadline: Deadline
+    component: Component, propagation: Propagation | None, target: TargetCluster, ports: Ports, deadline: Deadline
 ) -> Outcome:
     """Runs the pre-delete hooks, deletes the objects, and runs the post-delete hooks."""
     listener = ports.steps.new_listener(component, target)
     rollout = Rollout(target.client, ports.kube, deadline, component_digest(component.raw, {}), listener)
     rollout = rollout._replace(readiness=ports.wrap_readiness(rollout.readiness))
-    if stopped := await _check_deletion(component, question, target, rollout, ports):
+    if stopped := await _check_deletion(component, propagation, target, rollout, ports):
         return stopped
     operation = _delete_operation(component.status.operation)
     if operation.stage is OperationStage.PRE_HOOKS:
@@ -200,9 +194,12 @@ async def _run_stages(
 
 
 async def _check_deletion(
-    component: Component, question: Question | None, target: TargetCluster, rollout: Rollout, ports: Ports
+    component: Component, propagation: Propagation | None, target: TargetCluster, rollout: Rollout, ports: Ports
 ) -> Outcome | None:
-    """Returns the result of a pass that may neither run a hook nor delete an object."""
+    """Returns the result of a pass that may neither run a hook nor delete an object.
+
+    `propagation` is None once the deletion has started, because it is then too late for a question.
+    """
     if is_paused(component.raw):
         plan = await rollout.pause_deletion(component)
         if not plan.done:
@@ -212,7 +209,7 @@ async def _check_deletion(
         if handed_over:
             skipped = deletion_pending("no delete hook runs, because another Component has taken over", REQUEUE_NOW)
             return skipped.merge(StatusChanges(operation=handed_over.changes.operation))
-    if question and (blocked := await await_confirmation(question, component, rollout, ports)):
+    if propagation and (blocked := await await_confirmation(propagation, component, rollout, ports)):
         return blocked
     return await _check_before_hooks(component, rollout)
 

@@ -1,6 +1,7 @@
 """Finalizes a Component whose own Namespace is terminating, together with the permissions and Secrets in it."""
 
 from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import checked, failure_of
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.observe.kinds import read_owner
@@ -10,9 +11,14 @@ from hooks.component.model.kinds import RUN_KINDS
 from hooks.component.model.names import RESULT_FINALIZER
 
 
-async def namespace_is_terminating(component: Component, ports: Ports, deadline: Deadline) -> bool:
+async def read_terminating_namespace(component: Component, ports: Ports, deadline: Deadline) -> Raw | None:
+    """Returns the Component's Namespace if it is terminating."""
     namespace = await ports.kube.get_namespace(component.namespace, deadline)
-    return isinstance(namespace, dict) and is_deleting(namespace)
+    return namespace if isinstance(namespace, dict) and is_deleting(namespace) else None
+
+
+async def namespace_is_terminating(component: Component, ports: Ports, deadline: Deadline) -> bool:
+    return await read_terminating_namespace(component, ports, deadline) is not None
 
 
 async def release_finalizers(component: Component, ports: Ports, deadline: Deadline) -> None:

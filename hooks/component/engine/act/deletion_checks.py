@@ -7,14 +7,17 @@ from collections.abc import Iterable
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
-from hooks.component.engine.act.forecast import forecast_deletion
+from hooks.component.engine.act.contents import find_data_at_risk
+from hooks.component.engine.act.deletion_preview import PreviewAccess, preview_snapshot
+from hooks.component.engine.act.forecast import observe_deletion
 from hooks.component.engine.decide.pruning.keep_or_delete import DeleteReason, Verdict, decide_deletion, delete_policies
 from hooks.component.engine.observe.kinds import read_owner_and_kinds
 from hooks.component.engine.observe.live import find_instance, read_live_objects
 from hooks.component.engine.observe.ownership import OwnerId, is_owned_by
 from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.confirmation import deletion_confirmation
 from hooks.component.model import remedies
-from hooks.component.model.kinds import COMPONENT_KIND, CRD
+from hooks.component.model.kinds import COMPONENT_KIND, CRD, NAMESPACE, PROJECT
 from hooks.component.model.messages import about, explain
 from hooks.component.model.names import GROUP, OWNER_ID
 from hooks.component.model.own_cluster import OwnCluster
@@ -22,15 +25,21 @@ from hooks.component.model.status import Item, Key
 from hooks.kube.dynamic import ClusterClient
 
 
-async def find_data(component: Component, client: ClusterClient, kube: OwnCluster, deadline: Deadline) -> list[Key]:
-    """Returns the objects with data that the deletion of the Component would delete.
+async def find_data(
+    component: Component, client: ClusterClient, kube: OwnCluster, deadline: Deadline, *, accepts_consents: bool = False
+) -> list[Key]:
+    """Returns the objects at any depth whose data the deletion of the Component would destroy.
 
-    A CRD or a child Component always counts, because the objects of its kind or its inventory may hold data.
+    `accepts_consents` leaves out those with a consent in advance. Once the operator has asked, an empty container
+    counts too, so that only a person ends the question.
     """
-    deletions = await forecast_deletion(component, client, kube, deadline)
-    deleted = (key for key, deletion in deletions.objects.items() if not deletion.is_kept)
-    containers = (key for key in deleted if key[:2] in (CRD, COMPONENT_KIND))
-    return list(dict.fromkeys((*deletions.with_loss, *containers)))
+    snapshot, resources = await observe_deletion(component, client, kube, deadline)
+    access = PreviewAccess(resources, client, deadline)
+    preview = await preview_snapshot(component.status.inventory, snapshot, access)
+    found = [obj.key for obj in find_data_at_risk(preview, accepts_consents=accepts_consents)]
+    if not found and deletion_confirmation(component).token in component.status.unconfirmed:
+        found = [obj.key for obj in preview.deleted if obj.key[:2] in (CRD, COMPONENT_KIND, NAMESPACE, PROJECT)]
+    return list(dict.fromkeys(found))
 
 
 async def find_foreign_instance(

@@ -96,12 +96,17 @@ async def forecast_deletion(
     component: Component, client: ClusterClient, kube: OwnCluster, deadline: Deadline
 ) -> Deletions:
     """Returns what the deletion of the Component would do to its objects."""
-    inventory = component.status.inventory
+    snapshot, resources = await observe_deletion(component, client, kube, deadline)
+    return (await forecast_removal(component.status.inventory, snapshot, resources, client, deadline)).deletions
+
+
+async def observe_deletion(
+    component: Component, client: ClusterClient, kube: OwnCluster, deadline: Deadline
+) -> tuple[Snapshot, ApiResources]:
     owner, resources = await read_owner_and_kinds(component, client, kube, deadline)
-    live = await read_live_objects(inventory, {}, owner, resources, client, deadline)
+    live = await read_live_objects(component.status.inventory, {}, owner, resources, client, deadline)
     policies = delete_policies(component, await find_kinds({}, live, resources, client, deadline))
-    snapshot = Snapshot({}, live, owner, True, (), kube.now(), policies=policies)
-    return (await forecast_removal(inventory, snapshot, resources, client, deadline)).deletions
+    return Snapshot({}, live, owner, True, (), kube.now(), policies=policies), resources
 
 
 async def forecast_removal(
@@ -140,8 +145,7 @@ async def read_pvcs(
     finder = PvcFinder(snapshot.owner, snapshot.dependents, resources, client, deadline, snapshot.policies.kinds)
     found = dict(snapshot.owned_pvcs)
     for key, live in owners.items():
-        lists_contents = key[:2] == NAMESPACE and client.is_preview
-        is_checked = lists_contents or needs_pvc_check(key, snapshot.policies.kinds, snapshot.deleting)
+        is_checked = key[:2] == NAMESPACE or needs_pvc_check(key, snapshot.policies.kinds, snapshot.deleting)
         if key in found or not (is_checked or (key.namespace and key[:2] not in RUN_KINDS)):
             continue
         failure = await or_failure(finder.find([live]))

@@ -5,9 +5,12 @@ from datetime import timedelta
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.confirmed_data import ConfirmedData
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, checked, none_if_refused
 from hooks.common.text import MAX_LISTED
+from hooks.component.engine.act.contents import find_cleared
+from hooks.component.engine.act.deletion_preview import PreviewAccess
 from hooks.component.engine.act.pod_causes import PodCauseReader
 from hooks.component.engine.act.resizing import VolumeResizer
 from hooks.component.engine.decide.fields.autoscaling import changes_replicas, scale_targets
@@ -61,6 +64,7 @@ class RelatedReader:
         self._pod_causes: dict[Key, str] = {}
         self._candidates: dict[Key, Raw] = {}
         self._relatives: Relatives | None = None
+        self._cleared: Mapping[Key, ConfirmedData] | None = None
         self._sources = {key for obj in dependents.values() if obj.restarts for key in config_sources(obj.body)}
         self._declared_targets = scale_targets(obj.body for obj in dependents.values())
         self._claims = [key for key in dependents if key[:2] == PVC and PVC not in custom_kinds]
@@ -87,7 +91,8 @@ class RelatedReader:
         relatives = await self._find_relatives(plan, snapshot)
         targets, unschedulable = related.scale_targets | targets, related.unschedulable | unschedulable
         related = RelatedState(config, targets, pvcs_awaiting_pod, unschedulable, remains=remains, relatives=relatives)
-        related = related._replace(pod_causes=await self._find_pod_causes(plan, snapshot))
+        cleared = await self._find_cleared(plan, snapshot)
+        related = related._replace(cleared=cleared, pod_causes=await self._find_pod_causes(plan, snapshot))
         growth = await self._check_growth(growing, snapshot._replace(related=related))
         return related._replace(growth=growth)
 
@@ -119,6 +124,13 @@ class RelatedReader:
             outside = {key: obj for key, obj in found.objects.items() if key not in snapshot.live}
             self._relatives = found._replace(objects=outside)
         return self._relatives
+
+    async def _find_cleared(self, plan: Plan | None, snapshot: Snapshot) -> Mapping[Key, ConfirmedData]:
+        """Looks into the dropped children and Namespaces once in a pass, when its pruning would ask about them."""
+        if self._cleared is None and plan and plan.unconfirmed and not snapshot.deleting:
+            access = PreviewAccess(self._resources, self._client, self._deadline)
+            self._cleared = await find_cleared(plan.inventory, snapshot, access)
+        return self._cleared or {}
 
     async def _read_config(self) -> dict[Key, Raw]:
         async def read_source(key: Key) -> Raw | KubeFailure | None:

@@ -35,6 +35,7 @@ from hooks.component.engine.observe.readiness import ReadinessCheck, assess_read
 from hooks.component.engine.read.component import Component, waits_for_readiness
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import remedies
+from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.faults import Fault
 from hooks.component.model.health_checks import rules_of
 from hooks.component.model.kinds import CRD, NAMESPACE
@@ -317,10 +318,15 @@ def _describe_reverted(write_counts: Mapping[tuple[Key, WriteAction], int]) -> l
 
 
 def _unchecked_pvc_owners(planned: Plan, snapshot: Snapshot) -> list[Raw]:
-    """Returns the objects that the plan would delete without knowing whether they own PVCs."""
-    checked = snapshot.owned_pvcs
-    deletions = (step for step in planned.steps if step.action is WriteAction.DELETE and step.item.key not in checked)
-    return [step.live for step in deletions if step.live and _needs_check(step.live, snapshot)]
+    """Returns the objects that the plan would delete without knowing whether they own PVCs.
+
+    A question includes the objects of later delete waves, so that one answer is enough.
+    """
+    deleted = {step.item.key: step.live for step in planned.steps if step.action is WriteAction.DELETE and step.live}
+    if planned.unconfirmed:
+        dropped = (item.key for item in find_dropped(planned.inventory, snapshot))
+        deleted |= {key: snapshot.live[key] for key in dropped if may_hold_data(key)}
+    return [live for key, live in deleted.items() if key not in snapshot.owned_pvcs and _needs_check(live, snapshot)]
 
 
 def _needs_check(live: Raw, snapshot: Snapshot) -> bool:

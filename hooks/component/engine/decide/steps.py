@@ -7,6 +7,7 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.common.advice import Message
+from hooks.common.kube_types.confirmed_data import ConfirmedData
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.decide.handover.offers import NO_OFFERS, Offers
@@ -74,6 +75,8 @@ class RelatedState(NamedTuple):
     """What the predecessors of the StatefulSets that are about to be created have left."""
     relatives: Relatives | None = None
     """None unless the plan may delete an object whose kind has relations."""
+    cleared: Mapping[Key, ConfirmedData] = MappingProxyType({})
+    """The dropped children and Namespaces whose contents need no confirmation, each with the data it may delete."""
     pod_causes: Mapping[Key, str] = MappingProxyType({})
     """What its Pods say about a workload that has failed, or that has not been ready for a while."""
 

@@ -25,6 +25,11 @@ def needs_pvc_check(key: Key, kinds: Kinds, deleting: bool) -> bool:
     return may_hold_data(key) or (bool(key.namespace) and not deleting)
 
 
+def may_own_pvcs(key: Key, kinds: Kinds) -> bool:
+    """Says whether an object must be assumed to own PVCs if that cannot be checked."""
+    return bool(key.namespace) and may_hold_data(key) and not kinds[key[:2]].external
+
+
 @dataclass(eq=False)
 class PvcFinder:
     """Follows the owner references of PVCs upwards. It reads each list and each owner once."""
@@ -63,13 +68,14 @@ class PvcFinder:
             listed = await self.client.list(resource, self.deadline, namespace=key.namespace, metadata_only=True)
             self._pvcs[key.namespace] = listed
         pvcs = none_if_refused(self._pvcs[key.namespace])
+        is_usual_owner = may_own_pvcs(key, self.kinds)
         if pvcs is None:
-            return OwnedPvcs(unknown=may_hold_data(key))
+            return OwnedPvcs(unknown=is_usual_owner)
         owned, unknown = [], False
         for pvc in (pvc for pvc in pvcs if not is_deleting(pvc)):
             is_owned = none_if_refused(await or_failure(self._is_owned_by(pvc, live["metadata"]["uid"])))
             if is_owned is None:
-                unknown = may_hold_data(key)
+                unknown = is_usual_owner
             elif is_owned:
                 owned.append(pvc)
         needed = any(Key.of(pvc) in self.wanted or is_foreign(pvc, self.owner) for pvc in owned)

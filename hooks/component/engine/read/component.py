@@ -15,7 +15,7 @@ from hooks.component.engine.read.legacy_status import convert_status
 from hooks.component.engine.read.limits import check_spec_limits
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.names import PARENT_ROLLBACK, SAP_OPERATOR_NAME, TEST_AT
-from hooks.component.model.policies import PrunePolicy, to_kebab
+from hooks.component.model.policies import PrunePolicy, read_policy, to_kebab
 from hooks.component.model.profiles import expand_profile, prune_policy
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.resources import COMPONENT
@@ -50,7 +50,7 @@ class Component(NamedTuple):
     hooks: tuple[Item, ...] = ()
     """The records of Helm hooks. `status.inventory` has only the other records."""
     default_prune: str = ""
-    """The installation's setting `prune`."""
+    """The installation's setting `prune`, which is empty by default."""
     is_chart: bool = False
     """The source is a Helm chart. This is known only after the render."""
     former_cluster: str = ""
@@ -91,14 +91,15 @@ class Component(NamedTuple):
         return PARENT_ROLLBACK in (self.raw["metadata"].get("labels") or {})
 
     @property
-    def confirms_pruning(self) -> bool:
-        return confirms_pruning(self.raw, self.default_prune)
+    def prune_policy(self) -> PrunePolicy | None:
+        return effective_prune_policy(self.raw, self.default_prune)
 
     @property
     def confirms_deletion(self) -> bool:
-        """Its deletion waits for a confirmation if it has data. Only `prune: automatic` overrides the setting."""
-        policies = (to_kebab(prune_policy(self.raw)), self.default_prune)
-        return self.confirms_pruning and to_kebab(PrunePolicy.CONFIRM_DELETION) in policies
+        """Even a deletion by hand waits for a confirmation. Only `prune: automatic` overrides the setting."""
+        is_required = self.default_prune == to_kebab(PrunePolicy.CONFIRM_DELETION)
+        policy = self.prune_policy
+        return policy is PrunePolicy.CONFIRM_DELETION or (is_required and policy is not PrunePolicy.AUTOMATIC)
 
     @property
     def is_rolled_back(self) -> bool:
@@ -163,10 +164,17 @@ class UnreadableComponent(NamedTuple):
     text: str
 
 
+def effective_prune_policy(raw: Raw, default: str) -> PrunePolicy | None:
+    """Returns the policy that the Component or the installation has chosen. A misspelt policy asks before it prunes."""
+    try:
+        return read_policy(PrunePolicy, prune_policy(raw) or default)
+    except ValueError:
+        return PrunePolicy.CONFIRM_DATA
+
+
 def confirms_pruning(raw: Raw, default: str) -> bool:
-    """Says whether a Component prunes data only after a confirmation. With a misspelt policy, it does."""
-    policy = to_kebab(prune_policy(raw)) or default
-    return policy not in ("", to_kebab(PrunePolicy.AUTOMATIC))
+    """Says whether a user has chosen to be asked, even where the default accepts a consent in advance."""
+    return effective_prune_policy(raw, default) not in (None, PrunePolicy.AUTOMATIC)
 
 
 def keeps_history(raw: Raw) -> bool:

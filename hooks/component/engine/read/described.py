@@ -85,6 +85,12 @@ def lacks_resource(key: Key, obj: Raw, kinds: Kinds) -> bool:
     return is_observed and bool(kinds[key[:2]].idField) and not resource_id(key, obj, kinds)
 
 
+def is_released(key: Key, obj: Raw, kinds: Kinds) -> bool:
+    """Says whether the object has the annotation with which its own operator allows its deletion."""
+    annotation = kinds[key[:2]].releasedBy
+    return str(annotations_of(obj).get(annotation or "", "")).strip() == key.name
+
+
 def has_handed_over(key: Key, obj: Raw, kinds: Kinds) -> bool:
     rename = kinds[key[:2]].rename
     return rename is not None and rename.done in annotations_of(obj)

@@ -35,7 +35,7 @@ from hooks.component.model.status import HookResult, Item, Key, OperationStage, 
 MAX_POLL_DELAY = 10.0
 _READY_STATUS = {State.READY: "True", State.ERROR: "False"}
 _REPORT_FIELDS = ("details", "waits", "unconfirmed", "staleSource", "sinceReady", "shortRevisions")
-"""The fields that only report. The next step of a Component never depends on them."""
+"""The fields that only report. The loss of one of them never costs data."""
 
 
 def build_reply(

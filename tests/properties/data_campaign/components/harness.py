@@ -16,6 +16,7 @@ from tests.properties.data_campaign.components.expectations import ComponentRemo
 from tests.properties.data_campaign.components.sources import BASE_COMPONENT, DATA_COMPONENT, KEEP_ANNOTATIONS, Sources
 from tests.properties.data_campaign.harness import DELETION_START_SECONDS, DataHarness
 from tests.properties.data_campaign.repository import DATA_KINDS, PREFIX, Change, Entry, identity
+from tests.properties.driver.questions import prepare_operator
 from tests.properties.driver.replicas import DelayedDelivery
 from tests.properties.driver.result import ViolationError
 from tests.support import schedules
@@ -83,7 +84,7 @@ class ComponentsHarness(DataHarness):
         await super().start_cluster()
         seed = self.rng.getrandbits(40)
         delivery = DelayedDelivery(seeded_random(seed))
-        self.operator = await ComponentSystem(delivery, api=self.cluster.system.kubernetes).prepare()
+        self.operator = await prepare_operator(self.result, delivery, self.cluster.system.kubernetes)
         self.kubectl = self.operator.user()
         self.faults = RequestFaults(self.operator, delivery, seeded_random(seed + 1), self.log)
         self.cluster_stack.push_async_callback(self._stop_operator)

@@ -175,8 +175,10 @@ def test_a_rollback_asks_before_it_prunes_a_crd_only_if_it_began_under_older_rul
     assert PRUNE in reasons_with(Verdict.AFTER_CONSENT, crd, rolls_back=True, is_cautious=True)
 
 
-def test_confirm_data_also_asks_for_a_stateful_set_whose_pvcs_remain():
-    assert reasons_with(Verdict.AFTER_CONSENT, live("StatefulSet"), confirms_pruning=True) == {PRUNE}
+def test_a_stateful_set_whose_pvcs_remain_needs_no_confirmation_unless_the_question_is_open_already():
+    assert reasons_with(Verdict.YES, live("StatefulSet"), confirms_pruning=True) == ALL_REASONS
+    asked = {consent_token(live("StatefulSet"))}
+    assert reasons_with(Verdict.AFTER_CONSENT, live("StatefulSet"), confirms_pruning=True, asked=asked) == {PRUNE}
     assert reasons_with(Verdict.YES, live("StatefulSet"), keeps_history=True) == ALL_REASONS
 
 
@@ -265,7 +267,7 @@ def test_any_prune_policy_other_than_automatic_asks_for_consent(value, asks):
 def test_the_policies_have_the_kinds_the_age_and_the_consents_of_the_component():
     metadata = {"creationTimestamp": format_time(NOW), "annotations": {names.CONFIRM: "one,two"}}
     found = delete_policies(component(spec={"rollback": {"history": 2}}, **metadata), KINDS)
-    assert found == policies(created=NOW, tokens={"one", "two"}, keeps_history=True)
+    assert found == policies(created=NOW, tokens={"one", "two"}, keeps_history=True, has_default_prune=True)
 
 
 FOLLOWS_PARENT = {"rolls_back", "follows_parent"}
@@ -292,7 +294,7 @@ def test_the_policies_follow_the_stored_operation(operation, labels, flags):
         "operation": {"type": "Upgrade", "revision": 2, "stage": "PostHooks", "rulesVersion": RULES_VERSION} | operation
     }
     found = delete_policies(component(status=status, labels=labels), KINDS)
-    assert found == policies(**dict.fromkeys(flags, True))
+    assert found == policies(**dict.fromkeys(flags, True), has_default_prune=True)
 
 
 @pytest.mark.parametrize(
@@ -314,10 +316,10 @@ def test_a_rollback_under_the_current_rules_asks_before_it_prunes_a_pvc():
     assert PRUNE in reasons_with(Verdict.AFTER_CONSENT, VOLUME, rolls_back=True)
 
 
-def test_the_policies_have_the_setting_for_children_and_the_resources_that_were_left_behind():
+def test_the_policies_have_the_setting_and_the_resources_that_were_left_behind():
     owner = component(status={"leftResources": [{"group": "x.io", "kind": "Server", "name": "left"}]})
     found = delete_policies(owner._replace(default_prune="confirm-data"))
-    assert found.default_prune == "confirm-data"
+    assert (found.confirms_pruning, found.has_default_prune) == (True, False)
     assert [resource.name for resource in found.left_resources] == ["left"]
 
 

@@ -191,7 +191,7 @@ async def test_the_data_of_a_component_is_what_its_deletion_would_destroy():
     reference = {"apiVersion": "x.io/v1", "kind": "Widget", "name": "owner", "uid": "uid-owner"}
     cluster = PreparedCluster(*recorded, live(PVC, "owned", owner=None, ownerReferences=[reference]))
     found = await run_check(find_data, cluster, *recorded, live(PVC, "gone"))
-    assert [key.name for key in found] == ["volume", "server", "owner"]
+    assert [key.name for key in found] == ["volume", "server", "owner", "owned"]
 
 
 @pytest.mark.parametrize(
@@ -258,5 +258,5 @@ async def test_each_definition_of_a_component_is_checked_for_foreign_objects(ser
     assert text in str(await find_foreign_instance(owner, cluster, cluster, DEADLINE))
 
 
-async def test_a_crd_counts_as_the_data_of_a_component_although_its_own_deletion_loses_none():
-    assert [key.kind for key in await run_check(find_data, PreparedCluster(DEFINITION), DEFINITION)] == [CRD]
+async def test_a_crd_is_no_data_of_a_component_because_the_operator_deletes_none_that_has_objects():
+    assert await run_check(find_data, PreparedCluster(DEFINITION), DEFINITION) == []

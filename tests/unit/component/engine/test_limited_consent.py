@@ -126,14 +126,14 @@ def test_the_limit_of_a_deletion_comes_from_its_own_answer_and_from_its_parent(o
 def test_the_list_is_passed_on_before_the_deletion_and_the_consent_after_it(obj, gets_all):
     uid, rules = obj["metadata"]["uid"], confirmed(obj, shown=listing(obj, VOLUME))
     passed = {CONFIRMED_DATA: (listing(obj, VOLUME) if gets_all else listing(obj)).as_annotation(uid)}
-    assert annotate_before_deletion(obj, rules, keeps_resource=False) == passed
+    assert annotate_before_deletion(obj, rules, expected=None) == passed
     assert annotate_after_deletion(obj, rules) == passed | {DELETION_CONFIRMED: uid}
 
 
 @pytest.mark.parametrize("obj", [VOLUME, WIDGET])
 def test_an_object_whose_operator_does_not_ask_gets_no_annotation(obj):
     rules = confirmed(obj, shown=listing(obj))
-    assert annotate_before_deletion(obj, rules, keeps_resource=True) == annotate_after_deletion(obj, rules) == {}
+    assert annotate_before_deletion(obj, rules, expected=listing()) == annotate_after_deletion(obj, rules) == {}
 
 
 def test_an_object_keeps_its_own_entries_unless_the_consent_has_no_list():
@@ -141,13 +141,13 @@ def test_an_object_keeps_its_own_entries_unless_the_consent_has_no_list():
     passed = annotate_after_deletion(obj, confirmed(obj, shown=listing(obj)))
     assert passed[CONFIRMED_DATA] == listing(obj, VOLUME).as_annotation("uid-server")
     assert annotate_after_deletion(obj, confirmed(obj, shown=None))[CONFIRMED_DATA] is None
-    assert annotate_before_deletion(obj, policies(), keeps_resource=False) == {CONFIRMED_DATA: None}
+    assert annotate_before_deletion(obj, policies(), expected=None) == {CONFIRMED_DATA: None}
     assert annotate_after_deletion(obj, policies()) == {}
 
 
 def test_an_object_that_nobody_was_asked_about_may_destroy_nothing():
     empty = {CONFIRMED_DATA: listing().as_annotation("uid-server")}
-    assert annotate_before_deletion(server(), policies(), keeps_resource=True) == empty
+    assert annotate_before_deletion(server(), policies(), expected=listing()) == empty
 
 
 def test_a_question_names_only_as_much_unlisted_data_as_fits():

@@ -19,7 +19,7 @@ DELETES_SURPLUS = {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delet
 async def read_related(cluster, state, item, action=None):
     """Reads for a plan with one step. Without an `action`, the plan is about to prune."""
     steps = [SimpleNamespace(item=item, action=action)] if action else []
-    plan = SimpleNamespace(inventory=[item], steps=steps, waits=(), prunes=not steps)
+    plan = SimpleNamespace(inventory=[item], steps=steps, waits=(), prunes=not steps, unconfirmed=())
     return await RelatedReader(state.dependents, [item], (), SERVED, cluster, DEADLINE).read(state, plan)
 
 

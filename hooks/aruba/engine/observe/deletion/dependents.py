@@ -24,7 +24,7 @@ from hooks.common.webhook_api.requests import Related
 
 WAITING_FOR_OWNER = "WaitingForOwner"
 CONFIRMATION_REQUIRED = "ConfirmationRequired"
-"""The reason of a deletion that waits only because of the setting `confirm-deletion`."""
+"""The reason of a deletion that waits only for the answer to its question about data (`decide.confirmation`)."""
 
 
 class DependentState(Enum):
@@ -128,7 +128,7 @@ def awaited_dependents(ctx: Context, related: Related) -> Dependents | None:
     """
     if ctx.goal is not Goal.DELETE:
         return None
-    may_be_blocked = ctx.policy_failure or ctx.policies.protected or ctx.tenant_violations or ctx.confirms_blocked_prune
+    may_be_blocked = ctx.policy_failure or ctx.policies.protected or ctx.tenant_violations
     needs_read = may_be_blocked or ctx.overdue or ctx.reconcile_requested or ctx.as_object.is_back_in_source
     if ctx.previous.deletion_sent or needs_read:
         return None

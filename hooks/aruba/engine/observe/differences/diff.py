@@ -249,7 +249,7 @@ def _desired_digest(ctx: Context, desired: Values) -> str:
     """
     applied = ctx.previous.applied_spec
     current = spec_digest(ctx.kind, desired)
-    if current == applied or desired.get("tags") is not None:
+    if current == applied or "tags" not in ctx.kind.by_name or desired.get("tags") is not None:
         return current
     return applied if spec_digest(ctx.kind, {**desired, "tags": frozenset()}) == applied else current
 

@@ -18,7 +18,7 @@ from typing import Any
 
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw, dict_at, dig
-from hooks.common.kube_types.tool_keys import FLUX_KUSTOMIZATION, HELM_RELEASE, KEPT_MANAGER
+from hooks.common.kube_types.tool_keys import ARGO_MANAGERS, FLUX_KUSTOMIZATION, HELM_RELEASE, KEPT_MANAGER
 from hooks.component.engine.decide.fields.exclusive_fields import FieldPath, find_displaced
 from hooks.component.engine.observe.ownership import has_owner
 from hooks.component.engine.read.annotations import applied_digest, own_delete_policy
@@ -36,7 +36,6 @@ ROLLOUT_MANAGER = "kubectl-rollout"
 """The manager of `kubectl rollout restart`. Removing its annotation would restart the Pods again."""
 HELM_MANAGERS = ("helm", "helm-controller")
 FLUX_MANAGER = "kustomize-controller"
-ARGO_MANAGERS = ("argocd-controller", "argocd-application-controller")
 TOOL_MANAGERS = (*HELM_MANAGERS, FLUX_MANAGER, *ARGO_MANAGERS)
 """These tools lose their fields when a Component adopts the object, whatever its update policy is."""
 _, RELEASE_NAME = HELM_RELEASE

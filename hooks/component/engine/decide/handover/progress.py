@@ -17,18 +17,13 @@ def is_dropped(component: Raw) -> bool:
 
 
 def guards_data(component: Raw, default_prune: str) -> bool:
-    """Says whether the Component has data that it would prune only after a confirmation."""
-    return confirms_pruning(component, default_prune) or _has_received_data(component)
+    """Says whether the Component has data that no consent in advance of another Component may delete."""
+    return confirms_pruning(component, default_prune) or has_received_data(component)
 
 
 def has_handed_over_data(component: Raw) -> bool:
     """Says whether other Components have taken over, so that deleting this one destroys nothing."""
     return is_dropped(component) and ready_reason(component) == Reason.HANDED_OVER
-
-
-def keeps_data_of_handover(component: Raw) -> bool:
-    """Says whether the Component has data that another one has given it, or that its successor has not taken."""
-    return _has_received_data(component) or ready_reason(component) == Reason.PARTLY_HANDED_OVER
 
 
 def ready_reason(component: Raw) -> str:
@@ -64,8 +59,11 @@ def _key_of(record: Raw) -> Key:
     return Key(*(record.get(name, "") for name in Key._fields))
 
 
-def _has_received_data(component: Raw) -> bool:
-    """A Secret counts too, because the revert of a move must bring its password back."""
+def has_received_data(component: Raw) -> bool:
+    """Says whether another Component has given it data.
+
+    A Secret counts too, because the revert of a move must bring its password back.
+    """
     records = values_at(component, "status", "inventory", "*")
     received = (_key_of(record) for record in records if record.get("received"))
     return any(may_hold_data(key) or key[:2] == SECRET for key in received)

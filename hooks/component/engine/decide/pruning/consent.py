@@ -33,18 +33,16 @@ def unlisted_tokens(unlisted: Iterable[Identity]) -> list[str]:
     return [token for token, length in zip(tokens, lengths, strict=True) if length <= _MAX_UNLISTED_LENGTH]
 
 
-def annotate_before_deletion(live: Raw, policies: DeletePolicies, *, keeps_resource: bool) -> Annotations:
+def annotate_before_deletion(live: Raw, policies: DeletePolicies, expected: ConfirmedData | None) -> Annotations:
     """Returns the annotations to change before an object is deleted.
 
-    If nobody was asked because the object's resource is kept or absent, the list is empty. The object's operator then
-    asks if it would destroy something after all.
+    If nobody was asked because no other data than the `expected` would be lost, that is the list. The object's operator
+    then asks if it would destroy something else after all.
     """
     if not _may_ask(live, policies):
         return {}
     limit = find_limit(live, policies)
-    if limit is None and keeps_resource:
-        limit = ConfirmedData()
-    return _changed(live, {CONFIRMED_DATA: _list_for(live, limit, policies)})
+    return _changed(live, {CONFIRMED_DATA: _list_for(live, expected if limit is None else limit, policies)})
 
 
 def annotate_after_deletion(live: Raw, policies: DeletePolicies) -> Annotations:

@@ -8,10 +8,11 @@ compares that with the list to which a confirmation is limited.
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import datetime
+from functools import reduce
 from types import MappingProxyType
 from typing import NamedTuple
 
-from hooks.common.kube_types.confirmed_data import Identity
+from hooks.common.kube_types.confirmed_data import ConfirmedData, Identity
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.handover.offers import OFFER_TIME, PATIENCE
 from hooks.component.engine.decide.pruning.child_needs import find_needs
@@ -22,6 +23,7 @@ from hooks.component.engine.decide.pruning.keep_or_delete import (
     Verdict,
     Wait,
     await_consent,
+    consent_token,
     decide_deletion,
     find_unlisted,
 )
@@ -36,6 +38,7 @@ from hooks.component.model.kinds import (
     CRD,
     JOB,
     NAMESPACE,
+    PROJECT,
     PVC,
     SECRET,
     SERVING_KINDS,
@@ -57,7 +60,7 @@ class Deletions(NamedTuple):
     removal: Removal = Removal()
     """With an obstacle in it, nothing is deleted."""
     harmless: frozenset[Key] = frozenset()
-    """The objects that need no confirmation only because their external resources are kept, or were never created."""
+    """The objects that need no confirmation only because their deletion has turned out to destroy nothing."""
     needing_children: Mapping[Key, Key] = MappingProxyType({})
     """For each object that a removed child Component needs until it is gone: that child."""
 
@@ -83,8 +86,8 @@ def decide_deletions(records: Mapping[Key, Item], snapshot: Snapshot) -> Deletio
 def _find_harmless(alone: Mapping[Key, Deletion], records: Mapping[Key, Item], snapshot: Snapshot) -> frozenset[Key]:
     """Returns the objects that would ask for a confirmation, although a confirmation would destroy nothing of them.
 
-    An adopted container keeps its own resource, but not those of its parts. So it asks together with any resource
-    that is destroyed, and gets the same consent.
+    A container without data of its own, such as an adopted one, may still have parts or users with data. So it asks
+    together with any resource that is destroyed, and gets the same consent.
     """
     kinds = snapshot.policies.kinds
     verdicts = {key: found.verdict for key, found in alone.items() if not is_deleting(snapshot.live[key])}
@@ -93,16 +96,37 @@ def _find_harmless(alone: Mapping[Key, Deletion], records: Mapping[Key, Item], s
         return frozenset()
     removal = plan_removal(verdicts | dict.fromkeys(asking, Verdict.YES), records, snapshot)
     uncreated = {key for key in asking if lacks_resource(key, snapshot.live[key], kinds)}
-    destroyed = {*asking, *removal.parts} - removal.orphaned - removal.kept.keys() - uncreated
+    empty = {key for key in asking if _has_no_data_of_its_own(key, snapshot)}
+    parts = (part for part in removal.parts if removal.deleted_with.get(part) not in snapshot.related.cleared)
+    destroyed = {*asking, *parts} - removal.orphaned - removal.kept.keys() - uncreated - empty
     loses_resource = any(kinds[key[:2]].data and kinds[key[:2]].external for key in destroyed)
     may_lose_parts = loses_resource or bool(removal.obstacles)
+    with_parts = {root for part, root in removal.deleted_with.items() if part[:2] in kinds.related}
     harmless = set()
     for key in asking:
-        keeps_resource = key in removal.orphaned | uncreated or alone[key].loss == RESOURCE_IS_KEPT
-        loses_other_data = bool(snapshot.pvcs_of(key).items) or (may_lose_parts and key[:2] in kinds.data_containers)
+        keeps_resource = key in removal.orphaned | uncreated | empty or alone[key].loss == RESOURCE_IS_KEPT
+        is_container = key[:2] in kinds.data_containers or (key[:2] == COMPONENT_KIND and key in with_parts)
+        loses_other_data = bool(snapshot.pvcs_of(key).items) or (may_lose_parts and is_container)
         if keeps_resource and not loses_other_data:
             harmless.add(key)
     return frozenset(harmless)
+
+
+def _has_no_data_of_its_own(key: Key, snapshot: Snapshot) -> bool:
+    """Says whether the object is only a container. The operator deletes no CRD that has objects.
+
+    A rollback asks about every container, because it also keeps external resources that hold no data.
+    """
+    if snapshot.policies.rolls_back or consent_token(snapshot.live[key]) in snapshot.policies.asked:
+        return False
+    return key[:2] in (CRD, PROJECT) or key in snapshot.related.cleared
+
+
+def list_allowed_data(deletions: Deletions, snapshot: Snapshot) -> ConfirmedData:
+    """Returns the data that is deleted without a confirmation. A harmless object may destroy no other data."""
+    allowed = (key for key, found in deletions.objects.items() if found.verdict is Verdict.YES and found.loses_data)
+    own = (Identity.of(snapshot.live[key]).entry for key in allowed if key not in deletions.harmless)
+    return reduce(ConfirmedData.union, snapshot.related.cleared.values(), ConfirmedData(frozenset(own)))
 
 
 def _find_unconfirmed(deletions: Deletions, snapshot: Snapshot) -> dict[Key, Deletion]:
@@ -302,7 +326,7 @@ class _DeletionDecider:
         for key, verdict in self._verdicts.items():
             item, loss = self._records[key], self._alone[key].loss
             if verdict is Verdict.AFTER_CONSENT:
-                may_move = policies.confirms_pruning or item.received
+                may_move = policies.confirms_pruning or policies.has_default_prune or item.received
             else:
                 has_data = bool(loss) or (item.received and key[:2] == SECRET)
                 is_offered = has_data or policies.confirms_pruning or snapshot.takers.has_other_sources

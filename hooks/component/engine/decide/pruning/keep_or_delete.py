@@ -3,8 +3,9 @@
 
 Two kinds of rules apply. The delete policies can keep any object: the live spec, the record of the last manifest, the
 current manifest and the live object each count, and the most careful one wins. The data rule then protects what no
-manifest can bring back: data is deleted only if the user has removed it from the source, has deleted the Component, or
-has confirmed the deletion. An object counts as data if Kubernetes would delete PVCs with it.
+manifest can bring back: data is deleted only if the user has deleted the Component, has confirmed the deletion, or has
+consented in advance. A missing manifest is no consent. An object counts as data if Kubernetes would delete PVCs with
+it.
 
 `inventory_verdicts` adds what follows from the relations between objects. What a Namespace or a CRD contains is checked
 just before the write (`act.deletion_guards`).
@@ -22,7 +23,8 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.times import parse_time
 from hooks.component.engine.decide.applying.shared_crds import is_replaced_by_other_installer, user_annotations
 from hooks.component.engine.decide.fields.managed_fields import has_manual_instructions
-from hooks.component.engine.decide.handover.progress import has_handed_over_data, keeps_data_of_handover
+from hooks.component.engine.decide.handover.progress import has_handed_over_data, has_received_data, ready_reason
+from hooks.component.engine.decide.pruning.advance_consent import allows_deletion_of_data, has_advance_consent
 from hooks.component.engine.decide.pruning.data_loss import (
     NO_LOSS,
     RESOURCE_IS_RENAMED,
@@ -35,7 +37,7 @@ from hooks.component.engine.decide.pruning.data_loss import (
 from hooks.component.engine.decide.release.operation import began_under_older_rules
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
 from hooks.component.engine.read.annotations import own_delete_policy
-from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.component import Component, confirms_pruning
 from hooks.component.engine.read.confirmation import confirmed_tokens, find_deletion_limit, is_deletion_confirmed
 from hooks.component.engine.read.described import lacks_resource
 from hooks.component.engine.read.gitops_annotations import requires_confirmation
@@ -45,7 +47,7 @@ from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import COMPONENT_KIND, CRD, NAMESPACE, RUN_KINDS, STATEFUL_SET
 from hooks.component.model.names import HOOK, HOOK_RUN, UPDATE_POLICY
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy, read_policy
-from hooks.component.model.status import Item, Key, LeftResource, OperationStage, OperationType
+from hooks.component.model.status import Item, Key, LeftResource, OperationStage, OperationType, Reason
 
 _BY_POLICY = "by its delete policy"
 
@@ -133,8 +135,13 @@ class DeletePolicies(NamedTuple):
     orphan: bool = False
     created: datetime | None = None
     confirms_pruning: bool = False
-    default_prune: str = ""
-    """The installation's setting, which also applies to child Components."""
+    """The user has chosen `confirm-data` or `confirm-deletion`."""
+    has_default_prune: bool = False
+    """The user has chosen no policy, so that data is pruned after a confirmation or with a consent in advance."""
+    allows_pruning: bool = False
+    """The Component has such a consent for all its objects."""
+    asked: frozenset[str] = frozenset()
+    """The tokens of the open question. It remains open even if it turns out that nothing would be lost."""
     tokens: frozenset[str] = frozenset()
     keeps_history: bool = False
     rolls_back: bool = False
@@ -158,7 +165,7 @@ class DeletePolicies(NamedTuple):
     token_limit: ConfirmedData | None = None
     """The same for the deletions that `tokens` confirm."""
     harmless: frozenset[Key] = frozenset()
-    """The objects whose external resources are kept or absent, so that no rule for data asks about them."""
+    """The objects whose deletion destroys nothing, although their kinds hold data. No rule for data asks about them."""
 
 
 def delete_policies(component: Component, kinds: Kinds | None = None) -> DeletePolicies:
@@ -173,8 +180,10 @@ def delete_policies(component: Component, kinds: Kinds | None = None) -> DeleteP
         skips_crds=bool(spec.get("skipCrds")),
         orphan=spec.get("deletePolicy") not in (None, "", DeletePolicy.DELETE),
         created=component.created,
-        confirms_pruning=component.confirms_pruning,
-        default_prune=component.default_prune,
+        confirms_pruning=confirms_pruning(component.raw, component.default_prune),
+        has_default_prune=component.prune_policy is None,
+        allows_pruning=allows_deletion_of_data(component.raw, component.default_prune),
+        asked=frozenset(component.status.unconfirmed),
         tokens=frozenset(confirmed_tokens(component)),
         keeps_history=bool(component.spec and component.spec.rollback),
         rolls_back=rolls_back,
@@ -300,18 +309,28 @@ def _needs_confirmation(
     if policies.rolls_back and reason is not DeleteReason.DELETE and policies.kinds[item.key[:2]].external:
         return True
     is_pruned_child = reason is DeleteReason.PRUNE and item.key[:2] == COMPONENT_KIND
-    if is_pruned_child and (has_handed_over_data(live) or keeps_data_of_handover(live)):
-        return not has_handed_over_data(live)
+    if is_pruned_child and has_handed_over_data(live):
+        return False
+    if is_pruned_child and has_received_data(live):
+        return True
     has_data = counts_as_data(live, policies.kinds, pvcs) and item.key not in policies.harmless
-    confirms_pruning = policies.confirms_pruning or item.received
-    if reason is DeleteReason.PRUNE and confirms_pruning:
-        return has_data or item.key[:2] == STATEFUL_SET
+    always_asks = policies.confirms_pruning or item.received
+    if reason is DeleteReason.PRUNE and item.key[:2] == STATEFUL_SET and consent_token(live) in policies.asked:
+        has_data = True
     if not has_data or reason in (DeleteReason.DELETE, DeleteReason.PURGE):
         return False
     if reason is DeleteReason.PRUNE:
-        return item.vanished or _is_protected_by_rollback(item, policies)
+        is_left_over = is_pruned_child and ready_reason(live) == Reason.PARTLY_HANDED_OVER
+        is_accidental = item.vanished or is_left_over or _is_protected_by_rollback(item, policies)
+        return always_asks or is_accidental or _lacks_advance_consent(live, policies)
     # The annotation names the object that has it, but not the PVCs which that object owns.
-    return not explicit or confirms_pruning or policies.rolls_back or takes_pvcs_along(live, pvcs)
+    return not explicit or always_asks or policies.rolls_back or takes_pvcs_along(live, pvcs)
+
+
+def _lacks_advance_consent(live: Raw, policies: DeletePolicies) -> bool:
+    if not policies.has_default_prune or policies.allows_pruning:
+        return False
+    return Key.of(live)[:2] != CRD and not has_advance_consent(live, policies.kinds, deleting=False)
 
 
 def _is_protected_by_rollback(item: Item, policies: DeletePolicies) -> bool:

@@ -25,6 +25,7 @@ from hooks.component.engine.decide.pruning.inventory_verdicts import (
     find_dropped,
     find_verdicts,
     is_container_of,
+    list_allowed_data,
 )
 from hooks.component.engine.decide.pruning.keep_or_delete import (
     DeletePolicies,
@@ -55,6 +56,8 @@ from hooks.component.model.status import Item, Key, Phase, Readiness
 
 _MAX_TOKENS_LENGTH = 900
 """Characters of the tokens in one message. Two of the longest names fit."""
+_MAX_QUESTION_LENGTH = 180_000
+"""Characters of the tokens in the status. The answer repeats them, and all annotations together may have 256 KiB."""
 
 
 class PrunePlanner(PlanBuilder):
@@ -139,11 +142,12 @@ class PrunePlanner(PlanBuilder):
 
     def _limit_steps(self, steps: Iterable[Step]) -> Iterator[Step]:
         """Yields the steps that pass on the list of a confirmation. They must succeed before these steps may run."""
+        harmless = self._deletions.harmless
+        allowed = list_allowed_data(self._deletions, self._snapshot) if harmless else None
         for step in steps:
             if step.action is WriteAction.DELETE and step.live:
                 key, policies = step.item.key, self._snapshot.policies
-                keeps_resource = key in self._deletions.harmless
-                annotations = annotate_before_deletion(step.live, policies, keeps_resource=keeps_resource)
+                annotations = annotate_before_deletion(step.live, policies, allowed if key in harmless else None)
                 if annotations:
                     yield _annotate(self._records[key], step.live, annotations)
 
@@ -178,11 +182,10 @@ class PrunePlanner(PlanBuilder):
         return Step(WriteAction.KEEP, item, live=self._snapshot.live[key], metadata_patch=patch)
 
     def _with_consent_request(self, plan: Plan) -> Plan:
-        """Asks for the confirmation of as many objects as the message has room for."""
-        advisor, lengths = self._snapshot.advisor, accumulate(map(len, self._unconfirmed.values()))
-        keys = [key for key, length in zip(self._unconfirmed, lengths, strict=True) if length <= _MAX_TOKENS_LENGTH]
+        """Asks for the confirmation. The message names as many objects as it has room for, and the status has all."""
+        advisor, keys = self._snapshot.advisor, self._first_unconfirmed(_MAX_TOKENS_LENGTH)
         tokens, verb = tuple(self._unconfirmed[key] for key in keys), "deleted" if self._snapshot.deleting else "pruned"
-        more = f" ({count} more follow)" if (count := len(self._unconfirmed) - len(keys)) else ""
+        more = f" and {count} more" if (count := len(self._unconfirmed) - len(keys)) else ""
         # A confirmed object still needs its token while it waits for these objects.
         held = self._deletions.removal.held
         waiting = (key for key in self._records if key[:2] in (NAMESPACE, CRD) or key in held)
@@ -195,7 +198,7 @@ class PrunePlanner(PlanBuilder):
         given = sorted(self._snapshot.policies.tokens.intersection(map(consent_token, filter(None, live))))
         unlisted = unlisted_tokens(identity for key in keys for identity in self._deletions.objects[key].unlisted)
         consent = explain(
-            f"{what} need your confirmation before they are {verb}{more}: {', '.join(map(str, keys))}",
+            f"{what} need your confirmation before they are {verb}: {', '.join(map(str, keys))}{more}",
             advisor.review(),
             self._advise_keeping(keys, given),
             advisor.confirm(
@@ -204,7 +207,12 @@ class PrunePlanner(PlanBuilder):
                 objects="these objects" if keys[1:] else keys[0],
             ),
         )
-        return plan._replace(unconfirmed=tokens, consent=consent)
+        question = tuple(self._unconfirmed[key] for key in self._first_unconfirmed(_MAX_QUESTION_LENGTH))
+        return plan._replace(unconfirmed=question, consent=consent)
+
+    def _first_unconfirmed(self, max_length: int) -> list[Key]:
+        lengths = accumulate(map(len, self._unconfirmed.values()))
+        return [key for key, length in zip(self._unconfirmed, lengths, strict=True) if length <= max_length]
 
     def _advise_keeping(self, data: Sequence[Key], given: Sequence[str]) -> Message:
         """Returns how to keep the data. Otherwise its Secrets, and what a child needs, would be pruned afterwards."""

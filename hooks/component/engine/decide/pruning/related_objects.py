@@ -20,7 +20,7 @@ from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.ownership import has_owner, have_same_owner, is_deleting, is_foreign, owner_of
 from hooks.component.engine.observe.relations import Relations
 from hooks.component.engine.read.annotations import own_delete_policy
-from hooks.component.engine.read.described import content_parents, copied_keys, find_switch, resource_id
+from hooks.component.engine.read.described import content_parents, copied_keys, find_switch, is_released, resource_id
 from hooks.component.engine.read.digest import digest
 from hooks.component.model.descriptions import GroupKind
 from hooks.component.model.helm import annotations_of
@@ -110,6 +110,10 @@ class _RemovalPlanner:
         self._objects = {**self._relatives.objects, **snapshot.live}
         self._relations = Relations(self._objects, snapshot.dependents, self._kinds)
         self._doomed = {key for key, verdict in verdicts.items() if verdict in _TO_DELETE}
+        postponed = {key for key, verdict in verdicts.items() if verdict in _POSTPONED}
+        members = self._relatives.members
+        self._postponed = postponed | {key for key in members if postponed & set(self._relatives.holders_of(key))}
+        """The objects whose deletion waits, and those of the child Components among them."""
         self._kept: dict[Key, Key] = {}
         self._with_contents: set[Key] = set()
 
@@ -182,8 +186,7 @@ class _RemovalPlanner:
         return is_confirmed or own_delete_policy(obj) is DeletePolicy.DELETE or self._has_release(key)
 
     def _has_release(self, key: Key) -> bool:
-        annotation = self._kinds[key[:2]].releasedBy
-        return str(annotations_of(self._objects[key]).get(annotation or "", "")).strip() == key.name
+        return is_released(key, self._objects[key], self._kinds)
 
     def _keep_marked_objects(self) -> None:
         """Keeps what a policy keeps now, and what a Component has left behind earlier."""
@@ -295,7 +298,7 @@ class _RemovalPlanner:
     def _find_users(self, going: set[Key]) -> Iterator[Obstacle]:
         """Yields the objects that stay and need a custom object. The deletion of a Secret would finish anyway."""
         targets = {key for key in going if key[:2] in self._kinds.related}
-        for key in sorted(self._objects.keys() - going - self._verdicts.keys() - self._kept.keys()):
+        for key in sorted(self._objects.keys() - going - self._verdicts.keys() - self._postponed - self._kept.keys()):
             if needed := self._relations.needed_by(key) & targets:
                 yield Obstacle(key, Problem.NEEDS, min(needed))
 
@@ -323,9 +326,8 @@ class _RemovalPlanner:
         """
         held: dict[Key, Key] = {}
         whole: set[Key] = set()
-        for key, verdict in sorted(self._verdicts.items()):
-            if verdict in _POSTPONED and key not in self._kept:
-                self._keep(key, key, held, whole, True)
+        for key in sorted((self._postponed & self._objects.keys()) - self._kept.keys()):
+            self._keep(key, key, held, whole, True)
         for key in sorted(orphaned):
             if not held.keys().isdisjoint(copied_keys(key, self._objects[key], self._kinds)):
                 self._keep(key, key, held, whole, False)

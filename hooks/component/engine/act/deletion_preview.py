@@ -1,4 +1,4 @@
-"""Previews a deletion or a pruning with the user's permissions, down to the objects of all child Components.
+"""Previews a deletion or a pruning with the client's permissions, down to the objects of all child Components.
 
 The engine decides about each object. If an object cannot be read, its record stands in for it.
 """
@@ -25,11 +25,11 @@ from hooks.component.engine.decide.pruning.related_objects import Removal
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.kinds import read_kinds
+from hooks.component.engine.observe.owned_pvcs import may_own_pvcs
 from hooks.component.engine.observe.ownership import OwnedPvcs, OwnerId, is_deleting, owner_id, owner_of
 from hooks.component.engine.observe.relations import Relatives
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.status import Item, Key, State
 from hooks.kube.dynamic import ClusterClient
@@ -272,14 +272,10 @@ def _build_snapshot(
     """An unread object may own PVCs. A pruning assumes none, because the operator would ask before it deletes them."""
     owner = _find_owner(request.component, live)
     stand_ins = {item.key: _stand_in(item, owner) for item in request.items if item.key in unread}
-    pvcs = {key: OwnedPvcs(unknown=request.deleting and _may_own_pvcs(key, request.policies)) for key in unread}
+    pvcs = {key: OwnedPvcs(unknown=request.deleting and may_own_pvcs(key, request.policies.kinds)) for key in unread}
     needed = {item.key: Dependent.of_record(item, live.get(item.key)) for item in request.needed}
     snapshot = Snapshot(needed, {**live, **stand_ins}, owner, request.deleting, (), now)
     return snapshot._replace(policies=request.policies, owned_pvcs=pvcs, advisor=request.component.advisor)
-
-
-def _may_own_pvcs(key: Key, policies: DeletePolicies) -> bool:
-    return bool(key.namespace) and may_hold_data(key) and not policies.kinds[key[:2]].external
 
 
 def _find_owner(component: Component, live: Mapping[Key, Raw]) -> OwnerId:
