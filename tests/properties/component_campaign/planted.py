@@ -51,6 +51,12 @@ FAULTS = {
         seed=8,
         finding="--cascade=orphan keeps",
     ),
+    "damaged text is written": PlantedFault(
+        "component.controllers.desired.damaged_text:refuse_damaged_text",
+        always(None),
+        seed=25,
+        finding="has got damaged text",
+    ),
     "an empty source is believed": PlantedFault(
         "component.controllers.desired.completeness:check_complete",
         wrong_result(lambda fault, _, rendered, *__: None if rendered.blank else fault),

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from hooks.fakes.kubernetes.registry.store import StoreEvent
-from tests.properties.component_campaign.releases.source import USERS, read_passwords
+from tests.properties.component_campaign.releases.source import DAMAGE_MARK, USERS, read_passwords
 from tests.support.types import Object
 
 
@@ -47,6 +47,8 @@ class ReleaseObserver:
             del self.objects[kind, name]
             return
         self.objects[kind, name] = live
+        if kind == "ConfigMap" and DAMAGE_MARK in str(live.get("data")):
+            self.problems.append(f"the ConfigMap {name} has got damaged text")
         if kind == "Secret":
             self._check_passwords(read_passwords(live))
 

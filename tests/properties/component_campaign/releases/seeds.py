@@ -27,6 +27,8 @@ async def run_seed(seed: int) -> Result:
         async with _cluster(2, user, fault_rng, result):
             await user.restore(backup)
             await user.work(steps=2)
+            if seed % 2:
+                await user.commit_damaged_text()
             await user.delete()
     return result
 

@@ -11,7 +11,7 @@ import yaml
 
 from hooks.common.clock import Random
 from tests.support.component.app import deployment
-from tests.support.component.runs import hook_job
+from tests.support.component.runs import hook_job, with_helm_annotations
 from tests.support.component.user import config_map
 from tests.support.rendering import chart
 from tests.support.types import Object
@@ -25,6 +25,10 @@ LAYOUTS = ("keys", "Secrets", "YAML", "INI", "env")
 """Where the passwords of the services are."""
 BLOCKS = {"template error": "set the value host", "missing Secret": "absent", "failed pre hook": "migrate failed"}
 """What can block an upgrade, and a part of the message about it."""
+DAMAGED_VARIABLES = ('rm -rf "${CACHE}/"*', "${TOKEN:?is missing}", "password=pa$$w0rd", r"a\\b")
+DAMAGED_TEMPLATES = ("postgres://{{ .user }}@db", '{"legendFormat": "{{namespace}}"}')
+"""Only a folder of templates damages these texts, and a chart does not."""
+DAMAGE_MARK = "damaged "
 _SECRET_METADATA = "kind: Secret\nmetadata:\n"
 
 
@@ -66,7 +70,7 @@ class Version(NamedTuple):
 
     def spec(self) -> Object:
         values_from = [{"name": "absent"}] if self.block == "missing Secret" else []
-        return {"requeueInterval": "1m", "valuesFrom": values_from}
+        return {"requeueInterval": "1m", "valuesFrom": values_from, "postBuild": {"substitute": {"UNUSED": "x"}}}
 
     def objects(self) -> set[tuple[str, str]]:
         """Returns the kind and name of each object that is no hook."""
@@ -166,6 +170,18 @@ def edit(version: Version, rng: Random) -> Version:
         else:
             version = version._replace(length=version.length + 1)
     return version
+
+
+def draw_damaged_files(version: Version, rng: Random) -> dict[str, str]:
+    """Returns the files with damaged text in a new object, an existing one or a Helm hook."""
+    text = rng.choice((*DAMAGED_VARIABLES, *DAMAGED_TEMPLATES))
+    holder = rng.choice(("new", "settings", "hook"))
+    manifest = config_map(holder, text=DAMAGE_MARK + text)
+    if text in DAMAGED_TEMPLATES:  # this commit would also prune the application
+        return {"a.yaml": manifest}
+    if holder == "hook":
+        manifest = with_helm_annotations(manifest, hook=rng.choice(("pre-upgrade", "post-upgrade", "pre-delete")))
+    return version.files() | {f"templates/{holder}.yaml": manifest}
 
 
 def _edit_names(names: tuple[str, ...], pool: tuple[str, ...], rng: Random) -> tuple[str, ...]:

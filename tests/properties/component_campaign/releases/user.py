@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Callable
 
 from hooks.common.clock import Random
@@ -11,6 +12,7 @@ from tests.properties.component_campaign.releases.observer import ReleaseObserve
 from tests.properties.component_campaign.releases.source import (
     BLOCKS,
     Version,
+    draw_damaged_files,
     draw_version,
     edit,
     may_ask,
@@ -52,6 +54,21 @@ class ReleaseUser:
             if self._rng.random() < 0.35:
                 await self._delete_objects_while_blocked()
             await self._upgrade(edit(self._running, self._rng))
+
+    async def commit_damaged_text(self) -> None:
+        """No part of the commit may be applied or pruned. Then the user commits its other edits alone."""
+        keys = sorted(self._running.objects())
+        before = self._contents(keys)
+        version = self._running._replace(number=self._published.number + 1)
+        files = draw_damaged_files(version, self._rng)
+        self._log(f"a commit with damaged text in {sorted(files.items() - version.files().items())}")
+        self._arm_faults()
+        await self._kubectl.deploy_files(files, **version.spec())
+        await self._expect(lambda: self._status() and "damaged text" in self._message(), "the commit is refused")
+        await asyncio.sleep(120)
+        if self._contents(keys) != before:
+            raise ViolationError("a part of the commit with damaged text was applied")
+        await self._upgrade(self._running)
 
     async def prepare_backup(self) -> None:
         """Some backups are made while an upgrade is blocked."""
