@@ -72,11 +72,11 @@ _DESCRIPTIONS = {
         remedies.RENDER_TEMPLATES,
     ),
     Change.UNSET_VARIABLE: (
-        "These variables are not set, and became an empty text: {} (spec.postBuild.substitute sets them)",
+        "These variables are not set, and became an empty text: {} (set them, or write $${{ for a literal ${{)",
         remedies.SET_VARIABLE,
     ),
     Change.REQUIRED_VARIABLE: (
-        "These variables are required with :?, but have no value: {} (spec.postBuild.substitute sets them)",
+        "These variables are required with :?, but have no value: {} (set them, or write $${{ for a literal ${{)",
         remedies.SET_VARIABLE,
     ),
     Change.BACKSLASH: (
