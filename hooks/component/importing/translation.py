@@ -114,7 +114,7 @@ def _has_escaped_variables(item: Translated, spec: Raw) -> bool:
     post_build = item.setup.post_build_above(item.flux.key)
     is_substituted = not any(note.blocks for note in item.setup.notes.get(item.flux.key, ()))
     has_variables = bool(post_build.get("substitute") or post_build.get("substituteFrom"))
-    return has_variables and is_substituted and "${" in json.dumps(spec)
+    return has_variables and is_substituted and any(text in json.dumps(spec) for text in ("${", "$$"))
 
 
 def _notes_for_git(item: Translated, spec: Raw) -> Iterator[ImportNote]:
@@ -127,5 +127,5 @@ def _notes_for_git(item: Translated, spec: Raw) -> Iterator[ImportNote]:
     if "uid" in item.flux.raw["metadata"] and any(ref.get("kind") != "ConfigMap" for ref in refs):
         yield ImportNote("it can contain values from a Secret in plain text: put the variables back before you commit")
     if _has_escaped_variables(item, spec):
-        advice = "Before you put a variable into it, write $${ for each ${ that it has now, and remove that annotation"
-        yield ImportNote(f"it contains ${{, so it has the annotation {FLUX_SUBSTITUTE}: disabled. {advice}")
+        advice = "Before you put a variable into it, double each $ that it has now, and remove that annotation"
+        yield ImportNote(f"it contains ${{ or $$, so it has the annotation {FLUX_SUBSTITUTE}: disabled. {advice}")

@@ -237,10 +237,11 @@ def test_an_optional_reference_is_left_out_only_if_it_is_known_to_be_absent():
     assert len(result.notes) == 2  # one for each reference
 
 
-def test_the_component_keeps_the_flux_markers_that_disable_pruning_and_substitution():
+@pytest.mark.parametrize("text", ["${B}", "pa$$w0rd"])
+def test_the_component_keeps_the_flux_markers_that_disable_pruning_and_substitution(text):
     parent, child = (
         flux_object(KUSTOMIZATION, "parent", postBuild={"substitute": {"A": "a"}}),
-        flux_object(HELM_RELEASE, values={"a": "${B}"}),
+        flux_object(HELM_RELEASE, values={"a": text}),
     )
     child["metadata"]["labels"] = {f"kustomize.toolkit.fluxcd.io/{name}": "disabled" for name in ("name", "prune")}
     result = import_results(parent, child, parents=[(child, parent)])["app"]
