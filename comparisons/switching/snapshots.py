@@ -120,8 +120,8 @@ def is_group_of_tools(group: str) -> bool:
 
 
 def is_record_name(name: str) -> bool:
-    """Says whether a Secret with this name holds the records of Helm or of a Component."""
-    return name.startswith(("sh.helm.release.v1.", "component-release-", "component-history-"))
+    """Says whether a Secret with this name holds the records of Helm or of a Component, or files of `deploy`."""
+    return name.startswith(("sh.helm.release.v1.", "component-release-", "component-history-", "blueprint-files-"))
 
 
 def _is_record(obj: Object) -> bool:
