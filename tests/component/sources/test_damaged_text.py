@@ -125,6 +125,24 @@ async def test_an_edited_object_gets_its_applied_text_again(user, annotations) -
     await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == "a", within=900)
 
 
+@pytest.mark.quick
+async def test_an_object_that_is_recorded_but_not_written_is_refused(user) -> None:
+    first = deployment("web", apply_order=-1)  # it never becomes ready
+    await user.deploy(first, SAME_LOGIN)
+    await user.until_live("Deployment", "web")
+    await user.set_manifests(first, LOGIN)
+    await user.until_status("Error", REFUSAL)
+
+
+@pytest.mark.quick
+async def test_a_lookup_cannot_add_a_damaged_object(user) -> None:
+    found = '{{ if lookup "v1" "Secret" "default" "switch" }}\n' + LOGIN + "{{ end }}"
+    await user.install(config_map("a"), found, requeueInterval="5s")
+    await user.apply(secret("switch"))
+    await user.until_status("Error", REFUSAL)
+
+
+@pytest.mark.quick
 async def test_a_paused_object_cannot_get_damaged_text_later(user) -> None:
     await user.install(config_map("login"))
     await user.annotate("ConfigMap", "login", {"kustomize.toolkit.fluxcd.io/reconcile": "disabled"})
