@@ -86,7 +86,7 @@ COMPONENTS = {
             "kubeConfig": {"secretRef": {"name": "shop-cluster", "key": "value"}, "clusterGoesWithSecret": False},
             "adoptionPolicy": "IfUnowned",
             "updatePolicy": "SsaOverride",
-            "deletePolicy": "Delete",
+            "deletePolicy": "Orphan",
             "missingNamespacesPolicy": "Create",
             "requeueInterval": "10m",
             "retryInterval": "1m",

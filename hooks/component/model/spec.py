@@ -338,7 +338,7 @@ class ComponentSpec(ApiModel):
     deletePolicy: ComponentDeletePolicy | None = None
     """Whether objects are deleted or kept (Orphan) when you remove their manifests or delete the Component.
 
-    Default: Delete.
+    By default they are deleted, but data may wait for a confirmation. With Delete, data is deleted without a question.
     """
     missingNamespacesPolicy: MissingNamespacesPolicy | None = None
     """Whether missing Namespaces are created. Default: Create."""

@@ -606,7 +606,7 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
     ),
     CloudCase(remedies.UNDELETE, "back in source", adopting.back_in_source, is_ready, kinds=BACKUP_KINDS),
     CloudCase(remedies.UNDELETE_APPLIED, "backups", deleted_volume_with_backup, is_ready, kinds=BACKUP_KINDS),
-    CloudCase(remedies.UNDELETE_APPLIED, "setting", adopting.pruned_while_in_use, is_ready, **adopting.CONFIRMS_PRUNES),
+    CloudCase(remedies.UNDELETE_APPLIED, "pruned by a tool", adopting.pruned_by_tool, is_ready),
     CloudCase(remedies.DELETE_OBJECT, "moved", adopting.renamed_from("shop", "shop"), is_gone),
     # no_consent: the volume does not allow a VolumeRestore of this name.
     CloudCase(remedies.DELETE_OBJECT, "restore", creating.no_consent, is_gone, kinds=RESTORE_KINDS),

@@ -55,7 +55,7 @@ spec:
     clusterGoesWithSecret: false
   adoptionPolicy: IfUnowned
   updatePolicy: SsaOverride
-  deletePolicy: Delete
+  deletePolicy: Orphan
   missingNamespacesPolicy: Create
   requeueInterval: 10m
   retryInterval: 1m

@@ -473,8 +473,9 @@ spec:
                     required:
                       - paths
                 deletePolicy:
-                  description: 'Whether objects are deleted or kept (Orphan) when you remove their manifests or delete the
-                    Component. Default: Delete.'
+                  description: Whether objects are deleted or kept (Orphan) when you remove their manifests or delete the
+                    Component. By default they are deleted, but data may wait for a confirmation. With Delete, data is deleted
+                    without a question.
                   type: string
                   enum:
                     - Delete
