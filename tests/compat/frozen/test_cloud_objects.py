@@ -245,10 +245,14 @@ async def test_a_deletion_that_was_sent_finishes_without_a_question(frozen):
 
 
 @each_release(states.blocked_volume_of_flux, quick=["166ccbf", "ff77afbb"])
-async def test_a_blocked_deletion_of_flux_finishes_with_consent_when_the_block_ends(frozen):
+async def test_a_blocked_deletion_of_flux_asks_when_the_block_ends(frozen):
     async with opened(frozen) as (system, _):
-        await system.annotate("BlockStorage", "pruned", allow_delete="pruned")
         await system.delete_and_wait("Snapshot", "shop")
+        await system.until_reason("BlockStorage", "pruned", "ConfirmationRequired")
+        await asyncio.sleep(60)
+        assert await writes(system) == ["DELETE snapshots"]
+
+        await system.annotate("BlockStorage", "pruned", allow_delete="pruned")
         await system.until_gone("BlockStorage", "pruned")
         assert await writes(system) == ["DELETE snapshots", "DELETE blockStorages"]
 
