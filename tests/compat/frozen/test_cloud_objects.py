@@ -73,7 +73,7 @@ async def test_drift_that_is_only_reported_is_not_corrected(frozen):
             assert await ready_reason(system, "ElasticIP", name) == "Drifted"
 
 
-@each_release(states.database_users, quick=["dc96a66"])
+@each_release(states.database_users)
 async def test_a_password_is_sent_again_only_if_it_changes(frozen):
     async with opened(frozen) as (system, _):
         user = User(system.kube, system.clock)
@@ -169,7 +169,7 @@ async def resize_database_in_console(system: System) -> None:
     await system.admin("POST", f"resources/{server['id']}", states.RESIZED)
 
 
-@each_release(states.refused_database_edits, quick=["1a334da"])
+@each_release(states.refused_database_edits)
 async def test_differences_of_database_servers_cause_no_write_until_an_edit(frozen):
     async with upgraded_cloud(frozen, resize_database_in_console) as (system, _):
         for request in ("upgraded", "again"):
@@ -190,7 +190,7 @@ async def test_differences_of_database_servers_cause_no_write_until_an_edit(froz
 # During an operation
 
 
-@each_release(states.requests_in_flight, quick=RELEASES)
+@each_release(states.requests_in_flight, quick=["d35a473", "ff77afbb"])
 async def test_requests_in_flight_finish_without_another_request(frozen):
     async with opened(frozen) as (system, upgrade):
         finish_transitions(system, upgrade)
@@ -222,7 +222,7 @@ async def test_a_restore_that_may_have_run_is_not_sent_again(frozen):
         assert await writes(system) == []
 
 
-@each_release(states.restore_unanswered, quick=["1a334da"])
+@each_release(states.restore_unanswered)
 async def test_the_status_alone_keeps_a_restore_from_being_sent_again(frozen):
     async def remove_mark(system: System) -> None:
         await system.annotate("DBaaSRestore", "shop", create_pending=None)
@@ -244,7 +244,7 @@ async def test_a_deletion_that_was_sent_finishes_without_a_question(frozen):
 # Waiting for a confirmation, or for the end of a block
 
 
-@each_release(states.blocked_volume_of_flux, quick=["166ccbf", "ff77afbb"])
+@each_release(states.blocked_volume_of_flux, quick=["ff77afbb"])
 async def test_a_blocked_deletion_of_flux_asks_when_the_block_ends(frozen):
     async with opened(frozen) as (system, _):
         await system.delete_and_wait("Snapshot", "shop")

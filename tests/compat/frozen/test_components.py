@@ -44,6 +44,10 @@ def lasting_status(component: Object) -> Object:
     }
 
 
+def revision_names(secrets: list[Object]) -> set[str]:
+    return {name_of(item) for item in secrets if name_of(item).startswith("component-history-")}
+
+
 async def let_hours_pass(user: AppUser) -> None:
     """Gives `app` its first passes, and then those in which its objects are due to be applied again."""
     await asyncio.sleep(2)
@@ -64,6 +68,8 @@ async def opened(frozen: Frozen, state: str) -> AsyncIterator[tuple[AppUser, Upg
         assert upgrade.writes == []
         live = await user.live("Component", "app")
         assert lasting_status(live) == lasting_status(upgrade.stored("Component", "app"))
+        stored_secrets = upgrade.content["objects"].get("secrets", [])
+        assert revision_names(await user.list_secrets()) == revision_names(stored_secrets)
         assert state != "Ready" or live["status"]["release"]
         yield user, upgrade
 
@@ -123,7 +129,7 @@ async def test_components_at_rest_can_be_changed_and_deleted(frozen):
         await user.delete_and_wait("Blueprint", "app")
 
 
-@each_release(states.upgraded_chart, quick=["166ccbf"])
+@each_release(states.upgraded_chart)
 async def test_a_chart_runs_its_hooks_and_restarts_its_pods_only_in_the_next_upgrade(frozen):
     async with opened(frozen, "Ready") as (user, upgrade):
         await reapply(user)
@@ -157,7 +163,7 @@ async def expect_deletion_after_hook(user: AppUser, upgrade: Upgrade) -> None:
     assert [name_of(item) for item in await user.list_secrets() if item["metadata"]["namespace"] == "default"] == []
 
 
-@each_release(states.with_delete_hook, quick=["dc96a66", "145470f", "0aaf1e3a"])
+@each_release(states.with_delete_hook, quick=["dc96a66"])
 async def test_a_stored_delete_hook_runs(frozen):
     async with opened(frozen, "Ready") as (user, upgrade):
         await user.delete("Component", "app")
@@ -185,7 +191,7 @@ async def test_a_password_of_helm_outlasts_its_secret(frozen):
         await expect_edit_keeps(user, {"word": "madeByHelm12"})
 
 
-@each_release(states.with_history, quick=["dc96a66", "ff77afbb"])
+@each_release(states.with_history, quick=["ff77afbb"])
 async def test_a_stored_revision_is_restored_with_the_secret_of_another_namespace(frozen):
     async with opened(frozen, "Ready") as (user, upgrade):
         await roll_back(user, await oldest_revision(user))
@@ -208,7 +214,7 @@ async def test_damaged_text_that_is_applied_stays_as_it_is(frozen):
         assert upgrade.writes == ["ADDED added"]
 
 
-@each_release(states.ready_over_failed_objects, quick=RELEASES)
+@each_release(states.ready_over_failed_objects, quick=["dc96a66", "ff77afbb"])
 async def test_failed_objects_start_neither_a_rollback_nor_an_upgrade(frozen):
     async with upgraded_components(frozen) as (user, upgrade):
         for _ in range(2):  # the first error may start the timeout
@@ -251,7 +257,7 @@ async def test_an_upgrade_continues_with_its_next_wave(frozen):
         await expect_edit_keeps(user, before, late=config_map("late", text="{{ randAlpha 9 }}"))
 
 
-@each_release(states.waiting_for_earlier_hook, quick=["dc96a66", "145470f"])
+@each_release(states.waiting_for_earlier_hook, quick=["145470f"])
 async def test_an_upgrade_waits_wherever_its_release_has_waited(frozen):
     async with opened(frozen, "Processing") as (user, upgrade):
         await finish_hook(user, upgrade)
@@ -259,14 +265,14 @@ async def test_an_upgrade_waits_wherever_its_release_has_waited(frozen):
         assert upgrade.writes == ["MODIFIED web", "DELETED hook", "ADDED hook"]
 
 
-@each_release(states.after_failed_hook, quick=["166ccbf", "0aaf1e3a"])
+@each_release(states.after_failed_hook, quick=["0aaf1e3a"])
 async def test_a_failed_hook_does_not_run_again_until_the_chart_changes(frozen):
     async with opened(frozen, "Error") as (user, _):
         await install_chart(user, db=db("word"), web=web(3))
         assert await image(user) == "example.org/app:3"
 
 
-@each_release(states.deleting, quick=RELEASES)
+@each_release(states.deleting, quick=["166ccbf"])
 async def test_a_deletion_continues_with_its_next_wave(frozen):
     async with opened(frozen, "Deleting") as (user, upgrade):
         await user.patch("ConfigMap", "held", {"metadata": {"finalizers": None}})
@@ -274,7 +280,7 @@ async def test_a_deletion_continues_with_its_next_wave(frozen):
         assert [write for write in upgrade.writes if write.startswith("DELETED")] == ["DELETED held", "DELETED data"]
 
 
-@each_release(states.deleting_in_hook, quick=RELEASES)
+@each_release(states.deleting_in_hook, quick=["dc96a66"])
 async def test_a_deletion_continues_after_its_hook(frozen):
     async with opened(frozen, "Deleting") as (user, upgrade):
         await finish_hook(user, upgrade)
@@ -286,7 +292,7 @@ async def test_a_deletion_continues_after_its_hook(frozen):
 # Rollbacks
 
 
-@each_release(states.rolling_back_in_hook, quick=["0aaf1e3a"])
+@each_release(states.rolling_back_in_hook)
 async def test_a_rollback_continues_after_its_hook(frozen):
     async with opened(frozen, "Processing") as (user, upgrade):
         await finish_hook(user, upgrade)
@@ -295,7 +301,7 @@ async def test_a_rollback_continues_after_its_hook(frozen):
         await expect_edit_keeps(user, await read_passwords(user), "added")
 
 
-@each_release(states.rolled_back_on_request, quick=["dc96a66", "ff77afbb"])
+@each_release(states.rolled_back_on_request, quick=["dc96a66"])
 async def test_a_requested_rollback_lasts_until_the_next_edit(frozen):
     async with opened(frozen, "Pending/RolledBack") as (user, _):
         assert await image(user) == "example.org/app:1"
@@ -371,7 +377,7 @@ async def test_an_answer_that_was_given_while_no_operator_ran_counts(frozen):
         await expect_new_password(user, upgrade)
 
 
-@each_release(states.confirmed_and_in_hook, quick=["ff77afbb"])
+@each_release(states.confirmed_and_in_hook)
 async def test_an_answer_that_the_release_has_accepted_counts(frozen):
     async with opened(frozen, "Processing") as (user, upgrade):
         await finish_hook(user, upgrade)
