@@ -31,13 +31,13 @@ class Removal:
     def reason_to_stay(self, entry: Entry) -> str | None:
         """Says why the user has not asked to destroy this resource, or returns None."""
         owners = self.git.owners(entry)
-        if self._is_deleted_with_owner(entry) and not self._is_confirmed(entry):
+        if self._is_deleted_with_owner(entry) and not self.is_confirmed(entry):
             return self.reason_to_stay(owners[0])
         if not self._is_removed(entry):
             return "nobody deleted it"
-        if entry is self.forced or (self._is_kept(entry) and not self._is_confirmed(entry)):
+        if entry is self.forced or (self._is_kept(entry) and not self.is_confirmed(entry)):
             return "it is orphaned, adopted or made in the console"
-        if any(self._is_confirmed(item) for item in (entry, *owners)):
+        if any(self.is_confirmed(item) for item in (entry, *owners)):
             return None
         if self._is_blocked(entry):
             return "it is protected or suspended, or its tenant is not allowed"
@@ -88,7 +88,7 @@ class Removal:
         if any(self._is_orphaned(owner) and self._is_removed(owner) for owner in owners):
             return True
         contents = [item for item in (entry, *owners) if item.kind in KINDS_INSIDE_SERVICE and self._is_removed(item)]
-        return any(self._is_orphaned(self.git.owners(part)[0]) and not self._is_confirmed(part) for part in contents)
+        return any(self._is_orphaned(self.git.owners(part)[0]) and not self.is_confirmed(part) for part in contents)
 
     def _is_removed(self, entry: Entry) -> bool:
         return not entry.other_namespace and any(item in self.deleted for item in (entry, *self.git.owners(entry)))
@@ -102,7 +102,7 @@ class Removal:
     def _is_kept(self, entry: Entry) -> bool:
         return entry.is_kept_as_adopted or self._is_orphaned(entry) or not entry.has_manifest
 
-    def _is_confirmed(self, entry: Entry) -> bool:
+    def is_confirmed(self, entry: Entry) -> bool:
         return entry in self.deleted and entry.annotations.get("allow-delete") == entry.name
 
     def _is_blocked(self, entry: Entry) -> bool:
@@ -110,7 +110,7 @@ class Removal:
         return self._is_protected(entry) or suspended or self.git.policy(entry, "tenants") == OTHER_TENANT
 
     def _is_guarded_content(self, entry: Entry) -> bool:
-        if entry.kind not in KINDS_INSIDE_SERVICE or self._is_confirmed(entry):
+        if entry.kind not in KINDS_INSIDE_SERVICE or self.is_confirmed(entry):
             return False
         container = self.git.owners(entry)[0]
         return self._is_protected(container) or self._is_orphaned(container) or container is self.forced

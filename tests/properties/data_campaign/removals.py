@@ -22,7 +22,7 @@ async def remove(harness: DataHarness) -> None:
     if protected and harness.sometimes(0.2):
         removal.forced = protected[0]
     await asyncio.sleep(harness.rng.choice((0.0, 2.0)))
-    _set_expectations(harness, removal)
+    set_expectations(harness, removal)
     async with harness.cluster.with_faults(harness.rng.choice((10.0, 40.0))):
         if prune.with_namespace:
             await harness.cluster.delete_namespace(git.namespace)
@@ -41,7 +41,7 @@ async def remove(harness: DataHarness) -> None:
         await _delete_the_rest(harness, removal)
 
 
-def _set_expectations(harness: DataHarness, removal: Removal) -> None:
+def set_expectations(harness: DataHarness, removal: Removal) -> None:
     for entry in harness.git:
         if reason := removal.reason_to_stay(entry):
             harness.observer.record_reason_to_stay(entry, reason)
@@ -49,24 +49,23 @@ def _set_expectations(harness: DataHarness, removal: Removal) -> None:
             harness.observer.allow_deletion(entry)
 
 
+async def find_leftover(harness: DataHarness, removal: Removal) -> str | None:
+    git, observer, objects = harness.git, harness.observer, await harness.cluster.objects()
+    for entry in git.managed():
+        has_object = identity(git.manifest(entry)) in objects
+        if not has_object and observer.exists(entry) and not removal.may_be_released(entry):
+            return f"not deleted: the resource of {entry}, although its object is gone"
+        if removal.must_be_deleted(entry) and (has_object or observer.exists(entry)):
+            return f"not deleted: {entry}"
+    return None
+
+
 async def _await_result(harness: DataHarness, removal: Removal) -> None:
-    git, observer = harness.git, harness.observer
-
-    async def find_problem() -> str | None:
-        objects = await harness.cluster.objects()
-        for entry in git.managed():
-            has_object = identity(git.manifest(entry)) in objects
-            if not has_object and observer.exists(entry) and not removal.may_be_released(entry):
-                return f"not deleted: the resource of {entry}, although its object is gone"
-            if removal.must_be_deleted(entry) and (has_object or observer.exists(entry)):
-                return f"not deleted: {entry}"
-        return None
-
     if not all(map(removal.must_be_deleted, removal.deleted)):
         await harness.wait_and_check()
-    await harness.until(find_problem)
+    await harness.until(lambda: find_leftover(harness, removal))
     await harness.wait_and_check(BEYOND_DELETION_DELAY)
-    if "user" in git.entries and harness.password_in_cloud() != valid_password():
+    if "user" in harness.git.entries and harness.password_in_cloud() != valid_password():
         raise ViolationError("the password of the application has changed")
 
 
@@ -84,7 +83,7 @@ async def _allow_tenant_again(harness: DataHarness, removal: Removal) -> None:
 
     await harness.until(find_problem)
     git.namespace_annotations["tenants"] = TENANT
-    _set_expectations(harness, removal)
+    set_expectations(harness, removal)
     await harness.annotate_namespace({"tenants": TENANT})
 
 
@@ -102,7 +101,7 @@ async def _lift_guards(harness: DataHarness, removal: Removal) -> bool:
     if in_namespace:
         del git.namespace_annotations["deletion-protection"]
         git.namespace_annotations |= ORPHAN if keep else {}
-    _set_expectations(harness, removal)
+    set_expectations(harness, removal)
     for change in [ORPHAN, without_guards] if keep else [without_guards]:
         for entry in guarded:
             await harness.cluster.annotate(git.manifest(entry), change)

@@ -7,7 +7,15 @@ from types import ModuleType
 from hooks.common.clock import seeded_random
 from tests.properties.campaign import rebuild
 from tests.properties.campaign.plan import Plan
-from tests.properties.data_campaign import console, database_restore, removals, renames, restores, situations
+from tests.properties.data_campaign import (
+    console,
+    database_restore,
+    removals,
+    renames,
+    restores,
+    situations,
+    tool_prunes,
+)
 from tests.properties.data_campaign.cluster import FAULTS
 from tests.properties.data_campaign.copies import seeds as copies
 from tests.properties.data_campaign.harness import DataHarness
@@ -64,4 +72,5 @@ async def _scenario(harness: DataHarness) -> None:
     await renames.prune_old_objects(harness)
     if has_restore:
         await database_restore.apply_again(harness)
-    await harness.run_episode("remove", removals)
+    is_pruned_by_tool = harness.result.seed % 16 in (4, 8, 11)
+    await harness.run_episode("prune_by_tool" if is_pruned_by_tool else "remove", removals, tool_prunes)
