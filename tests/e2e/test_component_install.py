@@ -162,6 +162,7 @@ async def test_the_released_version_is_upgraded_in_place(tmp_path: Path, commit:
         without_old_code = "--set-json 'controller.extraEnv=[]'"
         await env.sh(f"helm upgrade {RELEASE} ./helm/component-operator --reuse-values {without_old_code} --wait")
         await until_only_checkout_runs(env, NAMESPACE)
+        assert "automatic" not in await env.sh(f"kubectl -n {NAMESPACE} get deployments -o jsonpath='{{..env}}'")
 
         async def wake_and_check_passes() -> bool:
             """Asks for two passes of each Component, because the result of the first is then stored."""

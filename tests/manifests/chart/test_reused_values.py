@@ -46,6 +46,25 @@ def test_the_values_file_of_an_older_release_renders_the_same_objects(tmp_path, 
     assert render(values, chart=reused) == render(values if chart == CHART else values | NO_HTTP_SOURCES, chart=chart)
 
 
+@pytest.mark.parametrize(
+    ("is_reused", "chosen", "expected"),
+    [
+        (True, "automatic", None),
+        (True, "confirm-data", "confirm-data"),
+        (True, "confirm-deletion", "confirm-deletion"),
+        (False, "automatic", "automatic"),
+    ],
+)
+def test_reused_values_do_not_keep_the_default_that_prunes_data(tmp_path, is_reused, chosen, expected):
+    chart = shutil.copytree(COMPONENT_CHART, tmp_path / COMPONENT_CHART.name)
+    defaults = yaml.safe_load((chart / "values.yaml").read_text())
+    if is_reused:
+        del defaults["defaultsVersion"]
+    (chart / "values.yaml").write_text(yaml.safe_dump(merged(defaults, nested("options.prune", chosen))))
+    (container,) = only("Deployment", render(IMAGE | HOOK_TOKEN, chart=chart))["spec"]["template"]["spec"]["containers"]
+    assert {item["name"]: item.get("value") for item in container["env"]}.get("COMPONENT_PRUNE") == expected
+
+
 @pytest.mark.parametrize("chart", [CHART, COMPONENT_CHART])
 def test_each_template_fills_in_the_defaults(chart):
     """Helm promises no order of templates, so each must begin by including the helper `defaults`."""

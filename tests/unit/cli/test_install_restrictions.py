@@ -225,6 +225,15 @@ async def test_every_strict_value_outlasts_helm_uninstall(chart):
     assert json.dumps(second[chart], sort_keys=True) == json.dumps(first[chart], sort_keys=True)
 
 
+@pytest.mark.parametrize(("recorded", "expected"), [("automatic", None), ("confirm-data", "confirm-data")])
+async def test_a_reinstallation_keeps_a_recorded_question_but_not_the_earlier_default(recorded, expected):
+    record = {RESTRICTIONS: json.dumps({"options": {"prune": recorded}})}
+    metadata = OWNED_BY_HELM["metadata"] | {"annotations": OWNED_BY_HELM["metadata"]["annotations"] | record}
+    cluster = Cluster({f"/customresourcedefinitions/{COMPONENT.main_kind}": {"metadata": metadata}})
+    _, values = await plan(cluster, (COMPONENT,))
+    assert values[COMPONENT].get("options", {}).get("prune") == expected
+
+
 async def test_without_a_record_a_sign_of_separated_cloud_objects_stops_the_reinstallation():
     left = {f"/customresourcedefinitions/{ARUBA.main_kind}": OWNED_BY_HELM}
     await plan(Cluster(left), (ARUBA,))

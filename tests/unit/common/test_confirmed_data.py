@@ -19,6 +19,20 @@ def test_a_list_is_found_again_among_other_words(shown):
     assert ConfirmedData.of_object({CONFIRMED_DATA: shown.as_annotation("uid")}, "uid") == shown
 
 
+def test_a_long_list_does_not_repeat_the_tokens_beside_it():
+    claims = [VOLUME._replace(name=f"data-{number}") for number in range(1000)]
+    shown, tokens = listing(NAMESPACE, *claims), [claim.entry for claim in claims]
+    word = shown.word_beside(tokens)
+    assert "data-" not in word
+    assert ConfirmedData.find([*tokens, word]) == shown
+
+
+def test_a_token_that_was_not_shown_does_not_enter_the_list():
+    claims = [VOLUME._replace(name=f"data-{number}") for number in range(1000)]
+    shown, tokens = listing(*claims), [claim.entry for claim in (VOLUME, *claims)]
+    assert ConfirmedData.find([*tokens, shown.word_beside(tokens)]) == shown
+
+
 def test_a_consent_without_a_list_or_with_that_of_another_object_is_not_limited():
     assert ConfirmedData.find(["delete:1", VOLUME.entry]) is None
     assert ConfirmedData.of_object({}, "uid") is None
