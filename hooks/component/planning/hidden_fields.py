@@ -36,11 +36,8 @@ def hide_secret_fields(
 ) -> list[ObjectChange]:
     """`stored` are the versions in the release of the `live` Component."""
     versions = [*stored, *filter(None, [new])]
-    is_known = bool(stored) and all(version.secret_fields is not None for version in stored)
-    has_secret_fields = any(version.secret_fields for version in versions)
-    is_new_unknown = new is not None and new.secret_fields is None
-    may_have_secrets = _names_secret_inputs(live) and (is_new_unknown or not is_known)
-    if not (has_secret_fields or may_have_secrets or (is_new_unknown and not live.status.history)):
+    is_known = bool(stored) and all(version.secret_fields is not None for version in versions)
+    if not (any(map(_has_secret_inputs, versions)) or (_names_secret_inputs(live) and not is_known)):
         return list(changes)
     return [_with_hidden(change, stored, new) for change in changes]
 
@@ -53,6 +50,13 @@ def find_secret_texts(new: StoredManifests) -> Iterator[str]:
             is_text = isinstance(value, str) and len(value) >= _MIN_COPY_LENGTH and "\n" not in value
             if fields and is_text and path in fields.public_parts and not fields.public_parts[path]:
                 yield value
+
+
+def _has_secret_inputs(version: StoredManifests) -> bool:
+    """If only the secret fields are unknown, a decoy render was needed and took too long."""
+    if version.secret_fields is None:
+        return version.passwords is not None
+    return bool(version.secret_fields)
 
 
 def _names_secret_inputs(component: Component) -> bool:

@@ -4,10 +4,15 @@ from base64 import b64decode, b64encode
 
 import pytest
 
+from hooks.component.engine.read.component import read_component
 from hooks.component.engine.report.diff import HiddenFields, diff_lines
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.secret_fields import SecretFields, find_secret_fields, find_unknown_texts
+from hooks.component.model.status import Key
+from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave
+from hooks.component.planning.hidden_fields import hide_secret_fields
 from hooks.component.render.decoy import disguise, disguise_files
+from hooks.component.stored import StoredManifests
 
 
 def widget(spec, name="a"):
@@ -75,3 +80,58 @@ def test_an_old_text_that_no_manifest_has_is_hidden():
     live = {"edited": "X", "known": "a", "size": 1}
     hidden = find_unknown_texts(widget(live), widget({"edited": "b", "known": "a"}))
     assert diff(live, {}, old=hidden) == ["- spec.edited: (hidden)", "- spec.known: a", "- spec.size: 1"]
+
+
+@pytest.mark.parametrize(
+    ("text", "decoy", "shown"),
+    [
+        ("db://sesame@one/a", "db://tftbnf@one/a", "db://(hidden)@one/a"),
+        ("X sesame", "Y tftbnf", "(hidden)"),
+        ("sesame X", "tftbnf Y", "(hidden)"),
+        ("sesame X sesame", "tftbnf Y tftbnf", "(hidden)"),
+    ],
+)
+def test_the_rest_of_a_line_with_a_password_is_shown_only_if_the_decoy_has_it_too(text, decoy, shown):
+    redactor = Redactor()
+    redactor.learn_texts(["sesame"])
+    fields = find_secret_fields([widget(text)], [widget(decoy)], redactor)["Widget/a"]
+    assert fields.mask("spec", text, redactor) == shown
+
+
+def test_the_secret_fields_of_a_secret_have_their_live_paths_and_no_digests():
+    real, decoy = (
+        {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "a"}, "stringData": {"file": f"same\n{word}"}}
+        for word in "XY"
+    )
+    assert find_secret_fields([real], [decoy], Redactor())["Secret/a"].public_parts == {"data.file": []}
+
+
+def version(text, fields=None, **more):
+    return StoredManifests([widget(text), widget("old", "other")], None, "default", fields, **more)
+
+
+MARKED = {"Widget/a": SecretFields({"spec": ()})}
+FROM_SECRET, FROM_CONFIG_MAP = ({"valuesFrom": [{"name": "a", "kind": kind}]} for kind in ("Secret", "ConfigMap"))
+
+
+@pytest.mark.parametrize(
+    ("spec", "stored", "new", "line"),
+    [
+        (FROM_CONFIG_MAP, [], version("new", {}), "old → new"),
+        (FROM_SECRET, [], version("new", {}), "(hidden) → new"),
+        (FROM_SECRET, [version("old")], version("new", {}), "(hidden) → new"),
+        (FROM_SECRET, [version("old", {})], version("new", {}), "old → new"),
+        (FROM_SECRET, [version("old", {})], version("new"), "(hidden) → (hidden)"),
+        ({}, [version("old", {})], version("new"), "old → new"),
+        ({}, [version("old", {})], version("new", passwords={}), "(hidden) → (hidden)"),
+        ({}, [version("old", MARKED)], version("new", {}), "(hidden) → new"),
+        ({}, [version("failed", MARKED), version("old", {})], version("new", {}), "old → new"),
+        ({}, [version("failed", {}), version("old", MARKED)], version("new", {}), "(hidden) → new"),
+        ({}, [], version("new", MARKED), "(hidden) → (hidden)"),
+    ],
+)
+def test_a_side_whose_secret_fields_are_unknown_is_hidden_if_there_may_be_secret_inputs(spec, stored, new, line):
+    live = read_component({"metadata": {"namespace": "a", "name": "b", "uid": "c"}, "spec": {"sourceRef": {}} | spec})
+    change = ObjectChange(Wave(False, 0), ChangeVerb.CHANGE, Key("", "Widget", "", "a"), widget("old"), widget("new"))
+    [change] = hide_secret_fields([change], live, stored, new)
+    assert list(diff_lines(change.before, change.after, Redactor(), change.hidden)) == [f"~ spec: {line}"]
