@@ -68,9 +68,12 @@ class Inspection(NamedTuple):
 
 def expand(text: str, variables: Mapping[str, str]) -> str:
     """Returns the expanded text, in which an unknown variable is empty. A BadExpression quotes no text or value."""
-    if "$" not in text and "\\" not in text:
-        return text
-    return _Expander(text, variables, flux=False).expand()
+    return _Expander(text, variables, flux=False).expand() if may_change(text) else text
+
+
+def may_change(text: str) -> bool:
+    """A quick test, because most texts need no parser."""
+    return "$" in text or "\\" in text
 
 
 def expand_as_flux(text: str, variables: Mapping[str, str]) -> str:

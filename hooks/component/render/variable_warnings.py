@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Mapping
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.render.envsubst import inspect
+from hooks.component.render.envsubst import inspect, may_change
 from hooks.component.render.file_finder import FileFinder, Span
 from hooks.component.render.password_text import FieldText, find_dollars_in_password, read_fields
 from hooks.component.render.substitution import has_opted_out
@@ -19,7 +19,7 @@ def find_variable_warnings(
             continue
         _, kind, _, name = manifest_name(original)
         seen = set()
-        for field in read_fields(original):
+        for field in (field for field in read_fields(original) if may_change(field.text)):
             for change, span, variable in _find_changes(field, variables, flux):
                 if (change, variable) not in seen:
                     seen.add((change, variable))
