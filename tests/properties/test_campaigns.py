@@ -77,7 +77,7 @@ def test_every_planted_fault_targets_existing_code_and_every_deletion_guard_has_
     for fault in PLANTED.values():
         with plant(fault.target, fault.replace):
             pass  # `plant` raises if the target is missing
-    assert VARIANTS["data"].planted_faults().keys() == {guard.__name__ for guard in GUARDS}
+    assert VARIANTS["data"].planted_faults().keys() >= {guard.__name__ for guard in GUARDS}
 
 
 @pytest.mark.core

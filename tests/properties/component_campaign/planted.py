@@ -86,6 +86,12 @@ FAULTS = {
     ),
 }
 TRANSITION_FAULTS = {
+    "a missing manifest is a consent": PlantedFault(
+        "component.engine.decide.pruning.advance_consent:has_advance_consent",
+        always(True),
+        seed=1,
+        finding="was destroyed without a consent",
+    ),
     "the data rule allows every deletion": PlantedFault(  # the rule for objects that hold data
         "component.engine.decide.pruning.keep_or_delete:_needs_confirmation",
         always(False),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tests.properties.driver.planted import PlantedFault, stub
+from tests.properties.driver.planted import PlantedFault, always, stub
 
 STILL_WANTED = "destroyed .* the user still wants it"
 OWNER_IS_GUARDED = "destroyed .* is protected, orphaned or without its object"
@@ -43,6 +43,9 @@ FAULTS = {
     )
     for name, (seed, finding) in _SEEDS_BY_GUARD.items()
 }
+FAULTS["a tool's prune is a consent"] = PlantedFault(
+    "aruba.engine.decide.confirmation:lacks_confirmation", always(False), 4, "^destroyed .* nobody has answered"
+)
 SCHEDULE_FAULTS = {
     "a copy of any source counts": PlantedFault(
         "aruba.engine.read.other_object:OtherObject.is_copy_of",
