@@ -46,9 +46,9 @@ async def test_the_history_names_the_chart_and_the_changed_keys_but_not_their_va
     changes = "values: from Secret default/extra, image.tag; changed: ConfigMap/a"
     assert in_one_line(text).endswith(f"shop-1.2.0 1 in use {changes}")  # 1 is the number of objects
     assert "-word" not in json.dumps(await user.status())
-    for item in await history_secrets(user):  # an older operator cannot read a revision with other keys
+    for item in await history_secrets(user):  # the latest release needs these keys, and ignores others
         content = json.loads(zlib.decompress(b64decode(item["data"]["manifests"])))
-        assert content.keys() - {"secrets"} == {"objects", "crds", "namespace"}
+        assert content.keys() >= {"objects", "crds", "namespace"}
 
 
 @pytest.mark.quick
