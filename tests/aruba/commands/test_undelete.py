@@ -254,7 +254,7 @@ async def test_undelete_names_an_object_that_refers_to_the_undeleted_one_and_is_
         await assert_undeleted(system, writes)
 
 
-async def test_a_pruned_volume_in_use_warns_of_lost_data_and_is_saved_by_undelete():
+async def test_a_pruned_volume_in_use_announces_its_question_and_is_saved_by_undelete():
     async with running_system() as system:
         await kinds.create_subject(system, "CloudServer")
         flux = {"kustomize.toolkit.fluxcd.io/name": "shop", "kustomize.toolkit.fluxcd.io/namespace": "default"}
@@ -262,7 +262,7 @@ async def test_a_pruned_volume_in_use_warns_of_lost_data_and_is_saved_by_undelet
         await system.delete("BlockStorage", "shop")
         await system.until_reason("BlockStorage", "shop", "InUse")
         message = whole_message(await system.status("BlockStorage", "shop"))
-        assert "deleted with its data" in message
+        assert "then needs a confirmation" in message
         assert "kubectl aruba undelete" in message
         writes = await system.writes()
         assert await run_command(system, "undelete blockstorage/shop") == 0

@@ -51,12 +51,12 @@ async def test_a_run_without_some_earlier_values_writes_nothing_if_it_would_dele
     assert await stored_specs(user) == before
 
 
-async def test_values_may_be_omitted_if_no_data_is_lost_and_an_explicit_value_may_delete_a_pvc(user):
+async def test_values_may_be_omitted_if_no_data_is_lost_and_an_explicit_value_leaves_a_pvc_waiting(user):
     await deploy(user, chart(), *ENABLE_DISK)
     assert await deploy(user, chart(), "--set", "disk.enabled=true") == 0
     assert await has_claim(user)
-    assert (await user.live("Component", "app"))["metadata"].get("annotations") is None  # no `prune: confirm-data`
-    assert (await deploy(user, chart(), "--set", "disk.enabled=false"), await has_claim(user)) == (0, False)
+    assert (await deploy(user, chart(), "--set", "disk.enabled=false"), await has_claim(user)) == (0, True)
+    assert (await user.status())["unconfirmed"]
 
 
 @pytest.mark.quick

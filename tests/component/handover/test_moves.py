@@ -183,6 +183,7 @@ async def test_a_namesake_in_a_suspended_component_keeps_nothing(tmp_path):
         assert await team.user.get("ConfigMap", "settings") is None
 
 
+@pytest.mark.prune_automatic
 async def test_an_object_is_pruned_when_the_component_for_which_it_was_kept_does_not_take_it(tmp_path):
     commented = {"right": ("# " + claim("data").replace("\n", " "),)}
     async with git_team(tmp_path, repository("left")) as team:
@@ -201,7 +202,8 @@ async def test_a_broken_workload_of_the_taker_does_not_stop_a_move(tmp_path):
         assert (await team.message("left"), moved_uids(await team.uids())) == ("All objects are ready (2)", uids)
 
 
-async def test_moved_data_is_pruned_without_a_question_under_the_default_policy(tmp_path):
+@pytest.mark.prune_automatic
+async def test_moved_data_is_pruned_without_a_question_under_the_policy_automatic(tmp_path):
     async with git_team(tmp_path, repository("left")) as team:
         await team.merge(repository("right"))
         assert (await team.commit(repository(""))).verbs["data"] == "delete"

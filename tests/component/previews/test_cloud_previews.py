@@ -91,6 +91,7 @@ async def test_a_plan_finds_the_mistakes_in_cloud_objects(
         assert succeeds
 
 
+@pytest.mark.prune_automatic
 async def test_an_object_that_another_component_creates_again_is_destroyed(monkeypatch: pytest.MonkeyPatch) -> None:
     async with running_with_cloud(monkeypatch) as platform:
         await platform.deploy(PROJECT, disk())
@@ -105,6 +106,7 @@ async def test_an_object_that_another_component_creates_again_is_destroyed(monke
         assert (report.succeeds, "1 to destroy" in report.summary) == (True, True), as_text(report)
 
 
+@pytest.mark.prune_automatic
 async def test_a_plan_says_what_happens_to_data(monkeypatch: pytest.MonkeyPatch) -> None:
     async with running_with_cloud(monkeypatch) as platform:
         await platform.deploy(PROJECT, disk(), disk("safe", PROTECTED))
@@ -150,6 +152,7 @@ async def test_remove_is_not_blocked_by_a_dependent_resource_that_it_deletes_too
         assert "4 to destroy" in await Commands(platform.user)("component remove app --dry-run")
 
 
+@pytest.mark.prune_automatic
 async def test_previews_work_for_a_user_with_access_to_only_one_namespace(monkeypatch: pytest.MonkeyPatch) -> None:
     async with running_with_cloud(monkeypatch) as platform:
         user = platform.user
@@ -208,6 +211,7 @@ async def test_the_preview_of_a_rollback_says_whether_data_comes_back(
         assert ("Comes back without its data: BlockStorage default/data" in text) == ("EMPTY" in remark)
 
 
+@pytest.mark.prune_automatic
 async def test_previews_include_the_objects_of_a_child_component(monkeypatch: pytest.MonkeyPatch) -> None:
     def manifests(*disks: str) -> tuple[str, ...]:
         return PROJECT, *map(yaml.safe_dump, (blueprint("child", disk("first"), *disks), component("child")))

@@ -25,6 +25,7 @@ TEMPLATE = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: shown}\ndata: {tex
 
 @pytest.mark.core
 @pytest.mark.parametrize("only", ["", "cluster.yaml"])
+@pytest.mark.prune_automatic
 async def test_a_plan_follows_unchanged_children_at_any_depth_and_begins_with_the_data(tmp_path, only):
     nested = folder("apps", child("team")) | folder("team", child("shop"))
     async with git_team(tmp_path, SHOP | nested) as team:
@@ -37,6 +38,7 @@ async def test_a_plan_follows_unchanged_children_at_any_depth_and_begins_with_th
         assert "the Component is new" not in output.text
 
 
+@pytest.mark.prune_automatic
 async def test_the_removal_of_a_child_shows_what_is_deleted_with_it(tmp_path):
     other, kept = folder("other", config_map("other")), with_helm_annotations(claim("kept"), resource_policy="keep")
     templates = "\n---\n".join((SETTINGS, claim("data"), kept, hook_job("wipe", "pre-delete")))
@@ -97,6 +99,7 @@ async def test_a_new_version_of_another_source_is_unknown_and_counts_as_a_change
         assert output.says("Unknown: HelmChart default/vendor changes in spec.version")
 
 
+@pytest.mark.prune_automatic
 async def test_the_checkout_stands_for_each_source_of_its_branch_but_not_for_a_tag(tmp_path):
     same, tagged = Repository("same"), Repository("tagged")
     shown = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: '{{ name }}'}\ndata: {text: %s}"
@@ -109,6 +112,7 @@ async def test_the_checkout_stands_for_each_source_of_its_branch_but_not_for_a_t
         assert (await team.plan(apps | folder("shop", shown % "new"))).verbs == {"same": "change"}
 
 
+@pytest.mark.prune_automatic
 async def test_components_that_are_not_in_the_checkout_are_planned_if_they_follow_it(tmp_path):
     other = folder("other", config_map("other"))
     async with git_team(tmp_path, SHOP | other | folder("apps", child("shop"), child("other"))) as team:
@@ -117,6 +121,7 @@ async def test_components_that_are_not_in_the_checkout_are_planned_if_they_follo
         assert output.verbs == dict.fromkeys(("shop", "settings", "data"), "delete")
 
 
+@pytest.mark.prune_automatic
 async def test_a_checkout_without_components_is_planned_with_the_component_that_has_applied_it(tmp_path):
     async with git_team(tmp_path, folder("apps", SETTINGS, claim("data"))) as team:
         team.root = {}  # somebody has applied the only Component by hand

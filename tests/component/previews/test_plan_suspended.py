@@ -228,6 +228,7 @@ def repository(*children, **folders):
     return files
 
 
+@pytest.mark.prune_automatic
 async def test_a_commit_that_was_merged_during_a_suspension_is_still_a_change(tmp_path):
     async with git_team(tmp_path, repository(shop=[config_map("a"), VOLUME])) as team:
         await team.user.patch("Component", "shop", {"spec": {"suspend": True}})

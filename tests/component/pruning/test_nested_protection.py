@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 
+import pytest
 import yaml
 
 from hooks.component.model.names import CONFIRM  # the annotation that confirms one step that loses something
@@ -22,6 +23,7 @@ async def confirm(user, name: str) -> None:
     )
 
 
+@pytest.mark.prune_automatic
 async def test_a_confirmation_does_not_apply_to_a_child_that_was_created_again(user) -> None:
     child, other = yaml.safe_dump(component("child")), config_map("a")
     await user.install_crd(crd_manifest(GROUP, kind_description=PROTECTABLE_KIND))

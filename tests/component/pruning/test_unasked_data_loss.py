@@ -222,6 +222,7 @@ async def test_only_an_edit_of_replicas_scales_down_a_stateful_set_that_deletes_
 
 
 @pytest.mark.core
+@pytest.mark.prune_automatic
 async def test_data_is_pruned_only_after_the_upgrade_has_succeeded(user) -> None:
     def version(name: str, hook_takes: str) -> dict:
         return chart(data=claim(name), check=hook_job("check", "post-upgrade", takes=hook_takes))

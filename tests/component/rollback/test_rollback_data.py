@@ -59,6 +59,7 @@ async def until_applied(user: AppUser, version: int) -> None:
 
 
 @pytest.mark.parametrize("as_child", [in_spec, in_blueprint, in_grandchild])
+@pytest.mark.prune_automatic
 async def test_the_rollback_of_a_parent_keeps_the_pvcs_and_replicas_of_its_children(user, as_child) -> None:
     for version in (0, 1):
         await user.deploy(*as_child(*VERSIONS[version]), rollback={"history": 3}, skipTemplates=True)

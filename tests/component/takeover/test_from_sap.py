@@ -24,7 +24,6 @@ from hooks.component.sources.secrets import read_secrets
 from tests.component.takeover.observing import observing_saps_component
 from tests.support import sap
 from tests.support.artifacts import ArtifactServer, pack
-from tests.support.component.app import confirm_as_advised
 from tests.support.component.running import ComponentSystem
 from tests.support.component.scenarios_rendering import until_rendered_text
 from tests.support.component.user import config_map, secret
@@ -180,9 +179,7 @@ async def test_a_deletion_is_left_to_saps_operator_until_the_takeover(before_tak
             assert await sap.dependents(user)
             assert await cluster.list(BLUEPRINT_VERSION)
             await leave_observe_mode(cluster)
-            # It has no Lease, so nothing shows whether it was deleted with `--cascade=orphan`.
-            await confirm_as_advised(user, await user.until_state("Deleting/DeletionBlocked", "app", "cannot tell"))
-            await user.until_gone("Component", "app")
+            await user.until_gone("Component", "app")  # it has no data, so its missing Lease raises no question
         for name, kind in (*sap.DEPENDENTS.items(), ("app", "Component"), ("app", "Blueprint")):
             assert (await user.get(kind, name) is None) == (name != "post-upgrade")  # the Job of a hook is kept
 

@@ -21,7 +21,7 @@ from hooks.component.settings import Settings
 from tests.support.artifacts import ArtifactServer, FakeSourceController, Repository, pack
 from tests.support.component.commands import Commands, fake_host
 from tests.support.component.plans import PlanOutput
-from tests.support.component.running import ComponentSystem, controllers_with_flux, running_components
+from tests.support.component.running import ComponentSystem, controllers_with_flux, running_components, settings_of
 from tests.support.component.user import component, operator_annotations, whole_message
 from tests.support.types import Object
 
@@ -57,6 +57,7 @@ class GitTeam:
         self.cluster, self.user, self.checkout = cluster, cluster.user(), checkout
         self.flux = FakeSourceController(self.user, ArtifactServer(cluster.net))
         self.root = {"cluster.yaml": child("root", "apps", prune=root_prune)}
+        settings = {"prune": settings_of(**settings).prune, **settings}
         environ = {Settings.variable(name): str(value).lower() for name, value in settings.items()}
         self._commands = Commands(self.user, fake_host(cluster.net, environ))
         self._commits = count(1)

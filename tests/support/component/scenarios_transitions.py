@@ -143,7 +143,7 @@ async def a_job_of_flux_is_only_adopted(user: User, name: str) -> None:
 
 @SCENARIOS.add
 async def a_changed_script_stops_the_takeover(user: User, name: str) -> None:
-    script, other = config_map(name, text='rm -rf "${CACHE_DIR}/"*'), config_map(f"{name}-same")
+    script, other = config_map(name, text='rm -rf "${CACHE_DIR:-/cache}/"*'), config_map(f"{name}-same")
     await apply_as_flux(user, script, other)
     before = [await user.live("ConfigMap", each) for each in (name, f"{name}-same")]
     await user.apply(blueprint(name, script, other), component(name, postBuild={"substitute": {"region": "eu"}}))
@@ -153,7 +153,7 @@ async def a_changed_script_stops_the_takeover(user: User, name: str) -> None:
 
     await confirm_as_advised(user, message, name)
     await user.until_state("Ready", name)
-    assert (await user.live("ConfigMap", name))["data"] == {"text": 'rm -rf "/"*'}
+    assert (await user.live("ConfigMap", name))["data"] == {"text": 'rm -rf "/cache/"*'}
     await delete_with_blueprint(user, name)
 
 
