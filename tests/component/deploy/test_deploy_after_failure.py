@@ -79,8 +79,8 @@ async def test_only_an_unchanged_failure_is_retried_and_the_old_status_is_then_n
         other = merge_values(failed, {"status": status})
         assert not repeats_failed_attempt(other, other)
     requested = merge_values(failed, {"metadata": {"annotations": {RECONCILE_AT: "now"}}})
-    assert waiting._explain_outdated(requested, None, awaits_retry=True)
-    assert not waiting._explain_outdated(requested, None, awaits_retry=False)
+    assert waiting._explain_outdated(requested, requested, None, awaits_retry=True)
+    assert not waiting._explain_outdated(requested, requested, None, awaits_retry=False)
 
 
 async def test_a_new_commit_is_deployed_without_a_retry_of_the_failed_one(capsys):
