@@ -10,6 +10,7 @@ from hooks.component.clusters.remotes import no_slot_failure
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.deletion.confirmation import await_confirmation
 from hooks.component.controllers.deletion.delete_hooks import run_delete_hooks
+from hooks.component.controllers.deletion.remaining_volumes import leaves_volumes
 from hooks.component.controllers.deletion.terminating_namespace import namespace_is_terminating, release_finalizers
 from hooks.component.controllers.handover.offers import check_handed_over
 from hooks.component.controllers.ports import Ports
@@ -79,7 +80,10 @@ async def delete_component(component: Component, ports: Ports, deadline: Deadlin
 async def _delete_release(component: Component, ports: Ports, deadline: Deadline) -> None:
     status = component.status
     is_orphaned = bool(status.inventory) and all(item.deletePolicy is DeletePolicy.ORPHAN for item in status.inventory)
-    await ports.releases.delete(component, deadline, keeps_values=is_orphaned or delete_policies(component).orphan)
+    keeps_values = is_orphaned or delete_policies(component).orphan
+    if status.keyFingerprint and not keeps_values:  # the templates have generated values
+        keeps_values = await leaves_volumes(component, ports, deadline)
+    await ports.releases.delete(component, deadline, keeps_values=keeps_values)
     if status.operation and status.operation.storedHooks and status.release is None:
         await ports.releases.delete_legacy_hooks(component, deadline)
 

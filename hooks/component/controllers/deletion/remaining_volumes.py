@@ -1,0 +1,50 @@
+"""Finds out whether a deleted Component leaves volumes behind, whose data may need its generated passwords."""
+
+import re
+from collections.abc import Iterable, Iterator
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.clusters.target import TargetCluster
+from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.stores.releases import Release
+from hooks.component.engine.observe.ownership import is_deleting
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.workloads import claim_sizes
+from hooks.component.model.kinds import PVC, deletes_pvcs
+from hooks.component.model.resources import PVCS
+
+
+async def leaves_volumes(component: Component, ports: Ports, deadline: Deadline) -> bool:
+    """A volume that cannot be checked counts as existing."""
+    release = Release(await ports.releases.get_secret(component, deadline))
+    digest = component.status.release.target if component.status.release else None
+    stored = await ports.releases.read_manifests(component, release, digest, deadline)
+    if stored is None:
+        return digest is not None
+    claims = list(_find_claims(stored.objects, stored.namespace))
+    if not claims:
+        return False
+    target = await ports.steps.resolve_cluster(component, deadline)
+    if not isinstance(target, TargetCluster):
+        return not await ports.clusters.is_gone(component, deadline)
+    for namespace in sorted({namespace for namespace, _ in claims}):
+        listed = await target.client.list(PVCS, deadline, namespace=namespace, metadata_only=True)
+        if isinstance(listed, KubeFailure):
+            return True
+        names = [pvc["metadata"]["name"] for pvc in listed if not is_deleting(pvc)]
+        if any(re.fullmatch(pattern, name) for place, pattern in claims if place == namespace for name in names):
+            return True
+    return False
+
+
+def _find_claims(manifests: Iterable[Raw], default_namespace: str) -> Iterator[tuple[str, str]]:
+    """Yields the Namespace and a pattern for the name of each PVC that the manifests create."""
+    for manifest in manifests:
+        namespace = dig(manifest, "metadata", "namespace") or default_namespace
+        name = re.escape(str(dig(manifest, "metadata", "name")))
+        if manifest["kind"] == PVC[1]:
+            yield namespace, name
+        elif not deletes_pvcs(manifest, "whenDeleted"):
+            yield from ((namespace, rf"{re.escape(template)}-{name}-\d+") for template in claim_sizes(manifest))
