@@ -64,6 +64,27 @@ async def test_a_requested_rollback_keeps_the_password_in_all_forms_and_undoes_t
 
 
 @pytest.mark.quick
+async def test_a_rotated_password_does_not_end_a_requested_rollback_but_another_value_does(user) -> None:
+    await user.apply(secret("values", values="{password: first-sesame, host: db}"))
+    versions = [chart_of(LOGIN, config_map("page", text=text)) for text in ("good", "bad")]
+    await user.install_files(versions[0], valuesFrom=[{"name": "values"}], **WITH_QUICK_ROLLBACK)
+    await user.deploy_files(versions[1], valuesFrom=[{"name": "values"}], **WITH_QUICK_ROLLBACK)
+    await user.until_ready(2)
+    await request_rollback(user, "1")
+    await until_rolled_back(user, state="Pending")
+
+    for password, host, page in (
+        ("second-almond", "db", "good"),
+        ("third-walnut", "db", "good"),
+        ("last-pecan", "new", "bad"),
+    ):
+        await user.apply(secret("values", values=f"{{password: {password}, host: {host}}}"))
+        await asyncio.sleep(700)
+        assert (await data_of(user, "login"))["password"] == password
+        assert (await user.live("ConfigMap", "page"))["data"] == {"text": page}
+
+
+@pytest.mark.quick
 async def test_a_rollback_keeps_a_password_that_has_moved_to_a_secret_since(user) -> None:
     await user.install_files(chart_of(LOGIN), values={"password": "old-sesame", "host": "db"}, **WITH_QUICK_ROLLBACK)
     await user.apply(secret("values", values="password: new-almond"))

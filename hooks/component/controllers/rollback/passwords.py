@@ -1,15 +1,17 @@
 """Reads the current passwords for a rollback, which `engine.decide.rollback.passwords` puts into the revision."""
 
 import asyncio
+from functools import reduce
 
 from hooks.common.deadline import Deadline
 from hooks.common.text import list_first
-from hooks.component.controllers.desired.inputs import load_secrets
+from hooks.component.controllers.desired.inputs import Inputs, load_secrets
 from hooks.component.controllers.desired.secret_inputs import read_secret_values
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.rollback.passwords import Passwords, select_passwords, with_current_passwords
 from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.digest import digest
 from hooks.component.sources.secrets import ReferencedData
 from hooks.component.stored.manifests import StoredManifests
 
@@ -33,6 +35,29 @@ async def keep_passwords(
         return stored._replace(objects=objects, passwords=current)
 
     return await asyncio.to_thread(update)
+
+
+async def with_applied_passwords(
+    component: Component, inputs: Inputs, release: Release, ports: Ports, deadline: Deadline
+) -> Inputs | None:
+    """Returns the inputs as they were before their passwords were changed, or None if none was changed."""
+    target = component.status.release.target if component.status.release else None
+    applied = await ports.releases.read_manifests(component, release, target, deadline)
+    secrets = inputs.secrets
+    changed = Passwords(applied.passwords if applied else None, await read_secret_values(component, secrets)).changed
+    if not changed:
+        return None
+
+    def restore(text: str) -> str:
+        return reduce(lambda result, pair: result.replace(pair[1], pair[0]), changed, text)
+
+    values = tuple(
+        (origin, restore(content.decode(errors="replace")).encode() if origin in secrets.secret_origins else content)
+        for origin, content in secrets.values
+    )
+    variables = secrets.variables | {name: restore(secrets.variables[name]) for name in secrets.secret_variables}
+    other_digest = digest([inputs.digest, target])  # the cache of renders knows inputs by their digest
+    return inputs._replace(secrets=secrets._replace(values=values, variables=variables), digest=other_digest)
 
 
 def describe_kept_passwords(stored: StoredManifests, updated: StoredManifests) -> str:

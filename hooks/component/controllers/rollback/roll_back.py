@@ -14,7 +14,11 @@ from hooks.component.controllers.desired.state import render_desired
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.release import roll_out
 from hooks.component.controllers.rollback.messages import describe_unusable_source, with_rollback_status
-from hooks.component.controllers.rollback.passwords import describe_kept_passwords, keep_passwords
+from hooks.component.controllers.rollback.passwords import (
+    describe_kept_passwords,
+    keep_passwords,
+    with_applied_passwords,
+)
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.handover.progress import ready_reason
 from hooks.component.engine.decide.rollback.history import (
@@ -67,7 +71,8 @@ async def continue_rollback(
     operation = with_skipped_hooks(operation, component)
     if rendered:
         digests = _digest_render(rendered)
-        if is_superseded(operation, component, rendered.rendered.inputs, digests):
+        is_changed = is_superseded(operation, component, rendered.rendered.inputs, digests)
+        if is_changed and not await _is_only_rotated(component, operation, inputs, release, target, ports, deadline):
             return None
         operation = with_rejected(_with_inputs(operation, rendered, component), digests)
     outcome = await _apply_revision(component, operation, rendered, release, target, ports, deadline)
@@ -81,6 +86,31 @@ async def continue_rollback(
     if is_finished and not was_finished and _compares_manifests(operation):
         return outcome.merge(AT_ONCE)  # the rollback may have changed what the templates look up
     return outcome
+
+
+async def _is_only_rotated(
+    component: Component,
+    operation: Operation,
+    inputs: FetchResult,
+    release: Release,
+    target: TargetCluster,
+    ports: Ports,
+    deadline: Deadline,
+) -> bool:
+    """Says whether a requested rollback would hold without the new passwords, which a tool may have rotated.
+
+    After a failed upgrade, a new password may be the fix, so it ends an automatic rollback.
+    """
+    if operation.rollback is None or operation.rollback.is_automatic or not isinstance(inputs, Inputs):
+        return False
+    earlier = await with_applied_passwords(component, inputs, release, ports, deadline)
+    if earlier is None:
+        return False
+    compared_as = comparison_operation(operation) if _compares_manifests(operation) else None
+    result = await render_desired(component, earlier, release, target, ports, deadline, compared_as)
+    if not isinstance(result, Desired):
+        return False
+    return not is_superseded(operation, component, result.rendered.inputs, _digest_render(result))
 
 
 def _compares_manifests(operation: Operation) -> bool:
