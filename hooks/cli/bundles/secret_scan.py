@@ -5,6 +5,7 @@ import re
 from base64 import b64decode
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
+from fnmatch import fnmatchcase
 
 from hooks.cli.bundles.yaml_leaves import PLACEHOLDER, Leaf, leaves_below, mask_actions, parse_leaves
 from hooks.common.parsing.text import normalize_text
@@ -15,6 +16,8 @@ SECRET_MANIFEST = "contains a Secret with unencrypted data"  # noqa: S105 - a me
 SECRET_PATCH = "patches a Secret with unencrypted data"  # noqa: S105 - a message
 GENERATOR_LITERALS = "contains the literals of a secretGenerator"
 GENERATOR_INPUT = "is the input of a secretGenerator"
+TEMPLATE_INPUT = "is read by the template of a Secret"
+PASSWORD_VALUE = "contains a password"  # noqa: S105 - a message
 PRIVATE_KEY = "contains a private key"
 KEY_FILE = "is named like a private key"
 KUBECONFIG = "contains a kubeconfig with credentials"
@@ -45,6 +48,9 @@ _PASSWORD = re.compile(
          (?!true|false|null|none)[^\s"'$/<%{{(\[`{PLACEHOLDER}][^\s"'{PLACEHOLDER}]{{3,200}}(?![^\s"'])"""
 )
 """A literal password in a URL or in a configuration file."""
+_FILE_READ = re.compile(r'(?:\.Files\.(?:Get|GetBytes|Glob|Lines)|readFile)\s+(?:"([^"]+)"|[^\s"])')
+_VALUES_NAME = re.compile(r"(?i)(?!(.*/)?charts/[^/]+/)(.*/)?[^/]*(values|secret)[^/]*\.ya?ml")
+_PASSWORD_KEY = re.compile(r"(?i)(?!existing).*(password|passwd|passphrase|token|(api|secret|access)[_-]?key)")
 _HARMLESS_KEY = re.compile(
     r"(?i)(.*[._-])?(type|provider|name|user(name)?|host(name)?|port|database|db|ur[il]|server|project|region|mode)"
     r"|.*\.(ya?ml|json|toml|ini|conf|cfg|cnf|config|properties|xml|sh|py|sql|tmpl|tpl)"
@@ -52,6 +58,7 @@ _HARMLESS_KEY = re.compile(
 """Keys for which the templates of public charts have constant values."""
 _ORDINARY_VALUES = ("true", "false", "null", "~", "{}", "[]", "dHJ1ZQ==", "ZmFsc2U=")
 _KUBECONFIG_FIELDS = ("token", "password", "client-key-data", "client-secret", "id-token", "refresh-token")
+_NO_INPUTS = (".yaml", ".yml", ".tpl", ".tgz", ".md", ".lock", "NOTES.txt", "schema.json", ".helmignore")
 _DATA_FIELDS = ("data", "stringData")
 _WORTH_PARSING = (
     re.compile(r"""kind["']?\s*:\s*["']?secret"""),
@@ -68,11 +75,21 @@ def find_secrets(files: Mapping[str, bytes], templates: bool, levels: int = MAX_
     for path, text in scanner.texts.items():
         if not path.lower().endswith(".md"):  # a README has examples
             scanner.scan_yaml(path, text)
+            scanner.scan_file_reads(text)
     found = scanner.findings
     for path, content in files.items():
         if path not in found and (finding := _scan_archive(content, levels) or scanner.classify(path, content)):
             found[path] = finding
     return dict(sorted(found.items()))
+
+
+def find_password_values(files: Mapping[str, bytes]) -> Iterator[tuple[str, str]]:
+    """Yields the values files with a password, apart from those of subcharts, which have their publisher's defaults."""
+    for path in filter(_VALUES_NAME.fullmatch, files):
+        documents = parse_leaves(mask_actions(normalize_text(files[path])))
+        values = (leaf.value for leaves in documents for leaf in leaves if _PASSWORD_KEY.fullmatch(str(leaf.path[-1])))
+        if any(_is_literal(value) and value not in _ORDINARY_VALUES for value in values):
+            yield path, PASSWORD_VALUE
 
 
 def without_examples(files: Mapping[str, bytes]) -> dict[str, bytes]:
@@ -126,6 +143,16 @@ class _Scanner:
             self._scan_patches(path, leaves)
             for _, value in leaves:
                 self.scan_yaml(path, value, levels - 1)
+
+    def scan_file_reads(self, template: str) -> None:
+        """Finds the files that the template of a Secret reads. A computed path may be any file that is no manifest."""
+        for document in re.split(r"(?m)^---", template) if self._templates and _FILE_READ.search(template) else ():
+            patterns = _FILE_READ.findall(document) if _WORTH_PARSING[0].search(document.lower()) else ()
+            for pattern in patterns:
+                for path in self.texts:
+                    is_read = fnmatchcase(f"/{path}", f"*/{pattern}") if pattern else not path.endswith(_NO_INPUTS)
+                    if is_read and self._is_unencrypted(path):
+                        self.findings.setdefault(path, TEMPLATE_INPUT)
 
     def classify(self, path: str, content: bytes) -> str | None:
         """Recognises keys and .env files."""

@@ -12,7 +12,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat, PublicFormat
 
 from hooks.__main__ import main
-from hooks.cli.bundles.secret_scan import find_secrets
+from hooks.cli.bundles.secret_scan import find_password_values, find_secrets
 from tests.support.artifacts import pack
 from tests.support.component.user import config_map
 
@@ -105,6 +105,36 @@ def as_bytes(files):
 @pytest.mark.parametrize("case", WITH_SECRET)
 def test_a_secret_is_found_by_the_content_of_the_file(case):
     assert list(find_secrets(as_bytes({"file": WITH_SECRET[case]}), templates=True)) == ["file"]  # may be Go templates
+
+
+@pytest.mark.parametrize(
+    ("kind", "call", "expected"),
+    [
+        ("Secret", '(.Files.Glob "files/*").AsSecrets', ["files/db.properties", "files/login.json"]),
+        ("Secret", '.Files.Get "files/login.json" | b64enc', ["files/login.json"]),
+        ("Secret", 'readFile "other.txt"', ["other.txt"]),
+        ("Secret", ".Files.Get .Values.path", ["files/db.properties", "files/login.json", "other.txt"]),
+        ("ConfigMap", '(.Files.Glob "files/*").AsConfig', []),
+    ],
+)
+def test_the_files_that_the_template_of_a_secret_reads_are_found(kind, call, expected):
+    files = dict.fromkeys(("files/db.properties", "files/login.json", "other.txt", "Chart.yaml"), "x")
+    files["templates/a.yaml"] = f"kind: Secret\n---\nkind: {kind}\ndata:\n  {{{{ {call} }}}}\n"
+    assert list(find_secrets(as_bytes(files), templates=True)) == expected
+
+
+@pytest.mark.parametrize(
+    ("path", "content", "is_found"),
+    [
+        ("values.yaml", "db: {adminPassword: made-up}", True),
+        ("env/secrets.yml", "apiKey: made-up", True),
+        ("values.yaml", 'password: ""\nexistingPassword: db\nusePassword: true\n# token: example', False),
+        ("values.yaml", "password: ENC[AES256_GCM,data:x]", False),
+        ("charts/db/values.yaml", "password: default", False),
+    ],
+)
+def test_a_values_file_with_a_password_is_found(path, content, is_found):
+    assert bool(dict(find_password_values(as_bytes({path: content})))) == is_found
 
 
 def test_the_files_that_a_kustomization_names_for_a_secret_are_found():

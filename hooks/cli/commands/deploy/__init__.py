@@ -17,7 +17,7 @@ from hooks.cli.bundles import history
 from hooks.cli.bundles.apply import LiveDeployment, apply_bundle, create_namespace, preview_bundle, read_live
 from hooks.cli.bundles.bundle import Bundle, PackedFiles, build_bundle
 from hooks.cli.bundles.profile import adapt_to_profile
-from hooks.cli.bundles.secret_scan import find_secrets, has_private_key, without_examples
+from hooks.cli.bundles.secret_scan import find_password_values, find_secrets, has_private_key, without_examples
 from hooks.cli.bundles.variables import describe_unsubstituted
 from hooks.cli.bundles.writes import DeployError, get_named
 from hooks.cli.charts.pull import pull_chart
@@ -123,6 +123,8 @@ def _read_inputs(args: Namespace) -> DeployInputs:
     is_published = bool(chart) or Path(args.source).is_file()
     scanned = without_examples(source.files) if is_published else source.files
     secrets = find_secrets(scanned, templates=not source.literal)
+    if not chart:  # the default passwords of a published chart are public
+        secrets = dict(find_password_values(scanned)) | secrets
     return DeployInputs(
         build_bundle(args.name, source, values, fields, () if args.no_secret_files else secrets), secrets
     )
