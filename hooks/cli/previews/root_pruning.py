@@ -29,6 +29,7 @@ from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.sources.flux import FluxSource
 
+_ASKS = "Without a consent in advance, its data then waits for a confirmation"
 _TOOL_NAMES = {Tool.FLUX: "the Flux Kustomization", Tool.ARGO_CD: "the Argo CD Application"}
 
 
@@ -128,7 +129,8 @@ class _PruningFinder:
             loss = loss if is_certain else DataLoss(unknown=True, detail=loss.detail)
             cause = f"the checkout does not have it, so {_name(applier)} {'prunes' if is_certain else 'may prune'} it"
             change = ObjectChange(Wave(True, 0), ChangeVerb.DELETE, Key.of(live), live, loss=loss)
-            changes.append(change._replace(remarks=(loss.describe(), cause)))
+            is_ours = Key.of(live)[:2] == COMPONENT_KIND or default_kinds()[Key.of(live)[:2]].external
+            changes.append(change._replace(remarks=(loss.describe(), f"{cause}. {_ASKS}" if is_ours else cause)))
         return changes
 
     def _note_components_of_other_appliers(self, known: Container[Applier]) -> Iterator[str]:
@@ -138,7 +140,7 @@ class _PruningFinder:
             if applier.tool in _TOOL_NAMES and applier not in known:
                 yield (
                     f"the checkout has no manifest of {Key.of(raw)}. If this commit removes that manifest, "
-                    f"{_name(applier)} may prune the Component WITH ITS DATA"
+                    f"{_name(applier)} may delete the Component. {_ASKS}"
                 )
 
 

@@ -57,7 +57,7 @@ class GitTeam:
         self.cluster, self.user, self.checkout = cluster, cluster.user(), checkout
         self.flux = FakeSourceController(self.user, ArtifactServer(cluster.net))
         self.root = {"cluster.yaml": child("root", "apps", prune=root_prune)}
-        settings = {"prune": settings_of(settings).prune, **settings}
+        settings = settings | {"prune": prune} if (prune := settings_of(settings).prune) else settings
         environ = {Settings.variable(name): str(value).lower() for name, value in settings.items()}
         self._commands = Commands(self.user, fake_host(cluster.net, environ))
         self._commits = count(1)
