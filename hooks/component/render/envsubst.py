@@ -64,6 +64,8 @@ class Inspection(NamedTuple):
     unset: list[Unset]
     escapes: list[int]
     """The offsets of the escape characters that are removed outside of expressions."""
+    alternatives: list[tuple[str, tuple[int, int]]]
+    """The name and the beginning of each `${name:+text}`. The library reads it as a default, unlike a shell."""
 
 
 def expand(text: str, variables: Mapping[str, str]) -> str:
@@ -86,7 +88,7 @@ def inspect(text: str, variables: Mapping[str, str], *, flux: bool) -> Inspectio
     expander = _Expander(text, variables, flux=flux)
     with suppress(BadExpression):  # the real expansion reports it
         expander.expand()
-    return Inspection(expander.unset, expander.escapes)
+    return Inspection(expander.unset, expander.escapes, expander.alternatives)
 
 
 class _Expander:
@@ -98,6 +100,7 @@ class _Expander:
         self._open_positions: list[int] = []
         self.unset: list[Unset] = []
         self.escapes: list[int] = []
+        self.alternatives: list[tuple[str, tuple[int, int]]] = []
 
     def expand(self) -> str:
         parts = []
@@ -129,12 +132,7 @@ class _Expander:
         value = self._variables.get(name, "")
         no_operator = wants_length or self._is_at_closing_brace()
         operator = "" if no_operator else self._expect(_OPERATOR, "has neither } nor a known operator after the name")
-        if name not in self._variables and operator not in _DEFAULT_OPERATORS:
-            if self._flux:
-                raise UndefinedVariable(name, span)
-            self.unset.append(Unset(name, span, is_required=False))
-        if operator == ":?" and not value:
-            self.unset.append(Unset(name, span, is_required=True))
+        self._check_variable(name, operator, span)
         if no_operator:
             return str(len(value.encode() if self._flux else value)) if wants_length else value
         if operator in _DEFAULT_OPERATORS:
@@ -147,6 +145,16 @@ class _Expander:
             step = 1 if operator[0] == "#" else -1
             return _trim_prefix(value[::step], self._read_part(_WORD)[::step], longest=len(operator) == 2)[::step]
         return _change_case(value, operator)
+
+    def _check_variable(self, name: str, operator: str, span: tuple[int, int]) -> None:
+        if name not in self._variables and operator not in _DEFAULT_OPERATORS:
+            if self._flux:
+                raise UndefinedVariable(name, span)
+            self.unset.append(Unset(name, span, is_required=False))
+        if operator == ":?" and not self._variables.get(name):
+            self.unset.append(Unset(name, span, is_required=True))
+        if operator == ":+":
+            self.alternatives.append((name, span))
 
     def _value_or_default(self, value: str) -> str:
         default, unset_count = [], len(self.unset)

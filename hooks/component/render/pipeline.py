@@ -37,7 +37,7 @@ from hooks.component.render.helm.engine import HelmEngine
 from hooks.component.render.job import AskServer, Checks, RenderContext, RenderJob, values_digest
 from hooks.component.render.kustomize_paths import UsedFiles
 from hooks.component.render.manifest_files import suggest_folder
-from hooks.component.render.password_text import find_unrendered_calls
+from hooks.component.render.password_text import find_lost_backslashes, find_unrendered_calls
 from hooks.component.render.renewal import renew_triggers
 from hooks.component.render.sops.ciphertext_check import check_objects_decrypted, check_values_decrypted
 from hooks.component.render.substitution import substitute
@@ -171,7 +171,8 @@ def _find_warnings(
     def render_marked(markers: Markers) -> list[dict[str, Any]]:
         return _render_once(job, None, values, real.seeds.repeat(), copy(real), engine, load, markers)
 
-    return real.warnings.union(find_affected_objects(objects, real.suspects, render_marked) if real.suspects else ())
+    by_templates = find_affected_objects(objects, real.suspects, render_marked) if real.suspects else ()
+    return real.warnings.union(by_templates, find_lost_backslashes(objects, job.single_values))
 
 
 def _check_decrypted(objects: list[dict[str, Any]], values: dict[str, Any], job: RenderJob) -> None:

@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from enum import StrEnum
 from typing import NamedTuple
 
-from hooks.common.advice import Message
+from hooks.common.advice import Message, Remedy
 from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.common.text import list_first
 from hooks.component.model.names import DISABLE_SUBSTITUTION
@@ -26,7 +26,9 @@ class Change(StrEnum):
     UNRENDERED_CALL = "unrendered-call"
     UNSET_VARIABLE = "unset-variable"
     REQUIRED_VARIABLE = "required-variable"
+    ALTERNATIVE = "alternative"
     BACKSLASH = "backslash"
+    BACKSLASH_IN_VALUE = "backslash-in-value"
     DOUBLE_DOLLAR = "double-dollar"
 
 
@@ -58,7 +60,7 @@ def manifest_name(obj: Raw) -> ManifestName:
     return group, str(obj.get("kind")), str(meta.get("namespace") or ""), str(meta.get("name"))
 
 
-_DESCRIPTIONS = {
+_DESCRIPTIONS: dict[Change, tuple[str, Remedy | None]] = {
     Change.MISSING_VALUE: (
         "A template printed a missing value in {} (spec.skipTemplates turns templates off)",
         remedies.KEEP_BRACES,
@@ -79,6 +81,14 @@ _DESCRIPTIONS = {
         "These variables are required with :?, but have no value: {} (set them, or write $${{ for a literal ${{)",
         remedies.SET_VARIABLE,
     ),
+    Change.ALTERNATIVE: (
+        "These variables have :+, which gave the opposite of what a shell gives: {} (write :- for a default)",
+        remedies.SET_VARIABLE,
+    ),
+    Change.BACKSLASH_IN_VALUE: (
+        "A targetPath removed a backslash from the value in {} (write \\\\ there for each backslash)",
+        None,
+    ),
     Change.BACKSLASH: (
         "Substitution removed backslashes in {} (spec.postBuild.syntax: Flux keeps them)",
         remedies.KEEP_BACKSLASHES,
@@ -97,5 +107,5 @@ def describe_warnings(warnings: Iterable[TextWarning]) -> Message:
     parts = []
     for change, (cause, remedy) in _DESCRIPTIONS.items():
         if places := dict.fromkeys(warning.place for warning in ordered if warning.change is change):
-            parts.append(Message(cause.format(list_first(list(places))), (remedy.advise(),)))
+            parts.append(Message(cause.format(list_first(list(places))), (remedy.advise(),) if remedy else ()))
     return Message.join(parts, ". ")

@@ -33,6 +33,8 @@ def _find_changes(field: FieldText, variables: Mapping[str, str], flux: bool) ->
     found = inspect(field.text, variables, flux=flux)
     for unset in found.unset:
         yield Change.REQUIRED_VARIABLE if unset.is_required else Change.UNSET_VARIABLE, unset.span, unset.name
+    for name, span in found.alternatives:
+        yield Change.ALTERNATIVE, span, name
     dollars = [offset for offset in found.escapes if field.text[offset] == "$"]
     if (offset := find_dollars_in_password(field, dollars)) is not None:
         yield Change.DOUBLE_DOLLAR, (offset, offset + 2), ""

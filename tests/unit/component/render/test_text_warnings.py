@@ -269,11 +269,27 @@ def test_substitution_reports_changes_outside_of_expressions(text, result, chang
         ("${V} ${EMPTY} ${A:=} ${A:-} $${B} $C ${V:?is missing}", []),
         ("${A} ${V:-${B}} ${C:-${D}} ${V:-${E:?}}", ["A", "D"]),
         ("${A:?is missing} ${EMPTY:?is missing}", ["A", "EMPTY"]),
+        ("${DEBUG:+-v} ${V:+-q} $${B:+-x}", ["DEBUG", "V"]),
     ],
 )
 def test_the_variables_without_a_value_and_a_default_are_reported(text, expected):
     found = places({"a.yaml": manifest(text)}, postBuild={"substitute": {"V": "x", "EMPTY": ""}})
     assert found == [("a", f"{name} in a.yaml:6") for name in expected]
+
+
+@pytest.mark.parametrize(
+    ("origin", "content", "expected"),
+    [
+        ("Secret default/db, key word", r"open\sesame", [("db", "Secret default/db, key word")]),
+        ("Secret default/db, key word", r"open\\sesame\,now", []),
+        ("Secret default/db, key word", r"open\sesame,now", []),  # --set would refuse it, so it is taken as it is
+        ("ConfigMap default/db, key word", r"open\sesame", []),
+    ],
+)
+def test_a_backslash_that_a_target_path_removes_from_a_password_is_reported(origin, content, expected):
+    files = chart(a=manifest("fixed"), b=secret("{{ .Values.word | b64enc }}", field="data"))
+    job = build_render_job(files)._replace(single_values=((origin, "word", content.encode()),))
+    assert [(warning.manifest[-1], warning.place) for warning in run_render_job(job, files).warnings] == expected
 
 
 def test_a_variable_in_a_secret_is_not_named():
