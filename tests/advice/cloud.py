@@ -10,9 +10,11 @@ from typing import Any, NamedTuple
 from hooks.aruba.model.annotations import OPERATOR_ANNOTATIONS, REPLACED, RESOURCE_ID
 from hooks.common.advice import Advice, Message, ObjectName, Remedy, Tool
 from hooks.common.advice.details import read_message
+from hooks.common.kube_types.tool_keys import DELETION_CONFIRMED
 from tests.advice.harness import Case
 from tests.advice.shell import run_line
 from tests.support import kinds
+from tests.support.checks import condition as status_condition
 from tests.support.system import SERVER_KINDS, System, running_system
 from tests.support.types import MERGE_PATCH_HEADERS, Object
 
@@ -136,7 +138,19 @@ class CloudProblem:
         return bool(await self._case.solved(self)) and not await self._is_shown()
 
     async def until(self, condition: Callable[[], Awaitable[Any]]) -> None:
-        await self.system.until(condition, within=900, every=2)  # seconds of virtual time
+        async def answer_and_check() -> Any:
+            await self._answer_other_question()
+            return await condition()
+
+        await self.system.until(answer_and_check, within=900, every=2)  # seconds of virtual time
+
+    async def _answer_other_question(self) -> None:
+        """Data that a tool has applied asks before it is deleted. A case that is meant to lose it answers."""
+        if self._case.loses and self.tool not in (Tool.HAND, Tool.COMPONENT) and not await self._is_shown():
+            for live in await self.system.objects():
+                if status_condition(live, "Ready").get("reason") == "ConfirmationRequired":
+                    key = ObjectName(live["kind"], live["metadata"]["namespace"], live["metadata"]["name"])
+                    await self._patch(key, {"annotations": {DELETION_CONFIRMED: live["metadata"]["uid"]}})
 
     def _path(self, key: ObjectName) -> str:
         if key.kind == "Namespace":

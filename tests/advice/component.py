@@ -178,6 +178,8 @@ class Row(NamedTuple):
     solved: Step = ComponentProblem.is_ready
     run: Callable[[ComponentProblem, str], Awaitable[None]] | None = None
     """Runs a command that is about local files."""
+    prune: str = ""
+    """The operator's setting. With `automatic`, no question about data comes before or after the problem."""
 
 
 def as_cases(rows: Iterable[Row]) -> list[Case]:
@@ -192,7 +194,7 @@ def as_cases(rows: Iterable[Row]) -> list[Case]:
 
 @asynccontextmanager
 async def _start(row: Row, tool: Tool) -> AsyncIterator[ComponentProblem]:
-    async with running_components() as cluster:
+    async with running_components(prune=row.prune) as cluster:
         problem = ComponentProblem(cluster, tool, row)
         await row.produce(problem)
         yield problem

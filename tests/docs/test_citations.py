@@ -40,11 +40,14 @@ UNKNOWN_DOCUMENT = re.compile(r"\b(?:design|behaviour|interfaces|declarations) ย
 PART_OF_ANY_CITATION = re.compile(r"ยง|\.md|[0-9]")
 """Lines without a match are replaced with a dot, since the other patterns are slow."""
 
+FROZEN_DATA = ROOT / "tests/compat/frozen/data"
+
 
 def tracked_files() -> list[Path]:
     listed = subprocess.run(["git", "ls-files"], cwd=ROOT, capture_output=True, text=True, check=True)
     ours = [ROOT / name for name in listed.stdout.split() if name.endswith((".py", ".md", ".toml", ".yaml", ".tpl"))]
-    return [path for path in ours if path.exists() and path != Path(__file__)]
+    written = (path for path in ours if not path.is_relative_to(FROZEN_DATA))  # base64 can look like a citation
+    return [path for path in written if path.exists() and path != Path(__file__)]
 
 
 def headings(page: str) -> set[str]:

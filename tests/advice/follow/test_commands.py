@@ -279,6 +279,12 @@ async def removal_of_component_from_manifest(problem: Problem) -> None:
     problem.line = "component remove app"
 
 
+async def delete_and_confirm(problem: Problem) -> None:
+    await problem.delete()
+    await problem.user.until_state("Deleting/DeletionBlocked", "app", "needs a confirmation")
+    await Commands(problem.user)("component confirm app --yes")
+
+
 async def removal_with_data_under_flux(problem: Problem) -> None:
     await problem.deploy_by_command(VOLUME)
     await problem.user.patch("Component", "app", {"metadata": TOOL_METADATA[Tool.FLUX]})  # the label that Flux adds
@@ -288,8 +294,10 @@ async def remove_from_source(problem: Problem) -> None:
     problem.manifest = None
     if problem.tool is Tool.COMPONENT:  # the Component `parent` applies `app`, and now prunes it
         await problem.user.apply(blueprint("parent", config_map("other")))
+        await problem.user.until_state("Ready", "parent", "need your confirmation")
+        await Commands(problem.user)("component confirm parent --yes")
     else:
-        await problem.delete()
+        await delete_and_confirm(problem)
 
 
 async def forget_manifest(problem: Problem) -> None:
@@ -329,8 +337,14 @@ ROWS = [  # remedy, what produces the problem, and perhaps a manual step and wha
     Row(component_operator.ORPHAN, removal_with_data, solved=Problem.is_gone),
     Row(remove.REMOVE_WITH_DATA, removal_with_data, solved=is_absent(PVC, "files")),
     Row(component_operator.DELETE_OBJECT, removal_of_component_from_manifest, forget_manifest, Problem.is_gone),
-    Row(remove.REMOVE_AT_SOURCE, removal_of_component_from_manifest, remove_from_source, Problem.is_gone),
-    Row(remove.REMOVE_AT_SOURCE, removal_with_data_under_flux, Problem.delete, Problem.is_gone),
+    Row(
+        remove.REMOVE_AT_SOURCE,
+        removal_of_component_from_manifest,
+        remove_from_source,
+        Problem.is_gone,
+        prune="automatic",
+    ),
+    Row(remove.REMOVE_AT_SOURCE, removal_with_data_under_flux, delete_and_confirm, Problem.is_gone),
     Row(remove.DELETE_SOURCE, removal_without_cluster_wide_list, solved=is_absent("Blueprint", "app")),
 ]
 # These remedies destroy data. RELEASE_VOLUME deletes a finished Pod that holds a PVC.

@@ -120,7 +120,7 @@ async def split_without_the_policy(_tool: Tool) -> AsyncIterator[ScriptedProblem
 
     whole = folder("shop", settings, claim("data"))
     with TemporaryDirectory() as checkout:
-        async with git_team(Path(checkout), folder("apps", child("shop")) | whole) as team:
+        async with git_team(Path(checkout), folder("apps", child("shop")) | whole, prune="automatic") as team:
             uids, policy = await team.uids(), [""]
 
             async def message() -> Message:

@@ -12,7 +12,8 @@ from tests.support.pages import Step
 
 _WITH_FILES = re.compile(r"^kubectl (apply|delete)((?: -f [\w./][\w./-]*)+).*$", re.MULTILINE)
 _REMOVE = "kubectl component remove guides --delete-data"
-_DEPLOY = f"""if [ -n "$(find source -type f)" ]; then kubectl component deploy guides source; else {_REMOVE}; fi"""
+_APPLY = "kubectl component deploy guides source --delete-data"
+_DEPLOY = f"""if [ -n "$(find source -type f)" ]; then {_APPLY}; else {_REMOVE}; fi"""
 _REPLACED_COMMANDS = {
     "kubectl delete projects.arubacloud.com website": f"rm -r source/*; {_REMOVE}",  # tutorial.md
     "kubectl delete dbaasbackups.arubacloud.com shop-year-end": "kubectl delete -f database-backup.yaml",  # database.md

@@ -131,7 +131,7 @@ TRANSITION_FAULTS = {
     "data is pruned before the upgrade has succeeded": PlantedFault(
         "component.engine.decide.pruning.keep_or_delete:decide_deletion",
         wrong_result(lambda found, *_: Deletion(Verdict.YES) if found.verdict is Verdict.AFTER_UPGRADE else found),
-        seed=21,
+        seed=28,
         finding="the upgrade has not succeeded",
     ),
 }

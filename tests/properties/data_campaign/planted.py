@@ -79,7 +79,10 @@ COMPONENT_FAULTS = {
         finding="^destroyed .* it is the data of",
     ),
     "users do not block a deletion": PlantedFault(
-        f"{_PLANNER}._find_users", stub(lambda *_: ()), seed=45, finding="^destroyed .* stays and needs"
+        f"{_PLANNER}._find_users",
+        stub(lambda *_: ()),
+        seed=45,
+        finding="^(destroyed .* stays and needs|deleted .* has stopped)",
     ),
     "a protection does not block a deletion": PlantedFault(
         f"{_PLANNER}._check_switches",

@@ -14,7 +14,7 @@ REMOVE_AT_SOURCE = Remedy(
     "remove-at-source",
     "`remove` has deleted nothing, because objects hold data. Helm, another Component, Flux or Argo CD applies this "
     "Component.",
-    "To delete {target} with its objects and their data, take it out of {manifests}",
+    "To delete {target} with its objects and their data, take it out of {manifests}, and confirm if you are asked",
     destroys_data=True,
     shown_for=APPLYING_TOOLS,
 )
