@@ -21,6 +21,10 @@ CORRECTIONS: dict[str, list[str]] = {
     "ff77afbb": [
         # `deploy` stores sensitive files in a Secret by default.
         "commands > deploy: lost '--secret-files'",
+        # Data whose manifest is removed waits for a confirmation.
+        "helm/component-operator > defaults > options > prune: was 'automatic', is ''",
+        "settings > ARUBA_BLOCKED_PRUNE_POLICY: removed",
+        "settings > COMPONENT_PRUNE > default: was 'automatic', is ''",
     ],
 }
 

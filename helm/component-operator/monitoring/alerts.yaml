@@ -37,7 +37,7 @@ groups:
           description: >-
             To see the data and to answer, run: kubectl component confirm {{ $labels.name }} --namespace
             {{ $labels.namespace }}
-          runbook_url: docs/operate/protect-data.md#confirm-a-deletion
+          runbook_url: docs/troubleshooting.md#a-deletion-hangs
       - alert: ComponentOperatorNotWorking
         expr: >-
           absent(component_listing_success == 1)

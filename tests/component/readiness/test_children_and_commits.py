@@ -62,7 +62,7 @@ async def test_an_object_moves_from_a_parent_to_a_component_below_it(tmp_path, d
 
 async def test_the_preview_of_a_rollback_waits_for_a_broken_child_that_it_takes_back(tmp_path):
     files = FILES | {"apps/shop.yaml": child("shop", rollback={"history": 3, "automatic": False}, prune="confirm-data")}
-    async with git_team(tmp_path, files | {"shop/db.yaml": child("db"), "db/a.yaml": config_map("db")}) as team:
+    async with git_team(tmp_path, files | {"shop/db.yaml": child("db"), "db/a.yaml": claim("db")}) as team:
         await team.merge(files)
         kubectl = Commands(team.user, fake_host(team.cluster.net))
 
@@ -98,9 +98,10 @@ async def test_a_parent_that_cannot_apply_the_commit_does_not_hold_up_its_childr
 
 @pytest.mark.parametrize("policy", ["automatic", "confirm-data"])
 async def test_a_child_that_is_removed_with_its_folder_is_no_failure(policy):
-    async with running_pipeline(FILES | {"apps/a.yaml": config_map("other")}) as pipeline:
+    shop = FILES | {"shop/data.yaml": claim("data")}
+    async with running_pipeline(shop | {"apps/a.yaml": config_map("other")}) as pipeline:
         await pipeline.user.annotate("Component", "root", {"component-operator.cs.sap.com/prune": policy})
-        await pipeline.merge(dict.fromkeys(FILES), wait=200)
+        await pipeline.merge(dict.fromkeys(shop), wait=200)
         assert {severity for _, severity, _ in pipeline.take_chat()} == {"info"}
         if policy == "confirm-data":
             output = " ".join((await pipeline.run("component why shop")).split())
@@ -114,7 +115,7 @@ async def test_a_plan_says_that_a_child_has_data_only_if_it_would_delete_some(tm
         planned = await team.plan(
             {name: text for name, text in files.items() if name not in ("apps/shop.yaml", "apps/db.yaml")}
         )
-        assert planned.verbs == {"shop": "hold", "db": "hold"}
+        assert planned.verbs == {"shop": "delete", "a": "delete", "db": "hold"}
         assert json.loads(planned.json)["risks"] == {
             "holdsData": ["Component default/db", "PersistentVolumeClaim default/data"]
         }
@@ -122,9 +123,10 @@ async def test_a_plan_says_that_a_child_has_data_only_if_it_would_delete_some(tm
 
 async def test_why_for_a_dropped_child_does_not_print_the_command_that_deletes_the_data_of_a_sibling():
     db = {"apps/db.yaml": child("db", prune="confirm-data"), "db/a.yaml": config_map("db"), "db/b.yaml": claim("data")}
-    async with running_pipeline(FILES | db) as pipeline:
+    shop = FILES | {"shop/data.yaml": claim("own")}
+    async with running_pipeline(shop | db) as pipeline:
         await pipeline.user.annotate("Component", "root", {"component-operator.cs.sap.com/prune": "confirm-data"})
-        await pipeline.merge(dict.fromkeys((*FILES, "db/b.yaml")), wait=200)
+        await pipeline.merge(dict.fromkeys((*shop, "db/b.yaml")), wait=200)
         output = await pipeline.run("component why shop")
         assert "To delete Component default/shop" in output
-        assert "PersistentVolumeClaim" not in output
+        assert "PersistentVolumeClaim/default/data" not in output

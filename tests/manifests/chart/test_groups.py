@@ -71,7 +71,8 @@ def test_a_group_selects_all_that_its_kinds_need(groups):
     }
     for policy in of_kind("ValidatingAdmissionPolicy", found):
         (rule,) = policy["spec"]["matchConstraints"]["resourceRules"]
-        assert sorted(rule["resources"]) in (list(expected.plurals), ["secrets"])  # one policy guards Secrets
+        with_data = sorted(kind.names.plural for kind in catalog if kind.may_contain_data)
+        assert sorted(rule["resources"]) in (list(expected.plurals), with_data, ["secrets"])
     metrics = yaml.safe_load(only("ConfigMap", found, f"{HOOKS_NAME}-kube-state-metrics")["data"]["config.yaml"])
     by_plural = sorted(metrics["spec"]["resources"], key=lambda resource: resource["resourcePlural"])
     assert by_plural == kube_state_metrics(catalog)["spec"]["resources"]

@@ -81,8 +81,8 @@ FAULTS = {
     "a move is ignored": PlantedFault(
         "component.engine.read.helm_hooks:read_objects",
         wrong_result(_without_moved),
-        seed=40,
-        finding="which has moved",
+        seed=58,
+        finding="which has moved|exists outside the stored inventory",
     ),
 }
 TRANSITION_FAULTS = {

@@ -32,6 +32,7 @@ OWN_READS = {  # each `AuditEntry.subject` that it may read without impersonatio
     "blueprints",
     "blueprintversions",
     "leases",
+    "namespaces default",
     "namespaces kube-system",
     f"secrets {KEY_SECRET}",
     "secrets component-release-app",
