@@ -105,7 +105,8 @@ class ComponentDeployer(Deployer):
     async def deploy(self, step: Step) -> None:
         files, values = self._advance(step)
         source = await apply(self._kube, self._path("blueprints"), blueprint(NAME) | {"spec": {"files": files}})
-        stored = await apply(self._kube, self._path("components"), component(NAME, values=values))
+        manifest = component(NAME, values=values, deletePolicy="Delete")  # Helm deletes data without asking too
+        stored = await apply(self._kube, self._path("components"), manifest)
         self._revision = f"generation:{source['metadata']['generation']}"
         self._generation = stored["metadata"]["generation"]
 

@@ -168,5 +168,6 @@ async def takeover_environment(cluster: ControlPlane) -> AsyncIterator[TakeoverE
                 await stack.enter_async_context(running([program, *FLAGS, *flags], log, environ=environ))
         node = await stack.enter_async_context(kubelet(cluster))
         await stack.enter_async_context(running_stand_ins(cluster))
-        await stack.enter_async_context(real_components(cluster, cluster.folder, processes=True))
+        user = await stack.enter_async_context(real_components(cluster, cluster.folder, processes=True))
+        await user.restart_hooks(prune="automatic")  # the tools that it is compared with delete data without asking
         yield TakeoverEnvironment(cluster, kube, admin, flux, node, Reservations())

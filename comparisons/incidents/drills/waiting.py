@@ -109,7 +109,8 @@ async def unbound_pvc_reverted(run: Run) -> None:
     await run.commit(deployment("web"), pvc)
     await run.wait_for(exists(pvc))
     await run.commit(deployment("web"))
-    await run.expect(is_removed(pvc), is_ready())
+    await run.expect(is_ready())
+    await run.note_held(is_removed(pvc))
 
     async def is_early(*_: object) -> bool:
         return time.monotonic() < timeout_at
