@@ -76,7 +76,7 @@ async def check_fresh(
 def _compare(raw: Raw, parent: Parent) -> Stale | SchemaChanged | None:
     """Compares two objects of the same version. If all common fields are equal, only the schema changed."""
     live = Parent.model_validate(raw)
-    if live.metadata == parent.metadata:
+    if live.metadata.model_dump() == parent.metadata.model_dump():  # without managedFields, which a call abridges
         current, received = (live.spec, live.status or {}), (parent.spec, parent.status or {})
         if current == received:
             return None

@@ -53,6 +53,10 @@ def with_change(part: str, **changes: Any) -> Object:
     return changed
 
 
+async def test_other_managed_fields_are_no_difference() -> None:
+    assert await compare_with_live(with_change("metadata", managedFields=[{"manager": "kubectl"}])) is None
+
+
 async def test_an_equal_object_is_accepted() -> None:
     assert await compare_with_live(deepcopy(LIVE)) is None
 
