@@ -112,9 +112,7 @@ async def check_advice(env: InstallEnvironment) -> None:
         assert f"add {AS_DEPLOYER}" in await env.sh(line, fails=True)
         await env.sh(f"{line} {AS_DEPLOYER}")
 
-    assert "kubectl component confirm web -n blue" in await env.sh(f"{DEPLOY} --delete-data")
-    confirmation = await env.sh("kubectl component confirm web -n blue --yes")
-    assert "BlockStorage blue/files (WITH ITS DATA; 10 GB)" in confirmation
+    assert "BlockStorage blue/files (WITH ITS DATA; 10 GB)" in await env.sh(f"{DEPLOY} --delete-data")
     await env.sh("kubectl -n blue wait blockstorage/files --for=delete --timeout=90s")
 
     refusal = await env.sh("kubectl component remove web -n blue", fails=True)

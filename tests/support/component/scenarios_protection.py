@@ -327,7 +327,7 @@ async def consent(user: User, name: str) -> None:
     """PVCs wait for a confirmation, while other objects are pruned, also a Namespace and a CRD without data."""
     group, claims = f"{name}.example", [f"{name}-a", f"{name}-b"]
     without_data = [config_map("plain", name), namespace(name), crd_manifest(group, "Treasure")]
-    await deploy(user, name, config_map(name), *without_data, *map(claim, claims))
+    await deploy(user, name, config_map(name), *without_data, *map(claim, claims), wait=False)  # no PVC is bound
     message = await change_manifests(user, name, config_map(name, text="new"), text="need your confirmation")
     assert await user.get("ConfigMap", "plain", name) is None
     assert (await user.live("ConfigMap", name))["data"] == {"text": "new"}
