@@ -7,7 +7,6 @@ import yaml
 from hooks.component.model.names import API_VERSION, CONFIRM, DELETE_POLICY, OWNER_ID
 from tests.support.component.app import manifest
 from tests.support.component.registry import Scenarios
-from tests.support.component.rollbacks import claim
 from tests.support.component.user import (
     User,
     blueprint,
@@ -322,29 +321,34 @@ async def owner_is_gone(user: User, name: str) -> None:
     await delete_with_blueprint(user, name)
 
 
+async def _list_vaults(user: User, group: str) -> set[str]:
+    return {item["metadata"]["name"] for item in (await user.client.get(f"/apis/{group}/v1/vaults")).json()["items"]}
+
+
 @SCENARIOS.add
 async def consent(user: User, name: str) -> None:
-    """PVCs wait for a confirmation, while other objects are pruned, also a Namespace and a CRD without data."""
-    group, claims = f"{name}.example", [f"{name}-a", f"{name}-b"]
+    """Data waits for a confirmation, while other objects are pruned, also a Namespace and a CRD without data."""
+    group, vaults = f"{name}.example", [f"{name}-a", f"{name}-b"]
+    await user.install_crd(crd_manifest(group, "Vault", kind_description='{"data": true}'))
     without_data = [config_map("plain", name), namespace(name), crd_manifest(group, "Treasure")]
-    await deploy(user, name, config_map(name), *without_data, *map(claim, claims), wait=False)  # no PVC is bound
+    await deploy(user, name, config_map(name), *without_data, *(custom_object(group, each, "Vault") for each in vaults))
     message = await change_manifests(user, name, config_map(name, text="new"), text="need your confirmation")
     assert await user.get("ConfigMap", "plain", name) is None
     assert (await user.live("ConfigMap", name))["data"] == {"text": "new"}
     tokens = sorted((await user.live("Component", name))["status"]["unconfirmed"])  # each is KIND/NAME@END_OF_UID
     assert all(token in message for token in tokens)
-    assert [token.partition("@")[0] for token in tokens] == [f"PersistentVolumeClaim/default/{each}" for each in claims]
+    assert [token.partition("@")[0] for token in tokens] == [f"Vault/default/{each}" for each in vaults]
 
     async def confirm(*given: str) -> str:
         before = (await user.live("Component", name))["status"]["revision"]
         await patch_component(user, name, {"metadata": {"annotations": {CONFIRM: ",".join(given)}}})
         return await until_next_revision(user, name, before)
 
-    # The first token has a wrong UID, so only the second PVC is confirmed.
+    # The first token has a wrong UID, so only the second object is confirmed.
     assert f"{tokens[0]}`" in await confirm(tokens[1], tokens[0].partition("@")[0] + "@12345678")
-    assert await live_uid(user, "PersistentVolumeClaim", claims[0])
+    assert await _list_vaults(user, group) >= {vaults[0]}
     assert await confirm(*tokens) == "All objects are ready (1)"
-    assert not any([await live_uid(user, "PersistentVolumeClaim", each) for each in claims])
+    assert not await _list_vaults(user, group)
     assert not await live_uid(user, "Namespace", name)
     assert not await live_uid(user, "CustomResourceDefinition", f"treasures.{group}")
     await delete_with_blueprint(user, name)
