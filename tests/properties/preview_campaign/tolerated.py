@@ -11,6 +11,7 @@ from tests.properties.preview_campaign.history import Action, Step
 from tests.properties.preview_campaign.observer import Observer
 from tests.properties.preview_campaign.predictions import Prediction
 from tests.properties.preview_campaign.repository import (
+    CLOUD_KINDS,
     Option,
     Policy,
     Repository,
@@ -140,6 +141,18 @@ def data_created_after_the_plan(difference: Difference, situation: Situation) ->
     return difference.kind in kinds and is_announced and is_new
 
 
+def deleted_object_without_a_resource(difference: Difference, situation: Situation) -> bool:
+    """The plan for the cloud lists changes of resources. An object that waits for a missing reference has none."""
+    if difference.kind is not Kind.UNPLANNED_OBJECT or difference.subject not in situation.objects_at_preview:
+        return False
+    entries = {name: entry for step in situation.steps for name, entry in (step.repository or {}).items()}
+    entry = entries.get(name_of(difference.subject))
+    needed = (
+        {key_of(entries[name].kind, name) for name in entry.needs} if entry and entry.kind in CLOUD_KINDS else set()
+    )
+    return not needed <= situation.objects_at_preview
+
+
 TOLERATED = (
     broken_workload,
     suspension,
@@ -154,6 +167,7 @@ TOLERATED = (
     answer_during_a_stuck_upgrade,
     obstacle_below_a_kept_project,
     child_of_a_pruned_owner,
+    deleted_object_without_a_resource,
 )
 
 
