@@ -331,6 +331,19 @@ async def test_confirm_says_whether_the_source_of_a_childs_last_backup_remains(s
 
 
 @pytest.mark.quick
+async def test_a_child_whose_only_data_is_the_source_of_its_last_backup_asks():
+    async with running_both_operators(prune="", kinds=("Backup",)) as platform:
+        backup = cloud_manifest("Backup", "last", ORPHAN, volumeReference="data")
+        await platform.user.apply(blueprint("shop", PROJECT, disk(), backup))
+        await platform.deploy(SETTINGS, yaml.safe_dump(component("shop")))
+        await platform.deploy(SETTINGS)
+        await until_asked(platform.user)
+        assert names((await confirm(platform.user))["losses"]) == ["data", "last"]
+        await platform.user.until_gone("Component", "shop", within=900)
+        assert await platform.cloud_kinds() == ["Backup", "Project"]
+
+
+@pytest.mark.quick
 async def test_a_consent_that_is_written_by_hand_leaves_the_source_of_a_childs_last_backup():
     async with child_with_last_backup_waits("prune") as platform:
         user = platform.user

@@ -117,7 +117,8 @@ async def preview_snapshot(
     `kept` are the objects that children have left behind in a plan. The objects for which they were kept may be gone.
     """
     unread = unread or {}
-    forecast = await forecast_removal(inventory, _without_limits(snapshot), *access)
+    # When the operator looks into a dropped child, it must find what `confirm` would list.
+    forecast = await forecast_removal(inventory, _without_limits(snapshot), *access, as_preview=not snapshot.deleting)
     deleted = await _ChildPreviewer(forecast, access, kept).descend(_list_deleted(forecast, unread))
     deleted += _list_parts(forecast)
     return DeletionPreview(_with_inner_losses(forecast, deleted), unread, deleted, access)

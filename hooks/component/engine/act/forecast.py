@@ -110,7 +110,13 @@ async def observe_deletion(
 
 
 async def forecast_removal(
-    inventory: Iterable[Item], snapshot: Snapshot, resources: ApiResources, client: ClusterClient, deadline: Deadline
+    inventory: Iterable[Item],
+    snapshot: Snapshot,
+    resources: ApiResources,
+    client: ClusterClient,
+    deadline: Deadline,
+    *,
+    as_preview: bool = False,
 ) -> RemovalForecast:
     """Reads the PVCs and the relatives of the objects that the manifests lack, and decides about these objects."""
     inventory = list(inventory)
@@ -119,6 +125,8 @@ async def forecast_removal(
     candidates = {key: snapshot.live[key] for key, verdict in verdicts.items() if verdict is not Verdict.NO}
     pvcs = await read_pvcs(candidates, snapshot, resources, client, deadline)
     relatives = await read_relatives(candidates, snapshot.policies.kinds, resources, client, deadline)
+    if as_preview:
+        relatives = relatives._replace(is_preview=True)
     snapshot = snapshot._replace(owned_pvcs=pvcs, related=snapshot.related._replace(relatives=relatives))
     return forecast_without_reading(inventory, snapshot)
 
