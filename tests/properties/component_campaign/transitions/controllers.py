@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from contextvars import Context
+
 from hooks.fakes.kubernetes import KubernetesApi
 from hooks.fakes.kubernetes.registry.lifecycle import WriteOptions
 from hooks.fakes.kubernetes.registry.store import StoreEvent
@@ -55,7 +57,9 @@ class VolumeControllers:
         for ordinal in range(replicas):
             self._create_claim(f"data-{name}-{ordinal}", owner, live["spec"]["volumeClaimTemplates"][0]["spec"])
         for ordinal in range(replicas, before) if policy.get("whenScaled") == "Delete" else ():
-            self._lifecycle.delete(self._claims, (self._namespace, f"data-{name}-{ordinal}"), WriteOptions(), {})
+            claim = self._namespace, f"data-{name}-{ordinal}"
+            # In the context of the request that has scaled, the deletion would count as that of the operator.
+            Context().run(self._lifecycle.delete, self._claims, claim, WriteOptions(), {})
 
     def _create_claim(self, name: str, owner: Object | None, spec: Object) -> None:
         if self._store.get(PVC_PLURAL, (self._namespace, name)) is None:
