@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import os
-from contextlib import redirect_stderr, redirect_stdout
+from contextlib import redirect_stderr, redirect_stdout, suppress
 from io import StringIO
 from tempfile import TemporaryDirectory
 from unittest.mock import patch
 
+from hooks.cli.objects.object_client import CommandError
 from tests.properties.data_campaign import situations
 from tests.properties.data_campaign.expectations import Removal
 from tests.properties.data_campaign.harness import BEYOND_DELETION_DELAY, DataHarness
@@ -63,7 +64,7 @@ async def _answer(harness: DataHarness) -> None:
         return
     output = StringIO()
     with TemporaryDirectory() as journals, patch.dict(os.environ, XDG_STATE_HOME=journals):
-        with redirect_stdout(output), redirect_stderr(output):
+        with redirect_stdout(output), redirect_stderr(output), suppress(CommandError):  # an obstacle comes first
             await run_command(harness.cluster.system, f"confirm --all --yes -n {harness.git.namespace}")
     harness.log(f"the user confirms: {output.getvalue()}")
     await harness.wait_and_check(BEYOND_DELETION_DELAY)
