@@ -13,6 +13,8 @@ from tests.supply.scanner import Finding, random_looking, scan
 
 pytestmark = pytest.mark.field_case(87)
 ROOT = Path(__file__).parents[2]
+FROZEN = "tests/compat/frozen/data/"
+"""These files have the random passwords and keys that each release has generated in a simulated cluster."""
 
 
 def tracked_files() -> list[str]:
@@ -23,7 +25,9 @@ def tracked_files() -> list[str]:
 
 def findings(names: list[str]) -> Iterator[Finding]:
     for name in names:
-        yield from scan(name, (ROOT / name).read_text("utf-8", errors="replace"))
+        for finding in scan(name, (ROOT / name).read_text("utf-8", errors="replace")):
+            if not (name.startswith(FROZEN) and finding.shape == "secret by its name"):
+                yield finding
 
 
 @pytest.mark.sweep

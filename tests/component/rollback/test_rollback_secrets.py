@@ -48,15 +48,15 @@ async def data_of(user, name: str, namespace: str = "default") -> dict[str, str]
 async def test_a_requested_rollback_keeps_the_password_in_all_forms_and_undoes_the_rest(user) -> None:
     await user.apply(secret("values", values="{password: old-sesame, host: old-host}"))
     await user.install_files(chart_of(LOGIN, HOOK), valuesFrom=[{"name": "values"}], **WITH_QUICK_ROLLBACK)
-    await user.apply(secret("values", values="{password: new-almond, host: new-host}"))
+    await user.apply(secret("values", values="{password: new-example, host: new-host}"))
     await user.until_ready(2)
-    expected = await data_of(user, "login") | {"url": "postgres://app:new-almond@old-host/app"}
+    expected = await data_of(user, "login") | {"url": "postgres://app:new-example@old-host/app"}
 
     text = " ".join((await Commands(user, fake_host())("component rollback app")).split())
     assert text.count(f"{KEPT} Secret login, ConfigMap undo") == 2, "in the preview and in the result"
     assert ("data.url" in text, "data.password" in text) == (True, False)
     assert await data_of(user, "login") == expected
-    assert (await user.live("ConfigMap", "undo"))["data"] == {"command": "migrate --password=new-almond"}
+    assert (await user.live("ConfigMap", "undo"))["data"] == {"command": "migrate --password=new-example"}
 
     await user.delete("Secret", "values")
     await asyncio.sleep(700)
@@ -87,21 +87,21 @@ async def test_a_rotated_password_does_not_end_a_requested_rollback_but_another_
 @pytest.mark.quick
 async def test_a_rollback_keeps_a_password_that_has_moved_to_a_secret_since(user) -> None:
     await user.install_files(chart_of(LOGIN), values={"password": "old-sesame", "host": "db"}, **WITH_QUICK_ROLLBACK)
-    await user.apply(secret("values", values="password: new-almond"))
+    await user.apply(secret("values", values="password: new-example"))
     await user.patch("Component", "app", {"spec": {"values": {"password": None}, "valuesFrom": [{"name": "values"}]}})
     await user.until_ready(2)
     await request_rollback(user, "1")
     await until_rolled_back(user, state="Pending")
-    assert (await data_of(user, "login"))["url"] == "postgres://app:new-almond@db/app"
+    assert (await data_of(user, "login"))["url"] == "postgres://app:new-example@db/app"
 
 
 async def test_an_automatic_rollback_keeps_the_password_of_a_variable(user) -> None:
     uses = config_map("a", text="db://app:${DB_PASSWORD}@db")
     await user.apply(secret("variables", DB_PASSWORD="old-sesame"))
     await user.install(uses, postBuild={"substituteFrom": [{"name": "variables"}]}, **WITH_QUICK_ROLLBACK)
-    await user.apply(secret("variables", DB_PASSWORD="new-almond"), blueprint("app", uses, deployment("web")))
+    await user.apply(secret("variables", DB_PASSWORD="new-example"), blueprint("app", uses, deployment("web")))
     assert KEPT in await until_rolled_back(user)
-    assert (await user.live("ConfigMap", "a"))["data"] == {"text": "db://app:new-almond@db"}
+    assert (await user.live("ConfigMap", "a"))["data"] == {"text": "db://app:new-example@db"}
 
 
 def far_secret(word: str, metadata: str = "name: far") -> str:

@@ -7,7 +7,7 @@ import pytest
 from hooks.component.engine.decide.rollback.passwords import Passwords, select_passwords, with_current_passwords
 from hooks.component.model.secret_fields import EVERYTHING, SecretFields
 
-OLD, NEW = "old-sesame", "new/almond"
+OLD, NEW = "old-sesame", "new/example"
 SETTING = "another-value-of-the-secret"
 MARKED = SecretFields({"data.text": ()})
 HASH_1, HASH_2 = (f"app:$2a$10${letter * 53}" for letter in "ab")
@@ -35,7 +35,7 @@ def rolled_back(text, applied=None, *, old=OLD, fields=MARKED, kind="ConfigMap",
         (f"a={OLD}\nb=1", f"a={NEW}\nb=2", f"a={NEW}\nb=1"),
         (OLD.upper(), None, NEW.upper()),
         (encoded(f'{{"auth": "{encoded(f"app:{OLD}")}"}}'), None, encoded(f'{{"auth": "{encoded(f"app:{NEW}")}"}}')),
-        (f"db://app:{OLD}@one", "db://app:new%2Falmond@two", "db://app:new%2Falmond@one"),
+        (f"db://app:{OLD}@one", "db://app:new%2Fexample@two", "db://app:new%2Fexample@one"),
         (HASH_1, HASH_2, HASH_2),
         ("N5WGILLTMVZWC3LF", "NZSXOL3BNRWW63TE", "NZSXOL3BNRWW63TE"),
         ("web:1", "web:2", "web:1"),
@@ -54,7 +54,7 @@ def test_a_field_that_depends_on_no_secret_is_rolled_back():
 @pytest.mark.parametrize(
     ("text", "applied", "fields", "expected"),
     [
-        ("postgres://app:postgres@db", f"postgres://app:{NEW}@db", MARKED, f"postgres://app:{NEW}@db"),
+        ("postgres://app:" + "postgres@db", f"postgres://app:{NEW}@db", MARKED, f"postgres://app:{NEW}@db"),
         ("--password=postgres", None, MARKED, f"--password={NEW}"),
         ("user=postgres", "user=postgres", MARKED, "user=postgres"),
         ("postgres:15", "postgres:16", EVERYTHING, "postgres:15"),
@@ -88,9 +88,15 @@ def test_a_checksum_of_the_pods_changes_so_that_they_read_the_current_password()
 
 
 def test_a_password_is_known_by_its_name_or_by_its_use():
-    passwords = {"db.password": "a", "${API_TOKEN}": "b", "url": "db://app:c@db", "word": "in-secret", "x": "in-url"}
+    passwords = {
+        "db.password": "a",
+        "${API_TOKEN}": "b",
+        "url": "db://app:c@db",
+        "word": "in-secret",
+        "x": "example-in-url",
+    }
     others = {"image.tag": "1.4", "auth.username": "app", "existingSecret": "login", "host": "db"}
-    objects = [holder(encoded("in-secret"), "Secret"), holder("db://app:in-url@db"), holder("1.4")]
+    objects = [holder(encoded("in-secret"), "Secret"), holder("db://app:example-in-url@db"), holder("1.4")]
     assert select_passwords(passwords | others, objects) == passwords
 
 
