@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from hooks.component.model.names import ROLLBACK
+from hooks.component.model.names import OWNER_ID, ROLLBACK
 from tests.support.component.app import deployment
 from tests.support.component.git_team import child, folder, git_team
 from tests.support.component.rollbacks import claim
@@ -207,3 +207,14 @@ async def test_moved_data_is_pruned_without_a_question_under_the_policy_automati
     async with git_team(tmp_path, repository("left")) as team:
         await team.merge(repository("right"))
         assert (await team.commit(repository(""))).verbs["data"] == "delete"
+
+
+@pytest.mark.quick
+async def test_an_object_that_another_component_has_taken_and_given_up_is_owned_again(tmp_path):
+    """Both moves can happen between two passes of the first owner, whose record then never changes."""
+    async with git_team(tmp_path, repository("left")) as team:
+        owner = (await team.user.live("ConfigMap", "settings"))["metadata"]["labels"][OWNER_ID]
+        released = {"labels": {OWNER_ID: None}, "annotations": {OWNER_ID: "cluster/default/right"}}
+        await team.user.patch("ConfigMap", "settings", {"metadata": released})
+        await asyncio.sleep(15 * 60)
+        assert (await team.user.live("ConfigMap", "settings"))["metadata"].get("labels") == {OWNER_ID: owner}

@@ -92,6 +92,11 @@ def is_foreign(live: Raw, owner: OwnerId) -> bool:
     return has_owner(live) and not is_owned_by(live, owner)
 
 
+def is_released_by_other(live: Raw, owner: OwnerId) -> bool:
+    """Says whether another Component has given the object up. That removes the label, and leaves the annotation."""
+    return not has_owner(live) and _owner_value(live, "annotations") not in (None, owner.text)
+
+
 def is_of_other_cluster(live: Raw, owner: OwnerId) -> bool:
     """Says whether the object belongs to the Component of the same name in another cluster, as after a restore."""
     return is_foreign(live, owner) and owner_of(live).partition("/")[2] == owner.text.partition("/")[2]

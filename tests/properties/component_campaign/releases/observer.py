@@ -19,6 +19,8 @@ class ReleaseObserver:
         """The user has confirmed an upgrade that changes the length of the users' passwords."""
         self.confirmed_services = False
         """The user has confirmed an upgrade that gives the passwords of the services other places."""
+        self.reverts_services = False
+        """The upgrade gives the passwords of the services places that they had before, so their values may return."""
         self._passwords: dict[str, str] = {}
         self._accounts: dict[str, str] = {}
         """The first account of each password that has ever existed."""
@@ -55,7 +57,8 @@ class ReleaseObserver:
     def _check_passwords(self, passwords: dict[str, str]) -> None:
         for account, password in passwords.items():
             may_change = self.confirmed_length if account in USERS else self.confirmed_services
-            if self._passwords.get(account, password) != password and not may_change:
+            returns = self.reverts_services and account not in USERS and self._accounts.get(password) == account
+            if self._passwords.get(account, password) != password and not (may_change or returns):
                 self.problems.append(f"the password of {account} has changed")
             self._passwords[account] = password
             if (first := self._accounts.setdefault(password, account)) != account:

@@ -16,6 +16,7 @@ from tests.properties.component_campaign.releases.source import (
     draw_version,
     edit,
     may_ask,
+    read_passwords,
     rearranges_services,
 )
 from tests.properties.component_campaign.system import COMPONENTS_TABLE, check_reapply
@@ -36,6 +37,7 @@ class ReleaseUser:
         """The last version that has become Ready."""
         self._published = self._running
         self._lengths = {self._running.length}
+        self._layouts = {self._running.layout}
 
     def enter(self, cluster: ComponentSystem, arm_faults: Callable[[], None]) -> None:
         """Begins to work in an empty cluster. `arm_faults` is called before each step, so that faults accompany it."""
@@ -112,6 +114,7 @@ class ReleaseUser:
     async def _upgrade(self, version: Version) -> None:
         """If the operator asks, the user confirms the edit or reverts it."""
         before = self._published  # if it was blocked, its pre hook may have used the password of its further user
+        self.observer.reverts_services = version.layout in self._layouts and rearranges_services(self._running, version)
         await self._publish(version)
         await self._expect(lambda: self._is_ready() or self._question(), "the upgrade ends or asks")
         if question := self._question():
@@ -145,8 +148,14 @@ class ReleaseUser:
         await self._expect_blocked()
 
     def _contents(self, keys: list[tuple[str, str]]) -> list[Object | None]:
-        found = (self.observer.objects.get(key, {}) for key in keys)
-        return [live.get("data") or live.get("spec") for live in found]
+        return [self._content(self.observer.objects.get(key, {})) for key in keys]
+
+    def _content(self, live: Object) -> Object | None:
+        """A restored Secret keeps the keys that later versions drop, because kubectl has written them."""
+        if live.get("kind") != "Secret":
+            return live.get("data") or live.get("spec")
+        accounts = {*self._running.services, *self._running.users}
+        return {account: word for account, word in read_passwords(live).items() if account in accounts}
 
     def _component(self) -> Object:
         return self._cluster.api._store.get(COMPONENTS_TABLE, ("default", "app")) or {}
@@ -184,8 +193,9 @@ class ReleaseUser:
         await self._expect(is_applied, "the Component becomes Ready")
         self._running = version
         self._lengths.add(version.length)
+        self._layouts.add(version.layout)
         observer.forget_removed_accounts()
-        observer.confirmed_length = observer.confirmed_services = False
+        observer.confirmed_length = observer.confirmed_services = observer.reverts_services = False
 
     async def _expect(self, condition: Callable[[], object], expected: str) -> None:
         """Waits for a condition. A problem that the observer has found ends the seed."""

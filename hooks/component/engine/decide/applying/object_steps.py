@@ -61,6 +61,7 @@ from hooks.component.engine.observe.ownership import (
     is_foreign,
     is_of_other_cluster,
     is_owned_by,
+    is_released_by_other,
     refuses_adoption,
     reported_message,
 )
@@ -256,6 +257,8 @@ class ObjectPlanner(PlanBuilder):
     def _is_in_sync(self, dependent: Dependent, item: Item, live: Raw) -> bool:
         """Says whether the object has the wanted manifest, and whether it is not yet time to apply it again."""
         if applied_digest(live) != dependent.digest or has_new_config(dependent, live):
+            return False
+        if is_released_by_other(live, self._snapshot.owner):
             return False
         # The reply of the pass that wrote the object was lost, or the record comes from a backup.
         if item.lastAppliedAt is None or is_of_other_cluster(live, self._snapshot.owner):
