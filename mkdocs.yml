@@ -124,8 +124,7 @@ nav:
       - operate/monitor.md
       - operate/restore-cloud.md
       - operate/restore-components.md
-      - operate/teams-cloud.md
-      - operate/teams-components.md
+      - operate/teams.md
       - operate/vault.md
       - operate/rotate.md
       - operate/sizing.md
@@ -133,7 +132,6 @@ nav:
       - Reference:
           - reference/installation.md
           - reference/upgrade-notes.md
-          - reference/strict.md
           - reference/notifications.md
           - reference/security.md
           - Aruba Cloud operator:

@@ -104,8 +104,8 @@ def test_every_admission_policy_has_a_row() -> None:
     assert first_cells(read_section("reference/installation.md", "Admission policies")) == set(values["admission"])
 
 
-def test_the_page_of_the_strict_installation_names_every_value() -> None:
-    section = read_section("reference/strict.md", "What it sets")
+def test_the_page_on_teams_names_every_strict_value() -> None:
+    section = read_section("operate/teams.md", "Restrict the Component operator")
     for path in REPO_ROOT.glob("helm/*/values-strict.yaml"):
         names = [f"{block}.{key}" for block, values in yaml.safe_load(path.read_text()).items() for key in values]
         assert [name for name in names if f"`{name}" not in section] == []

@@ -103,7 +103,7 @@ def test_punctuation_stop_words_and_endings_do_not_count(text, same_as):
         ("suspend reconciliation", "apps/drift.md"),
         ("dry run", "operate/pipelines.md"),
         ("migrate from Flux", "apps/from-flux.md"),
-        ("multi-tenancy", "operate/teams-components.md"),
+        ("multi-tenancy", "operate/teams.md"),
     ],
 )
 def test_a_heading_has_the_words_that_users_type(query, page):

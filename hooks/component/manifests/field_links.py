@@ -26,7 +26,7 @@ SPEC_GUIDES = {
     "spec.runTests": "../../apps/charts.md#tests",
     "spec.skipCrds": "../../apps/charts.md#crds",
     "spec.dependencies": "../../apps/order.md#dependencies-dependson-in-flux",
-    "spec.serviceAccountName": "../../operate/teams-components.md",
+    "spec.serviceAccountName": "../../operate/teams.md#let-a-team-deploy",
     "spec.kubeConfig": "../../apps/other-cluster.md",
     "spec.adoptionPolicy": "../../apps/drift.md#existing-objects",
     "spec.updatePolicy": "../../apps/drift.md#how-objects-are-updated",

@@ -13,17 +13,17 @@ from tests.manifests.chart.rendering import HOOKS_NAME, INSTALLATIONS, merged, n
 from tests.support.pages import steps
 from tools.charts import CHART, REPO_ROOT
 
-GUIDES = [f"docs/operate/{name}.md" for name in ("install-with-helm", "vault", "teams-cloud", "rotate", "uninstall")]
+GUIDES = [f"docs/operate/{name}.md" for name in ("install-with-helm", "vault", "rotate", "uninstall")]
 GUIDES_TEXT = "".join((REPO_ROOT / guide).read_text() for guide in GUIDES)
 VALUES_FILES = {
     step.file: yaml.safe_load(step.text)
-    for guide in GUIDES[:4]  # the guides with files of values
+    for guide in GUIDES[:3]  # the guides with files of values
     for step in steps(guide)
     if "kind:" not in step.text and step.file
 }
 
 
-@pytest.mark.parametrize("file", ["aruba-values.yaml", "vault.yaml", "tls.yaml", "teams.yaml"])
+@pytest.mark.parametrize("file", ["aruba-values.yaml", "vault.yaml", "tls.yaml"])
 @pytest.mark.sweep
 def test_the_values_of_the_page_render(file):
     values = merged(VALUES_FILES["aruba-values.yaml"], VALUES_FILES[file])
