@@ -308,8 +308,6 @@ spec:
               value: "67108864"
             - name: COMPONENT_CROSS_NAMESPACE_DEPENDENCIES
               value: "true"
-            - name: COMPONENT_CROSS_NAMESPACE_SOURCES
-              value: "true"
             - name: COMPONENT_DEFAULT_SERVICE_ACCOUNT
               value: "deployer"
             - name: COMPONENT_EVENTS
@@ -328,8 +326,6 @@ spec:
               value: "10"
             - name: COMPONENT_RENDER_WORKERS
               value: "2"
-            - name: COMPONENT_SHARED_SOURCES
-              value: "false"
           ports:
             - {name: hooks, containerPort: 8080, protocol: TCP}
             - {name: metrics, containerPort: 8081, protocol: TCP}

@@ -123,7 +123,7 @@ config:
           # key of the CA in its ConfigMap or Secret
           key: "ca.crt"
 
-# all other [settings](../../docs/reference/settings.md) by key, such as `tenant-policy: namespace`
+# all other [settings](../../docs/reference/settings.md) by key, such as `drift-policy: report`
 settings: {}
 
 hookAuth:
@@ -300,11 +300,9 @@ rbac:
   # create the ClusterRoles for the operator and for Metacontroller, and bind the operator's ClusterRole to its
   # ServiceAccount
   create: true
-  # add the kinds to the cluster's default roles `view`, `edit` and `admin`
+  # add the kinds to the cluster's default role `view`, and create the ClusterRole `aruba-cloud-operator-edit`,
+  # which users need to write them
   aggregate: true
-  # if false, the kinds are added only to the role `view`. Users then need a binding to the ClusterRole `aruba-
-  # cloud-operator-edit` to write them
-  aggregateToEdit: true
   # Secrets that the operator may read for `userDataFrom`, by Namespace, such as `shop: [web-init]`
   userDataSecrets: {}
 
@@ -368,6 +366,3 @@ admission:
     # the API server prevents the operator from writing Secrets other than connection Secrets; applies only if
     # additional kinds are enabled
     enabled: true
-  tenants:
-    # the API server rejects tenants that the Namespace's annotation `arubacloud.com/tenants` does not list
-    enabled: false

@@ -1,11 +1,8 @@
-# The values of `aruba-hooks install --strict`: nothing is trusted across Namespaces until the owner of the target
-# consents. See docs/reference/strict.md.
+# The values of `aruba-hooks install --strict`: teams may write Components, which run as a ServiceAccount of their own
+# Namespace. See docs/operate/teams.md.
 options:
   defaultServiceAccount: deployer
-  crossNamespaceSources: false
-  sharedSources: true
   crossNamespaceDependencies: false
-  httpSources: [none]
   remoteClusters: false
   artifactServers:
     - http://source-controller.flux-system.svc.cluster.local.

@@ -62,14 +62,9 @@ options:
   eventsAddress: ""
   # allow dependencies on Components in other Namespaces
   crossNamespaceDependencies: true
-  # allow sources in other Namespaces
-  crossNamespaceSources: true
   # URLs that an `httpRepository` and its redirects may point to: `[any]`, `[none]`, or a list of URLs. Each URL
-  # also allows its subpaths
+  # also allows its subpaths. With `[any]`, only cluster administrators can write such a Component
   httpSources: ["any"]
-  # if `crossNamespaceSources` is false, still allow a Flux source in another Namespace whose annotation `allow-
-  # references-from` lists the Component's Namespace
-  sharedSources: false
   # servers from which the operator may download the artifacts of Flux sources: `[any]`, `[none]`, or the URLs
   # of Flux's source controller
   artifactServers: ["any"]
@@ -268,7 +263,7 @@ rbac:
   # `options.defaultServiceAccount`. If empty, the operator has all permissions in the cluster
   namespaces: []
   # add Components and Blueprints to the default roles `view`, `edit` and `admin`, and let all users read the
-  # cluster's ID and the settings that a preview needs; requires `options.defaultServiceAccount`
+  # cluster's ID and the settings that a preview needs
   aggregate: false
 
 networkPolicy:

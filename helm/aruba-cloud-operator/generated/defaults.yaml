@@ -651,11 +651,6 @@ items:
     always: true
   - section:
       - rbac
-    name: aggregateToEdit
-    default: true
-    always: true
-  - section:
-      - rbac
     name: userDataSecrets
     default: {}
     always: true
@@ -760,10 +755,4 @@ items:
       - connectionSecrets
     name: enabled
     default: true
-    always: true
-  - section:
-      - admission
-      - tenants
-    name: enabled
-    default: false
     always: true

@@ -112,38 +112,38 @@ role-secret: {{ $auth.multi.vault.roleSecret | quote }}
 {{- end }}
 {{- end }}
 
-{{/*
-Sets the default of settings.tenant-policy. With one API key, a tenant is only a label, and most objects have none.
-Releases and copies of values-strict.yaml from before config.separateTenants are recognised by their other values.
-*/}}
-{{- define "aruba.defaultTenantPolicy" -}}
-{{- $config := .Values.config -}}
-{{- $settings := .Values.settings | default dict -}}
-{{- $isStrict := and
-      (eq (toString (get $settings "reference-policy")) "granted")
-      (has (get $settings "adoption-scope") (list "namespace" "none"))
-      (eq (toString (get $settings "database-consent")) "true")
-      (eq (toString (get $settings "blocked-prune-policy")) "confirm")
-      (not (and .Values.rbac.aggregate .Values.rbac.aggregateToEdit)) -}}
-{{- $separates := hasKey $config "separateTenants" | ternary $config.separateTenants $isStrict -}}
-{{- if and $separates (eq $config.auth.mode "multi") (not $config.existingConfigMap) -}}
-{{- $_ := set .Values "settings" (merge (deepCopy $settings) (dict "tenant-policy" "namespace")) -}}
-{{- end -}}
-{{- end }}
-
 {{/* The values that can restrict users, each with its default. The CRD of Project records them. */}}
 {{- define "aruba.unrestricted" -}}
-config:
-  separateTenants: false
 settings:
-  tenant-policy: any
-  reference-policy: any
-  adoption-scope: any
-  database-consent: false
   confirm-deletion: false
 rbac:
   aggregate: true
-  aggregateToEdit: true
-admission:
-  tenants: {enabled: false}
+{{- end }}
+
+{{/* The restrictions that the access policies have replaced, each with the value that restricts nothing. */}}
+{{- define "aruba.removed" -}}
+settings.tenant-policy: any
+settings.reference-policy: any
+settings.adoption-scope: any
+settings.database-consent: false
+config.separateTenants: false
+admission.tenants.enabled: false
+{{- end }}
+
+{{/* The objects that an operator without access policies holds back. `install` also finds those without a status. */}}
+{{- define "aruba.heldBack" -}}
+{{- $held := list -}}
+{{- range $served := .Capabilities.APIVersions -}}
+{{- if hasPrefix "arubacloud.com/v1alpha1/" $served -}}
+{{- range $item := (lookup (dir $served) (base $served) "" "").items -}}
+{{- $isLeaving := and $item.metadata.deletionTimestamp (eq (dig "annotations" "arubacloud.com/delete-policy" "" $item.metadata) "orphan") -}}
+{{- range dig "status" "conditions" list $item -}}
+{{- if and (not $isLeaving) (has .reason (list "TenantNotAllowed" "ReferenceNotPermitted" "AdoptionNotAllowed")) -}}
+{{- $held = append $held (printf "%s %s/%s" (base $served) $item.metadata.namespace $item.metadata.name) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- toJson (uniq $held) -}}
 {{- end }}

@@ -6,6 +6,7 @@
       (include "aruba.wrongCredentials" . | fromJsonArray)
       (include "aruba.wrongVault" . | fromJsonArray)
       (include "aruba.wrongPlaces" . | fromJsonArray)
+      (include "aruba.wrongUpgrade" (list . "arubacloud.com") | fromJsonArray)
       (include "aruba.wrongGroups" . | fromJsonArray)
       (include "aruba.wrongUpstream" . | fromJsonArray) -}}
 {{- if $wrong -}}

@@ -211,54 +211,6 @@ spec:
   policyName: confirm-deletion.{{ $kinds.group }}
   validationActions: [Warn]
 {{- end }}
-{{- if .Values.admission.tenants.enabled }}
----
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicy
-metadata:
-  name: tenants.{{ $kinds.group }}
-  labels:
-    {{- include "aruba.labels" . | nindent 4 }}
-spec:
-  failurePolicy: Fail
-  matchConstraints:
-    resourceRules:
-      - apiGroups: [{{ $kinds.group }}]
-        apiVersions: ["*"]
-        operations: [CREATE, UPDATE]
-        resources:
-          {{- toYaml $kinds.plurals | nindent 10 }}
-  matchConditions:
-    # Checks only new or changed tenants, so that users can still change and delete existing objects.
-    - name: newly-said
-      expression: >-
-        has(object.spec) && has(object.spec.tenant) && object.spec.tenant != '' &&
-        (oldObject == null || !has(oldObject.spec) || !has(oldObject.spec.tenant) ||
-        oldObject.spec.tenant != object.spec.tenant)
-  variables:
-    - name: key
-      expression: "'{{ $kinds.group }}/tenants'"
-    - name: listed
-      expression: >-
-        has(namespaceObject.metadata.annotations) && variables.key in namespaceObject.metadata.annotations
-        ? namespaceObject.metadata.annotations[variables.key].split(',').map(part, part.trim()) : []
-  validations:
-    - expression: "object.spec.tenant in variables.listed"
-      reason: Forbidden
-      messageExpression: >-
-        "tenant '" + object.spec.tenant + "' is not allowed in Namespace " + request.namespace +
-        ": a cluster administrator must add it to the annotation " + variables.key + " of the Namespace"
----
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicyBinding
-metadata:
-  name: tenants.{{ $kinds.group }}
-  labels:
-    {{- include "aruba.labels" . | nindent 4 }}
-spec:
-  policyName: tenants.{{ $kinds.group }}
-  validationActions: [Deny]
-{{- end }}
 {{- if .Values.admission.names.enabled }}
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -1,5 +1,4 @@
 {{- include "aruba.defaults" . -}}
-{{- include "aruba.defaultTenantPolicy" . -}}
 {{- if not .Values.config.existingConfigMap }}
 {{- $vault := .Values.config.auth.multi.vault }}
 {{- $once := include "aruba.atStart" . | fromJsonArray }}
@@ -38,7 +37,7 @@ data:
   vault-ca-file: /etc/aruba/vault-ca/ca.crt
   {{- end }}
   {{- end }}
-  {{- range $key, $said := omit .Values.settings "blocked-prune-policy" }}
+  {{- range $key, $said := omit .Values.settings "blocked-prune-policy" "tenant-policy" "reference-policy" "database-consent" "adoption-scope" }}
   {{- if and (not (has $key $once)) (include "aruba.text" $said) }}
   {{ $key }}: {{ include "aruba.text" $said | quote }}
   {{- end }}

@@ -1,5 +1,4 @@
 {{- include "aruba.defaults" . -}}
-{{- include "aruba.defaultTenantPolicy" . -}}
 {{- /* The CRDs are templates because Helm never upgrades the folder crds/. `helm uninstall` keeps them. */}}
 {{- if .Values.crds.enabled }}
 {{- if .Release.IsInstall }}{{ include "aruba.checkRestrictions" (list . "projects.arubacloud.com") }}{{ end }}

@@ -101,20 +101,10 @@ items:
     always: true
   - section:
       - options
-    name: crossNamespaceSources
-    default: true
-    always: true
-  - section:
-      - options
     name: httpSources
     default:
       - any
     always: false
-  - section:
-      - options
-    name: sharedSources
-    default: false
-    always: true
   - section:
       - options
     name: artifactServers

@@ -32,7 +32,7 @@ defaultsVersion. A template cannot tell that default from a user's value, so it 
   value: {{ .Values.hookAuth.mode | default "required" }}
 - name: COMPONENT_NAMESPACE
   value: {{ include "component.keyNamespace" . | quote }}
-{{- $options := omit .Values.options "namespace" }}
+{{- $options := omit .Values.options "namespace" "crossNamespaceSources" "sharedSources" }}
 {{- if include "component.ignoresPrune" . }}{{ $options = omit $options "prune" }}{{ end }}
 {{- range $name, $value := $options }}
 {{- with ternary (join "," $value) (include "component.text" $value) (kindIs "slice" $value) }}
@@ -107,18 +107,14 @@ defaultsVersion. A template cannot tell that default from a user's value, so it 
 {{- else if hasSuffix "/sap/component-operator" .Values.image.repository -}}
 {{- $wrong = append $wrong "image.repository is the image of SAP's operator, which this chart cannot run: build one with `make image OPERATOR=component` and set image.repository to it (docs/operate/install.md)" -}}
 {{- end -}}
-{{- if not .Values.options.defaultServiceAccount -}}
-{{- if .Values.rbac.namespaces -}}
+{{- if and .Values.rbac.namespaces (not .Values.options.defaultServiceAccount) -}}
 {{- $wrong = append $wrong "rbac.namespaces is set without options.defaultServiceAccount, so a Component without spec.serviceAccountName could read the Secrets of all these Namespaces: set options.defaultServiceAccount, for example to deployer" -}}
-{{- end -}}
-{{- if .Values.rbac.aggregate -}}
-{{- $wrong = append $wrong "rbac.aggregate is set without options.defaultServiceAccount, so anyone with the edit role in a Namespace would get the operator's permissions: set options.defaultServiceAccount, for example to deployer" -}}
-{{- end -}}
 {{- end -}}
 {{- if and .Values.rbac.namespaces (not .Values.rbac.create) -}}
 {{- $wrong = append $wrong "rbac.namespaces has no effect with rbac.create: false: remove one of the two" -}}
 {{- end -}}
 {{- $wrong = concat $wrong (include "component.wrongNamespaces" . | fromJsonArray) -}}
+{{- $wrong = concat $wrong (include "component.wrongUpgrade" (list . "core.cs.sap.com") | fromJsonArray) -}}
 {{- if and .Values.rbac.create (eq (include "component.account" .) "default") -}}
 {{- $wrong = append $wrong "serviceAccount.name is missing or default, so every Pod in the Namespace would get the operator's permissions: specify a ServiceAccount that only the operator uses" -}}
 {{- end -}}
@@ -155,8 +151,6 @@ It checks those that the CRD has recorded: a parent chart may create a new one, 
 options:
   defaultServiceAccount: ""
   prune: automatic
-  crossNamespaceSources: true
-  sharedSources: false
   crossNamespaceDependencies: true
   httpSources: [any]
   artifactServers: [any]
@@ -164,4 +158,33 @@ options:
 rbac:
   namespaces: []
   aggregate: false
+{{- end }}
+
+{{/* The restriction that the access policy has replaced, with the value that restricts nothing. */}}
+{{- define "component.removed" -}}
+options.crossNamespaceSources: true
+{{- end }}
+
+{{/* The Components that an operator without the access policy holds back, because their source is not shared. */}}
+{{- define "component.heldBack" -}}
+{{- $held := list -}}
+{{- $crd := lookup "apiextensions.k8s.io/v1" "CustomResourceDefinition" "" "components.core.cs.sap.com" -}}
+{{- $options := dig "metadata" "annotations" "arubacloud.com/restrictions" "{}" $crd | fromJson | dig "options" dict -}}
+{{- if eq (toString $options.crossNamespaceSources) "false" -}}
+{{- range $item := (lookup "core.cs.sap.com/v1alpha1" "Component" "" "").items -}}
+{{- range $field, $ref := $item.spec.sourceRef -}}
+{{- $users := list $ref.namespace -}}
+{{- range $served := $.Capabilities.APIVersions -}}
+{{- if and $ref.namespace $options.sharedSources (hasPrefix "source.toolkit.fluxcd.io/" $served) (eq (lower $field) (print "flux" (base $served) | lower)) -}}
+{{- $source := lookup (dir $served) (base $served) $ref.namespace $ref.name -}}
+{{- $users = dig "metadata" "annotations" "component-operator.cs.sap.com/allow-references-from" "" $source | nospace | splitList "," | concat $users -}}
+{{- end -}}
+{{- end -}}
+{{- if and $ref.namespace (not (or (has $item.metadata.namespace $users) (has "*" $users))) -}}
+{{- $held = append $held (printf "Component %s/%s" $item.metadata.namespace $item.metadata.name) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- toJson $held -}}
 {{- end }}

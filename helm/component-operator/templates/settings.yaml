@@ -5,7 +5,7 @@ cannot read the operator's Deployment, so this ClusterRole has those settings, a
 from a Secret or ConfigMap is null, which means unknown.
 */}}
 {{- if .Values.rbac.aggregate }}
-{{- $public := list "MODE" "DEFAULT_SERVICE_ACCOUNT" "PRUNE" "REMOTE_CLUSTERS" "CROSS_NAMESPACE_DEPENDENCIES" "CROSS_NAMESPACE_SOURCES" "SHARED_SOURCES" "HTTP_SOURCES" "ARTIFACT_SERVERS" "NAMESPACE" }}
+{{- $public := list "MODE" "DEFAULT_SERVICE_ACCOUNT" "PRUNE" "REMOTE_CLUSTERS" "CROSS_NAMESPACE_DEPENDENCIES" "HTTP_SOURCES" "ARTIFACT_SERVERS" "NAMESPACE" }}
 {{- $settings := dict }}
 {{- range concat (include "component.env" . | fromYamlArray) (.Values.controller.extraEnv | default list) }}
 {{- if and (hasPrefix "COMPONENT_" .name) (has (trimPrefix "COMPONENT_" .name) $public) }}

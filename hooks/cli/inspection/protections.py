@@ -7,11 +7,9 @@ from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
 from hooks.aruba.engine.observe.deletion.dependents import CONFIRMATION_REQUIRED
-from hooks.aruba.engine.read.tenancy import ADOPTION_NOT_ALLOWED, NOT_ALLOWED, NOT_PERMITTED
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import ALLOW_DELETE, DELETE_POLICY, PROTECTION
-from hooks.cli.connection.cluster import ApiClient
-from hooks.cli.inspection.teams import TEAM_OPTIONS, TeamOption
+from hooks.cli.connection.cluster import ApiClient, meta
 from hooks.cli.installation.operators import OperatorChart
 from hooks.cli.objects.object_client import require
 from hooks.cli.objects.views import ObjectView, parse_cloud_object, parse_component
@@ -57,6 +55,15 @@ class Protection(NamedTuple):
         if text in self.levels:
             return self.levels.index(text)
         return len(self.levels) if text else 0
+
+
+class TeamOption(NamedTuple):
+    """A switch below `options` of the Component chart that `--strict` and `--restrict-to` turn off."""
+
+    name: str
+    feature: str
+    """What a Component may do while the option is on."""
+    is_used_by: Callable[[Raw], bool]
 
 
 class DroppedProtection(NamedTuple):
@@ -119,10 +126,6 @@ def _is_protected_by_default(obj: ObjectView, _change: ValuePair) -> bool:
     return obj.deleting and not obj.deletion_sent and PROTECTION not in obj.annotations
 
 
-def _has_reason(reason: str) -> Callable[[ObjectView, ValuePair], bool]:
-    return lambda obj, _change: obj.reason == reason
-
-
 def _would_stop_asking(obj: ObjectView, change: ValuePair) -> bool:
     component = read_component(obj.raw)
     if not isinstance(component, Component):
@@ -165,25 +168,32 @@ def _uses_other_server(obj: ObjectView, change: ValuePair) -> bool:
     return bool(url) and not is_allowed(url, tuple(allowed))
 
 
+def _uses_url(obj: ObjectView, _change: ValuePair) -> bool:
+    return bool(dig(obj.raw, "spec", "sourceRef", "httpRepository"))
+
+
+def _depends_on_other_namespace(component: Raw) -> bool:
+    namespaces = {item.get("namespace") for item in dig(component, "spec", "dependencies") or ()}
+    return bool(namespaces - {None, "", meta(component).get("namespace")})
+
+
 def _as_protection(option: TeamOption) -> Protection:
-    levels = ("any",) if isinstance(option.closed, list) else ("true",)
-    return Protection("options", option.name, levels, lambda obj, _change: option.is_used_by(obj.raw))
+    return Protection("options", option.name, ("true",), lambda obj, _change: option.is_used_by(obj.raw))
 
 
+TEAM_OPTIONS = (
+    TeamOption("crossNamespaceDependencies", "depend on Components in other Namespaces", _depends_on_other_namespace),
+    TeamOption("remoteClusters", "connect to other clusters", lambda item: bool(dig(item, "spec", "kubeConfig"))),
+)
 _OF_CLOUD = (
     Protection("settings", "confirm-deletion", ("false",), _has_unconfirmed_data, guards_data=True),
     Protection("settings", "deletion-protection", ("false",), _is_protected_by_default, guards_data=True),
-    Protection("settings", "reference-policy", ("any", "same-tenant"), _has_reason(NOT_PERMITTED)),
-    Protection("settings", "database-consent", ("false",), _has_reason(NOT_PERMITTED)),
-    Protection("settings", "adoption-scope", ("any", "namespace"), _has_reason(ADOPTION_NOT_ALLOWED)),
-    Protection("settings", "tenant-policy", ("any",), _has_reason(NOT_ALLOWED)),
-    Protection("config", "separateTenants", ("false",), _has_reason(NOT_ALLOWED)),
-    Protection("rbac", "aggregateToEdit", ("true",)),
 )
 _OF_COMPONENTS = (
     Protection("options", "prune", ("automatic", "", "confirm-data"), _would_stop_asking, guards_data=True),
     Protection("options", "defaultServiceAccount", ("",), _lacks_own_identity),
     Protection("options", "artifactServers", ("any",), _uses_other_server),
+    Protection("options", "httpSources", ("any",), _uses_url),
     *map(_as_protection, TEAM_OPTIONS),
     Protection("rbac", "namespaces", ("",), _is_in_unlisted_namespace),
 )

@@ -21,18 +21,6 @@ ADD_QUOTA = Remedy(
     "To add one in {namespace}",
     "kubectl create quota components -n {namespace} --hard={resource}=200",
 )
-TRY_STRICT = Remedy(
-    "try-strict",
-    "`doctor` finds that everybody with the role `edit` can create cloud objects, and can therefore use the API key.",
-    "To see what a strict installation would change",
-    "aruba-hooks install --strict --dry-run",
-)
-RESTRICT = Remedy(
-    "restrict-components",
-    "`doctor` finds that Components are not restricted to their own Namespaces.",
-    "To allow Components only in {namespaces}, with no permissions outside their Namespace",
-    "aruba-hooks install --operator component {flags}",
-)
 ADMIT_TO_FLUX = Remedy(
     "admit-operator-to-flux",
     "`doctor` finds that Flux's NetworkPolicies prevent the operator from downloading sources.",

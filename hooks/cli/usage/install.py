@@ -7,7 +7,7 @@ from hooks.cli.usage.options import BOTH, OPERATORS, add_kubeconfig, add_value_o
 from hooks.common.times import parse_duration
 
 EXAMPLES = """
-%(prog)s --registry registry.example/team --strict --confirm-deletion --restrict-to default
+%(prog)s --registry registry.example/team
 %(prog)s --strict --dry-run
 %(prog)s --image-tag build-2
 %(prog)s --operator component --restrict-to shop --restrict-to blog
@@ -29,9 +29,8 @@ def add_arguments(parser: ArgumentParser) -> None:
     )
     parser.add_argument("--registry", type=_parse_registry, default="", help=help_text)
     help_text = (
-        "make the installation safe for several teams. Using anything in another Namespace needs the consent "
-        "of its owner, the role `edit` cannot write cloud objects, and Components prune data only after a "
-        "confirmation. Upgrades keep this option"
+        "let the roles `edit` and `admin` write Components, which run as the ServiceAccount deployer by default, and "
+        "cannot use other clusters or depend on other Namespaces. Upgrades keep this option"
     )
     parser.add_argument("--strict", action="store_true", help=help_text)
     help_text = (
@@ -56,8 +55,8 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("--force-conflicts", action="store_true", help=help_text)
     instead = parser.add_mutually_exclusive_group()
     help_text = (
-        "only run the checks, show which images and protections would change, and list all existing objects that "
-        "--strict or --restrict-to would stop from working"
+        "only run the checks, show which images, protections and permissions would change, and list all existing "
+        "objects that prevent the change"
     )
     instead.add_argument("--dry-run", action="store_true", help=help_text)
     help_text = "print the manifests for a GitOps tool, and do not contact a cluster; Secrets are left out"

@@ -18,6 +18,7 @@ from hooks.manifests.chart_values import (
     name_value,
     one_of,
     pod_values,
+    removed_flag,
 )
 from hooks.manifests.chart_values_files import ChartValue
 from hooks.manifests.metacontroller import METACONTROLLER_VALUES
@@ -69,19 +70,12 @@ OPTIONS = (
     ),
     _option("events_address", _ADDRESS, "URL of the Flux notification controller; if empty, nothing is sent"),
     _option("cross_namespace_dependencies", BOOLEAN, "allow dependencies on Components in other Namespaces"),
-    _option("cross_namespace_sources", BOOLEAN, "allow sources in other Namespaces"),
     ChartValue(
         "options.httpSources",
         list(Settings().http_sources),
         _HTTP_SOURCES,
         "URLs that an `httpRepository` and its redirects may point to: `[any]`, `[none]`, or a list of URLs. "
-        "Each URL also allows its subpaths",
-    ),
-    _option(
-        "shared_sources",
-        BOOLEAN,
-        "if `crossNamespaceSources` is false, still allow a Flux source in another Namespace whose annotation "
-        "`allow-references-from` lists the Component's Namespace",
+        "Each URL also allows its subpaths. With `[any]`, only cluster administrators can write such a Component",
     ),
     ChartValue(
         "options.artifactServers",
@@ -123,7 +117,7 @@ VALUES = (
         "rbac.aggregate",
         False,
         "add Components and Blueprints to the default roles `view`, `edit` and `admin`, and let all users read the "
-        "cluster's ID and the settings that a preview needs; requires `options.defaultServiceAccount`",
+        "cluster's ID and the settings that a preview needs",
     ),
     *NETWORK_VALUES,
     flag_value("uninstallCheck.enabled", True, "block `helm uninstall` while objects have the operator's finalizer"),
@@ -135,4 +129,5 @@ VALUES = (
         "do not set this. If it is missing, `helm upgrade --reuse-values` has kept the defaults of an earlier chart, "
         "and the chart then ignores `options.prune: automatic`",
     ),
+    *map(removed_flag, ("options.crossNamespaceSources", "options.sharedSources")),
 )

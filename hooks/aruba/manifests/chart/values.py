@@ -20,6 +20,7 @@ from hooks.manifests.chart_values import (
     name_value,
     one_of,
     pod_values,
+    removed_flag,
     text_value,
 )
 from hooks.manifests.chart_values_files import ChartValue
@@ -49,14 +50,6 @@ _CONFIG = (
         "config.existingSecret",
         "existing Secret with `client-id` and `client-secret`, or `role-id` and `role-secret`; safer than credentials "
         "in the values",
-    ),
-    ChartValue(
-        "config.separateTenants",
-        None,
-        {"type": "boolean"},
-        "with Vault, make `namespace` the default of the setting `tenant-policy`. If it is not set, it is true in an "
-        "installation that has all other [strict values](../../docs/reference/strict.md)",
-        in_values_file=False,
     ),
     ChartValue("config.gateway", _DEFAULTS.api_gateway, URL, "setting `api-gateway`: base URL of the Aruba Cloud API"),
     ChartValue(
@@ -112,18 +105,17 @@ _CONFIG = (
             "additionalProperties": False,
             "properties": {key: {"type": ["string", "number", "boolean"], **more} for key, more in SETTINGS.items()},
         },
-        "all other [settings](../../docs/reference/settings.md) by key, such as `tenant-policy: namespace`",
+        "all other [settings](../../docs/reference/settings.md) by key, such as `drift-policy: report`",
     ),
 )
 
 _CLUSTER_INTEGRATION = (
     *ACCOUNT_VALUES,
-    flag_value("rbac.aggregate", True, "add the kinds to the cluster's default roles `view`, `edit` and `admin`"),
     flag_value(
-        "rbac.aggregateToEdit",
+        "rbac.aggregate",
         True,
-        "if false, the kinds are added only to the role `view`. Users then need a binding to the ClusterRole "
-        "`aruba-cloud-operator-edit` to write them",
+        "add the kinds to the cluster's default role `view`, and create the ClusterRole `aruba-cloud-operator-edit`, "
+        "which users need to write them",
     ),
     ChartValue(
         "rbac.userDataSecrets",
@@ -172,11 +164,6 @@ _CLUSTER_INTEGRATION = (
         "the API server prevents the operator from writing Secrets other than connection Secrets; applies "
         "only if additional kinds are enabled",
     ),
-    flag_value(
-        "admission.tenants.enabled",
-        False,
-        "the API server rejects tenants that the Namespace's annotation `arubacloud.com/tenants` does not list",
-    ),
 )
 
 VALUES = (
@@ -201,4 +188,5 @@ VALUES = (
     *pod_values(_RESOURCES, "the replicas share the rate limit"),
     *_CLUSTER_INTEGRATION,
     *(ChartValue(p, None, s, t, False) for p, s, t in GO_CHART_VALUES),
+    *map(removed_flag, ("config.separateTenants", "admission.tenants.enabled", "rbac.aggregateToEdit")),
 )

@@ -6,7 +6,7 @@ from hooks.aruba.settings import Settings
 from hooks.cli.commands.doctor.readiness import fetch_url
 from hooks.cli.connection.cluster import ApiClient
 from hooks.cli.inspection.finding import Finding, fail, ok, warn
-from hooks.cli.inspection.key_users import check_key_users, check_tenant_lists
+from hooks.cli.inspection.key_users import check_key_users
 from hooks.cli.inspection.settings_sources import SettingsSources, read_sources
 from hooks.cli.installation.setup import OperatorSetup
 from hooks.common.http import AsyncClient
@@ -28,8 +28,7 @@ async def check_aruba_settings(
     if sources is None or sources.unread_config_maps:  # the defaults would not be the operator's settings
         return findings
     findings += [*_check_keys(sources, setup), *await _check_addresses(http, sources, peers)]
-    findings += await check_key_users(cluster, sources, namespace, setup)
-    return [*findings, *await check_tenant_lists(cluster, sources)]
+    return [*findings, *await check_key_users(cluster, namespace)]
 
 
 def _check_keys(sources: SettingsSources, setup: OperatorSetup) -> Iterator[Finding]:

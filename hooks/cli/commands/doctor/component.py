@@ -56,7 +56,7 @@ async def check_operator(cluster: ApiClient, http: AsyncClient, namespace: str =
             cluster, installed.account, items, settings.default_service_account, installed.setup
         )
         if loaded:
-            findings += await check_teams(cluster, loaded, installed.account, items, installed.setup)
+            findings += await check_teams(cluster, loaded.default_service_account, installed.account, items)
         if loaded and not loaded.default_service_account:
             findings += await _check_without_default_account(cluster, installed.account, items)
     is_key_used = isinstance(listed, KubeFailure) or any(dig(item, "status", "keyFingerprint") for item in items)
@@ -146,7 +146,7 @@ async def _check_without_default_account(
     if not no_account or await review_access(cluster, account, Permission("*", "*", "*")) is not False:
         return []
     text = f"Components without a ServiceAccount have only the operator's limited permissions: {list_first(no_account)}"
-    return [warn(text, "set default-service-account (docs/operate/teams-components.md)")]
+    return [warn(text, "set default-service-account (docs/operate/teams.md)")]
 
 
 async def _check_random_key(cluster: ApiClient, namespace: str, *, is_unused: bool, is_assumed: bool) -> Finding:

@@ -15,7 +15,8 @@ from hooks.cli.inspection.protections import ValuePair, as_text, find_dropped_pr
 from hooks.cli.inspection.settings_sources import GO_OPERATOR_NAMES, read_sources
 from hooks.cli.installation.operators import OperatorChart, import_operator_module
 from hooks.cli.installation.recorded_restrictions import recorded_restrictions
-from hooks.cli.installation.setup import InstallMethod, OperatorSetup, find_setup
+from hooks.cli.installation.removed_values import without_removed
+from hooks.cli.installation.setup import OperatorSetup, find_setup
 from hooks.cli.installation.setup.detection import find_webhooks_workload
 from hooks.cli.installation.workloads import list_workloads
 from hooks.cli.objects.consents import is_waiting
@@ -32,8 +33,6 @@ from hooks.component.model.policies import PrunePolicy, to_kebab
 ValuePath = tuple[str, ...]
 
 _SCHEMA = "values.schema.json"
-_SEPARATE_TENANTS = ("config", "separateTenants")
-_TENANT_POLICY = ("settings", "tenant-policy")
 _FIRST_PRUNE_POLICIES = ("automatic", "confirm-data")
 """The annotation `prune` had these values before the chart had a value of that name."""
 
@@ -51,7 +50,7 @@ async def check_dropped_values(cluster: ApiClient, chart: OperatorChart, checkou
         values = await _read_values(cluster, setup)
     except (CommandError, ValueError) as error:
         return [warn(f"{subject} not checked: {error}")]
-    findings = [*_check_values(chart, values, older), *_check_tenant_policy(setup, values, older)]
+    findings = [*_check_values(chart, values, older), *_check_access_policies(chart, checkout)]
     findings += await _check_held_objects(cluster, chart, values, older)
     if chart.has_team_accounts:
         findings += await _check_prune_annotations(cluster, older)
@@ -62,7 +61,7 @@ def _check_values(chart: OperatorChart, values: Raw, older: Raw) -> Iterator[Fin
     defaults = merge_values(_read_chart_file(chart.folder, "values.yaml"), _default_settings(chart))
     for path, value in _leaves(values):
         is_default = as_text(value) == as_text(dig(defaults, *path))
-        if is_default or path == _SEPARATE_TENANTS or _accepts(older, path, value):
+        if is_default or _accepts(older, path, value):
             continue
         choices = dig(_find_schema(older, path), "enum")
         step = f"choose one of {', '.join(map(as_text, choices))}" if choices else "remove it if you can do without it"
@@ -92,15 +91,10 @@ async def _check_held_objects(cluster: ApiClient, chart: OperatorChart, values: 
     return findings
 
 
-def _check_tenant_policy(setup: OperatorSetup, values: Raw, older: Raw) -> Iterator[Finding]:
-    """An older chart accepts `tenant-policy`, but does not derive it from the strict values."""
-    if dig(values, *_TENANT_POLICY) != "namespace" or _find_schema(older, _SEPARATE_TENANTS):
-        return
-    text = "going back drops settings.tenant-policy: namespace, because the older chart does not set it by itself"
-    if setup.release and not dig(setup.release.values, *_TENANT_POLICY):
-        yield fail(text, "add it to your values")
-    elif not setup.release and setup.method is not InstallMethod.MANIFESTS:
-        yield warn(text, "add it to your values, unless they have it")
+def _check_access_policies(chart: OperatorChart, checkout: Path) -> Iterator[Finding]:
+    if not (checkout / "helm" / chart.name / "templates/access.yaml").is_file():
+        text = f"going back drops the access policies, so the {chart.title} no longer checks its users' permissions"
+        yield warn(text, "if teams share the cluster, use the strict values of the older version, with their consents")
 
 
 async def _check_prune_annotations(cluster: ApiClient, older: Raw) -> list[Finding]:
@@ -125,7 +119,7 @@ async def _read_values(cluster: ApiClient, setup: OperatorSetup) -> Raw:
     crd = require(await cluster.get(path), f"cannot read the CRD {setup.chart.main_kind}")
     # A chart that does not install the CRDs leaves the record of an earlier release unchanged.
     is_outdated = setup.release is not None and not setup.manages_crds
-    recorded = {} if is_outdated else recorded_restrictions(crd) or {}
+    recorded = {} if is_outdated else without_removed(recorded_restrictions(crd) or {})
     values = merge_values(recorded, await _read_settings(cluster, setup))
     return merge_values(values, setup.release.values) if setup.release else values
 

@@ -8,7 +8,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import NamedTuple
 
 from hooks.aruba.credentials.credential import Credential
-from hooks.cli.commands.install import metacontroller, secret_access, team_namespaces
+from hooks.cli.commands.install import consents, metacontroller, secret_access, team_namespaces
 from hooks.cli.commands.install.api_key import choose_key, from_secret, to_secret
 from hooks.cli.commands.install.images import (
     check_change_is_requested,
@@ -19,7 +19,6 @@ from hooks.cli.commands.install.images import (
 from hooks.cli.commands.install.manifests import cloud_binding, operator_namespace, team_objects
 from hooks.cli.commands.install.restrictions import (
     ValueChange,
-    check_default_tenant_policy,
     check_dropped_protections,
     check_nothing_waits,
     check_restrictions,
@@ -27,6 +26,7 @@ from hooks.cli.commands.install.restrictions import (
 )
 from hooks.cli.commands.install.rollout import wait_for_rollout
 from hooks.cli.connection.cluster import ApiClient, path_name
+from hooks.cli.inspection.component_settings import read_installed_settings
 from hooks.cli.inspection.memory import estimate_memory
 from hooks.cli.installation.operators import ARUBA, CHARTS, COMPONENT, OperatorChart
 from hooks.cli.installation.releases import api
@@ -47,12 +47,12 @@ from hooks.cli.installation.releases.values import (
     choose_values,
     chooses_metacontroller,
     has_metacontroller,
-    missing_team_options,
     raise_memory,
     shared_metacontroller,
     split_choices,
-    with_closed,
+    with_team_options,
 )
+from hooks.cli.installation.removed_values import without_removed
 from hooks.cli.installation.setup import find_workload_setup
 from hooks.cli.installation.workloads import Workload, list_workloads
 from hooks.cli.objects.object_client import CommandError
@@ -121,6 +121,8 @@ class Installer:
         workloads = await list_workloads(self._cluster)
         if not isinstance(workloads, list):
             raise CommandError(f"cannot list the workloads: {workloads.text if workloads else 'they are not served'}")
+        if request.dry_run and any(item.foreign for item in chosen):
+            await self._report_foreign_upgrade(chosen, workloads)
         charts = [item.chart for item in chosen]
         chosen_by = dict(zip(charts, split_choices(request.choices, charts), strict=True))
         targets: list[PlannedInstallation] = []
@@ -144,9 +146,16 @@ class Installer:
                 protected = _operator_namespaces(PlannedInstallation(item, values), found)
                 check_namespaces(values["rbac"]["namespaces"], protected)
                 is_new = not (item.version or dig(item.restrictions, "rbac", "namespaces"))
-                values = with_closed(values, missing_team_options(values) if is_new else [])
+                values = with_team_options(values) if is_new else values
             targets.append(PlannedInstallation(item, values))
         return await self._check_together(targets, chosen_by, found, workloads)
+
+    async def _report_foreign_upgrade(self, chosen: Sequence[ChartInstallation], workloads: list[Workload]) -> None:
+        """Shows what an upgrade needs to those who upgrade with another tool."""
+        settings, _ = await read_installed_settings(self._cluster)
+        account = settings.get("COMPONENT_DEFAULT_SERVICE_ACCOUNT", "")
+        for line in await consents.check_upgrade(self._cluster, chosen, workloads, account):
+            self._report(line)
 
     async def _check_together(
         self,
@@ -160,12 +169,17 @@ class Installer:
         planned = {item.chart: values for item, values in targets}
         changes = {item.chart: ValueChange.of(item, planned.get(item.chart)) for item in found}
         self._cloud_accounts = await find_cloud_accounts(self._cluster, changes, request.choices.restrict_to)
-        await check_restrictions(self._cluster, changes, request.choices, self._cloud_accounts)
+        await check_restrictions(self._cluster, changes, request.choices)
         rendered = {item.chart: render_chart(item.chart, item.name, item.namespace, values) for item, values in targets}
         objects = [obj for found in rendered.values() for obj in found]
+        upgrade_report = await consents.check_upgrade(
+            self._cluster,
+            [item for item, _ in targets],
+            workloads,
+            changes[COMPONENT].after["options"]["defaultServiceAccount"],
+            [*objects, *(cloud_binding(*account) for account in self._cloud_accounts)],
+        )
         for item, values in targets:
-            if item.chart.has_api_key:
-                await check_default_tenant_policy(self._cluster, item, values, objects)
             protected = _operator_namespaces(PlannedInstallation(item, values), found)
             secret_access.check_secret_namespaces(request.choices.databases_in, protected)
             listed = dig(values, "rbac", "namespaces") or ()
@@ -177,6 +191,8 @@ class Installer:
             notes += await self._check_images(target, chosen_by[chart], rendered[chart], workloads)
         for note in notes:
             self._report(f"{'Would' if request.dry_run else 'This will'} {note}")
+        for line in upgrade_report:
+            self._report(line)
         return [await self._with_memory(target, chosen_by[target.installation.chart], objects) for target in targets]
 
     async def _check_images(
@@ -215,14 +231,12 @@ class Installer:
             return
         if installation.kept_groups:
             self._report(f"The groups of kinds that have CRDs stay enabled: {', '.join(installation.kept_groups)}")
-        if installation.restrictions:
+        if without_removed(installation.restrictions or {}):
             self._report(f"The {installation.chart.title} keeps the restrictions of its earlier release")
         if installation.restrictions is not None:
             return
         if installation.chart.has_team_accounts and dig(values, "options", "defaultServiceAccount") is None:
             await team_namespaces.check_no_restriction_is_lost(self._cluster)
-        if installation.chart.has_api_key and dig(values, "settings", "reference-policy") is None:
-            await team_namespaces.check_no_consent_is_lost(self._cluster)
 
     def _report_changes(self, installation: ChartInstallation, values: Raw) -> None:
         verb = "upgrade" if installation.release else "install"

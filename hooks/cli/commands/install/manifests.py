@@ -6,23 +6,21 @@ from itertools import chain
 from hooks.cli.commands.install.secret_access import access_objects, check_secret_namespaces
 from hooks.cli.inspection.component_settings import serves_components
 from hooks.cli.inspection.finding import Finding
-from hooks.cli.inspection.key_users import CLOUD_ROLE, KeySetup, describe_key_users
-from hooks.cli.inspection.settings_sources import SettingsSources, read_environment
+from hooks.cli.inspection.key_users import describe_key_users
+from hooks.cli.inspection.rbac import CLOUD_ROLE, Grantee, Rbac, role_binding
+from hooks.cli.inspection.settings_sources import read_environment
 from hooks.cli.inspection.teams import TeamSetup, describe_metacontroller, describe_teams
-from hooks.cli.installation.operators import ARUBA, CHARTS, COMPONENT, OperatorChart
+from hooks.cli.installation.operators import CHARTS, OperatorChart
 from hooks.cli.installation.releases.helm import effective_values, metacontroller_crds, render_chart
 from hooks.cli.installation.releases.prerequisites import check_namespaces
-from hooks.cli.installation.releases.strict import cloud_needs_binding
 from hooks.cli.installation.releases.values import (
     OWN_METACONTROLLER,
     api_key_secret,
     chooses_metacontroller,
     has_metacontroller,
-    missing_team_options,
     shared_metacontroller,
-    with_closed,
+    with_team_options,
 )
-from hooks.cli.installation.setup import InstallMethod, OperatorSetup
 from hooks.cli.installation.workloads import Workload
 from hooks.cli.objects.object_client import CommandError
 from hooks.common.kube_types.objects import Raw, dig
@@ -43,23 +41,13 @@ def team_objects(namespace: str, account: str) -> tuple[Raw, Raw, Raw]:
     return (
         {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}},
         {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": account, "namespace": namespace}},
-        _binding(namespace, account, account, "admin"),
+        role_binding(namespace, account, "admin", [Grantee.account(namespace, account)]),
     )
 
 
 def cloud_binding(namespace: str, account: str) -> Raw:
     """Returns the binding that lets a ServiceAccount write cloud objects where the role admin does not."""
-    return _binding(namespace, account, f"{account}-cloud", CLOUD_ROLE)
-
-
-def _binding(namespace: str, account: str, name: str, role: str) -> Raw:
-    return {
-        "apiVersion": "rbac.authorization.k8s.io/v1",
-        "kind": "RoleBinding",
-        "metadata": {"name": name, "namespace": namespace},
-        "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": role},
-        "subjects": [{"kind": "ServiceAccount", "name": account, "namespace": namespace}],
-    }
+    return role_binding(namespace, f"{account}-cloud", CLOUD_ROLE, [Grantee.account(namespace, account)])
 
 
 def export_manifests(
@@ -73,11 +61,12 @@ def export_manifests(
     commands: list[str] = []
     metacontroller = OWN_METACONTROLLER
     protected = {chart.namespace for chart in CHARTS.values()}
-    binds_cloud = any(cloud_needs_binding(values) for _, _, values in chosen)
+    cloud_values = (values for chart, _, values in chosen if chart.has_api_key)
+    binds_cloud = any(dig(values, "rbac", "aggregate") is not False for values in cloud_values)
     for chart, namespace, given in sorted(chosen, key=lambda item: not has_metacontroller(item[2])):
         values = given if chooses_metacontroller(given) else merge_values(given, {"metacontroller": metacontroller})
         if chart.has_team_accounts and restrict_to:
-            values = with_closed(values, missing_team_options(values))
+            values = with_team_options(values)
         if has_metacontroller(values):
             objects += metacontroller_crds(chart)
             metacontroller = shared_metacontroller(namespace)
@@ -106,15 +95,8 @@ def export_manifests(
         commands
     ) + commands
     text = "".join(f"# {line}\n" for line in header) + "".join(f"---\n{to_yaml(item)}" for item in documents)
-    cloud = (_describe_key(documents, namespace, values) for chart, namespace, values in chosen if chart.has_api_key)
+    cloud = (describe_key_users(Rbac(documents), namespace) for chart, namespace, _ in chosen if chart.has_api_key)
     return text, [*chain.from_iterable(cloud), *_describe_teams(documents), *_describe_metacontroller(documents)]
-
-
-def _describe_key(objects: list[Raw], namespace: str, values: Raw) -> list[Finding]:
-    settings = {key: str(value).lower() for key, value in (values.get("settings") or {}).items()}
-    settings["vault-enabled"] = str(dig(values, "config", "auth", "mode") == "multi").lower()
-    sources = SettingsSources(settings, {}, {}, frozenset(), "the values")
-    return describe_key_users(KeySetup(sources, objects, namespace, OperatorSetup(ARUBA, InstallMethod.RENDERED)))
 
 
 def _describe_metacontroller(objects: list[Raw]) -> list[Finding]:
@@ -129,10 +111,9 @@ def _describe_teams(objects: list[Raw]) -> list[Finding]:
     settings = operator and Settings.load({}, {}, read_environment(operator, Settings.PREFIX)[0]).settings
     if operator is None or settings is None:
         return []
-    is_cluster_wide = any("*" in rule.get("apiGroups", ()) for item in objects for rule in item.get("rules") or ())
-    account = (operator.namespace, operator.account)
-    installation = OperatorSetup(COMPONENT, InstallMethod.RENDERED)
-    return describe_teams(TeamSetup(settings, account, is_cluster_wide, objects, installation))
+    account = Grantee.account(operator.namespace, operator.account)
+    quotas = [item for item in objects if item["kind"] == "ResourceQuota"]
+    return describe_teams(TeamSetup(settings.default_service_account, account, Rbac(objects), quotas=quotas))
 
 
 def _for_gitops(item: Raw) -> Raw:

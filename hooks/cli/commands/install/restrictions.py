@@ -5,8 +5,7 @@ from typing import NamedTuple, Self
 
 from hooks.aruba.model.phases import GROUP as CLOUD_GROUP
 from hooks.cli.commands.install import team_namespaces
-from hooks.cli.commands.install.stopped import StopsObjectsError
-from hooks.cli.commands.install.stopped_cloud_access import find_components_without_cloud_role
+from hooks.cli.commands.install.stopped import Stopped, StopsObjectsError
 from hooks.cli.commands.install.stopped_components import (
     Restriction,
     find_components_in_removed_namespaces,
@@ -14,14 +13,12 @@ from hooks.cli.commands.install.stopped_components import (
 )
 from hooks.cli.connection.cluster import ApiClient
 from hooks.cli.inspection.protections import ValuePair, find_dropped_protections, list_objects_of
-from hooks.cli.installation.missing_consents import Stopped, find_stopped_cloud_objects
 from hooks.cli.installation.operators import ARUBA, COMPONENT, OperatorChart
 from hooks.cli.installation.releases.helm import effective_values
 from hooks.cli.installation.releases.installations import ChartInstallation
-from hooks.cli.installation.releases.strict import cloud_needs_binding
 from hooks.cli.installation.releases.values import Choices
 from hooks.cli.objects.consents import is_waiting
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 from hooks.component.model.names import GROUP as COMPONENT_GROUP
 
@@ -40,12 +37,17 @@ class ValueChange(NamedTuple):
     was_installed: bool
     has_crds: bool
     """Without them, `before` has only the chart's defaults, which nobody has ever used."""
+    had_cloud_role: bool = False
+    """Whether writers of cloud objects have needed a binding to the chart's role before."""
 
     @classmethod
     def of(cls, installation: ChartInstallation, planned: Raw | None) -> Self:
         before = effective_values(installation.chart, installation.values)
         after = before if planned is None else effective_values(installation.chart, planned)
-        return cls(before, after, planned is not None, installation.release is not None, installation.has_crds)
+        was_installed = installation.release is not None
+        had_roles = (was_installed or installation.owns_crds) and before["rbac"]["aggregate"]
+        had_cloud_role = had_roles and not installation.gives_cloud_to_edit
+        return cls(before, after, planned is not None, was_installed, installation.has_crds, had_cloud_role)
 
     @property
     def is_present(self) -> bool:
@@ -62,10 +64,10 @@ async def find_cloud_accounts(cluster: ApiClient, changes: Changes, restrict_to:
     loses the cloud kinds of the role admin, or when it is named while the Aruba operator is added.
     """
     aruba, component = changes[ARUBA], changes[COMPONENT]
-    if not (aruba.is_present and cloud_needs_binding(aruba.after)):
+    if not (aruba.is_present and aruba.after["rbac"]["aggregate"]):
         return []
     account, teams = component.after["options"]["defaultServiceAccount"], component.after["rbac"]["namespaces"]
-    begins = not cloud_needs_binding(aruba.before)
+    begins = aruba.is_planned and not aruba.had_cloud_role
     had_cloud_kinds = aruba.was_installed or aruba.has_crds
     found = []
     for team in teams:
@@ -77,9 +79,7 @@ async def find_cloud_accounts(cluster: ApiClient, changes: Changes, restrict_to:
     return found
 
 
-async def check_restrictions(
-    cluster: ApiClient, changes: Changes, choices: Choices, cloud_accounts: Sequence[Account]
-) -> None:
+async def check_restrictions(cluster: ApiClient, changes: Changes, choices: Choices) -> None:
     """Raises `StopsObjectsError` if `--strict`, `--restrict-to` or a shorter list of Namespaces would stop objects."""
     aruba, component = changes[ARUBA], changes[COMPONENT]
     stopped = []
@@ -89,11 +89,6 @@ async def check_restrictions(
         stopped += await find_stopped_components(cluster, Restriction(component.before, component.after, granted))
     elif component.is_planned:
         stopped += await find_components_in_removed_namespaces(cluster, Restriction(component.before, component.after))
-    if aruba.is_planned and choices.strict:
-        stopped += await find_stopped_cloud_objects(cluster, _changed_settings(aruba))
-        if cloud_needs_binding(aruba.after) and not cloud_needs_binding(aruba.before):
-            account = component.after["options"]["defaultServiceAccount"]
-            stopped += await find_components_without_cloud_role(cluster, account, [team for team, _ in cloud_accounts])
     if stopped:
         other_cause = "--restrict-to" if choices.restrict_to else "rbac.namespaces"
         raise StopsObjectsError("--strict" if choices.strict else other_cause, stopped)
@@ -121,26 +116,3 @@ async def check_nothing_waits(cluster: ApiClient, chart: OperatorChart) -> None:
         cause = "they wait for a confirmation, and the tag of the last image was deleted with the Helm release"
         waiting = Stopped(names, cause, "Pass the tag of your newest build in --image-tag")
         raise StopsObjectsError("the default tag", [waiting], "may name an older build that does not ask")
-
-
-async def check_default_tenant_policy(
-    cluster: ApiClient, installation: ChartInstallation, values: Raw, rendered: Sequence[Raw]
-) -> None:
-    """Raises `StopsObjectsError` if the chart begins to separate the tenants by itself, and that stops objects.
-
-    This happens when a strict installation is upgraded from an older chart, or is switched to Vault.
-    """
-    installed = installation.release.objects if installation.release else ()
-    if dig(values, "settings", "tenant-policy") or _separates_tenants(installed) or not _separates_tenants(rendered):
-        return
-    if stopped := await find_stopped_cloud_objects(cluster, {"tenant-policy": "namespace"}):
-        raise StopsObjectsError("a strict installation with Vault separates the tenants, which", stopped)
-
-
-def _separates_tenants(objects: Sequence[Raw]) -> bool:
-    return any(item["kind"] == "ConfigMap" and dig(item, "data", "tenant-policy") == "namespace" for item in objects)
-
-
-def _changed_settings(change: ValueChange) -> dict[str, str]:
-    before, after = (values.get("settings") or {} for values in (change.before, change.after))
-    return {key: str(value).lower() for key, value in after.items() if before.get(key) != value}

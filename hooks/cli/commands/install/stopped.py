@@ -1,11 +1,19 @@
 """The refusal of an installation that would stop existing objects, or delete their data."""
 
 from collections.abc import Callable, Iterator, Sequence
+from typing import NamedTuple
 
-from hooks.cli.installation.missing_consents import Stopped
 from hooks.cli.output.formatting import wrap_message
 from hooks.common.advice import Advice, Message
 from hooks.common.text import MAX_LISTED, one_line
+
+
+class Stopped(NamedTuple):
+    """Objects that would stop working for one cause, and the step that prevents it. Each name begins with its kind."""
+
+    names: tuple[str, ...]
+    cause: str
+    step: Advice | str
 
 
 class StopsObjectsError(Exception):

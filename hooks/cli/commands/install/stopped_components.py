@@ -4,14 +4,15 @@ from collections import defaultdict
 from collections.abc import AsyncIterator, Collection, Iterator, Sequence
 from typing import NamedTuple
 
+from hooks.cli.commands.install.stopped import Stopped
 from hooks.cli.commands.install.team_namespaces import has_account
 from hooks.cli.connection.cluster import ApiClient, meta, path_name
-from hooks.cli.inspection.teams import GUIDE, RBAC_API, TEAM_OPTIONS
-from hooks.cli.installation.missing_consents import Stopped, advise_consent
+from hooks.cli.inspection.protections import TEAM_OPTIONS
+from hooks.cli.inspection.rbac import RBAC_API, Access
+from hooks.cli.inspection.teams import GUIDE, find_source
 from hooks.cli.installation.releases import api
-from hooks.common.advice import Advice, Subject
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.model.names import API_VERSION, GROUP, SOURCE_USERS
+from hooks.component.model.names import API_VERSION, GROUP
 from hooks.component.sources import flux
 from hooks.component.sources.untrusted_http import is_allowed
 
@@ -42,7 +43,7 @@ async def find_stopped_components(cluster: ApiClient, restriction: Restriction) 
     if allowed := restriction.after["rbac"]["namespaces"]:
         outside = [item for item in components if meta(item)["namespace"] not in allowed]
         found.append(_stopped(outside, "their Namespaces are not allowed", "Add them with --restrict-to"))
-    found += [item async for item in _use_closed_options(cluster, components, restriction)]
+    found += _use_closed_options(components, restriction)
     found += _use_other_servers(components, restriction)
     return [item for item in found if item.names]
 
@@ -60,7 +61,7 @@ async def find_components_in_removed_namespaces(cluster: ApiClient, restriction:
     return [_stopped(outside, "their Namespaces would no longer be allowed", step)] if outside else []
 
 
-def _stopped(components: Sequence[Raw], cause: str, step: Advice | str) -> Stopped:
+def _stopped(components: Sequence[Raw], cause: str, step: str) -> Stopped:
     return Stopped(tuple(f"Component {path_name(item)}" for item in components), cause, step)
 
 
@@ -108,62 +109,18 @@ async def _kinds_beyond_admin(
     role = await api.read(cluster, ADMIN_ROLE) if users else None
     if role is None:
         return
-    writable = [rule for rule in role.get("rules") or () if {"*", "patch"} & set(rule["verbs"])]
     for (group, version, kind), found in users.items():
         served = await api.read(cluster, f"/apis/{group}/{version}" if group else api.CORE_API)
         plurals = {item["name"] for item in dig(served, "resources") or () if item["kind"] == kind}
-        of_group = (rule for rule in writable if {"*", group} & set(rule.get("apiGroups", ())))
-        if plurals and not any({"*", *plurals} & set(rule["resources"]) for rule in of_group):
+        if plurals and not any(Access(group, plural, verbs=("patch",)).is_in(role) for plural in plurals):
             yield group, kind, found
 
 
-async def _use_closed_options(
-    cluster: ApiClient, components: Sequence[Raw], restriction: Restriction
-) -> AsyncIterator[Stopped]:
-    options = restriction.after["options"]
+def _use_closed_options(components: Sequence[Raw], restriction: Restriction) -> Iterator[Stopped]:
     for option in TEAM_OPTIONS:
-        if not restriction.changes(option.name) or options[option.name] != option.closed:
-            continue
-        users = [item for item in components if option.is_used_by(item)]
-        if option.name == "crossNamespaceSources" and options["sharedSources"]:
-            for stopped in await _use_unshared_sources(cluster, list(filter(_flux_source, users))):
-                yield stopped
-            users = [item for item in users if not _flux_source(item)]
-        step = f"Change them first, or set the Component operator's value options.{option.name} yourself ({GUIDE})"
-        yield _stopped(users, f"they {option.feature}", step)
-
-
-def _flux_source(component: Raw) -> tuple[flux.FluxKind, Raw] | None:
-    references = dig(component, "spec", "sourceRef") or {}
-    return next(((kind, references[kind.field]) for kind in flux.KINDS if kind.field in references), None)
-
-
-async def _use_unshared_sources(cluster: ApiClient, components: Sequence[Raw]) -> list[Stopped]:
-    """Checks Components whose Flux source is in another Namespace."""
-    users: dict[tuple[flux.FluxKind, str, str], list[Raw]] = defaultdict(list)
-    for item in components:
-        if found := _flux_source(item):
-            kind, ref = found
-            users[kind, ref["namespace"], ref["name"]].append(item)
-    stopped = []
-    for (kind, namespace, name), all_users in users.items():
-        source = await _read_source(cluster, kind, namespace, name)
-        if source is None:
-            stopped.append(_stopped(all_users, f"their source {namespace}/{name} does not exist", "Create it first"))
-            continue
-        refused = [item for item in all_users if not flux.is_shared_with(source, meta(item)["namespace"])]
-        subject = Subject.of(flux.GROUP, source["kind"], meta(source))
-        step = advise_consent(subject, SOURCE_USERS, [meta(item)["namespace"] for item in refused])
-        stopped.append(_stopped(refused, f"they use {subject.key}", step))
-    return stopped
-
-
-async def _read_source(cluster: ApiClient, kind: flux.FluxKind, namespace: str, name: str) -> Raw | None:
-    for version in dig(await api.read(cluster, f"/apis/{flux.GROUP}"), "versions") or ():
-        path = f"/apis/{version['groupVersion']}/namespaces/{namespace}/{kind.plural}/{name}"
-        if source := await api.read(cluster, path):
-            return source
-    return None
+        if restriction.changes(option.name) and restriction.after["options"][option.name] is False:
+            step = f"Change them first, or set the Component operator's value options.{option.name} yourself ({GUIDE})"
+            yield _stopped(list(filter(option.is_used_by, components)), f"they {option.feature}", step)
 
 
 def _use_other_servers(components: Sequence[Raw], restriction: Restriction) -> Iterator[Stopped]:
@@ -171,9 +128,9 @@ def _use_other_servers(components: Sequence[Raw], restriction: Restriction) -> I
         return
     allowed = tuple(restriction.after["options"]["artifactServers"])
     users: dict[str, list[Raw]] = defaultdict(list)
-    for item in filter(_flux_source, components):
-        url = dig(item, "status", "sourceRef", "artifact", "url")
-        if url and not is_allowed(url, allowed):
+    for item in components:
+        source, url = find_source(item), dig(item, "status", "sourceRef", "artifact", "url")
+        if source and source.group == flux.GROUP and url and not is_allowed(url, allowed):
             users[flux.server_of(url)].append(item)
     for server, found in users.items():
         step = f"If that is Flux's source controller, add --set 'component.options.artifactServers={{{server}}}'"

@@ -2,10 +2,8 @@
 
 from collections.abc import Sequence
 
-from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, ALLOWED_TENANTS
-from hooks.aruba.model.annotations import REFERENCE_GRANTS
 from hooks.cli.connection.cluster import ApiClient, meta, path_name
-from hooks.cli.inspection.teams import RBAC_API
+from hooks.cli.inspection.rbac import RBAC_API
 from hooks.cli.installation.operators import DEPLOYER
 from hooks.cli.installation.releases import api
 from hooks.cli.objects.object_client import CommandError
@@ -51,19 +49,6 @@ async def check_no_restriction_is_lost(cluster: ApiClient) -> None:
             f"have restricted them. Its values are gone. To restrict them again, add {options}. To give all Components "
             "the permissions of a cluster administrator, add --set component.options.defaultServiceAccount="
         )
-
-
-async def check_no_consent_is_lost(cluster: ApiClient) -> None:
-    """Raises `CommandError` if a Namespace has an annotation that suggests an earlier separation of cloud objects."""
-    for item in await api.read_all(cluster, f"{api.CORE_API}/namespaces"):
-        if keys := sorted(
-            {ALLOWED_TENANTS, REFERENCE_GRANTS, ADOPTION_GRANTS} & {*(meta(item).get("annotations") or ())}
-        ):
-            raise CommandError(
-                f"the Namespace {meta(item)['name']} has the annotation {keys[0]}, so an earlier release may have "
-                "separated the cloud objects of teams. Its values are gone. To separate them again, add --strict. To "
-                "let each Namespace use the objects of all others, add --set aruba.settings.reference-policy=any"
-            )
 
 
 async def is_administrator(cluster: ApiClient, namespace: str, account: str) -> bool:

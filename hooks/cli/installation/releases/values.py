@@ -4,9 +4,10 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from hooks.cli.inspection.memory import HEADROOM, MemoryEstimate
-from hooks.cli.inspection.teams import TEAM_OPTIONS, TeamOption
+from hooks.cli.inspection.protections import TEAM_OPTIONS
 from hooks.cli.installation.operators import API_KEY_SECRET, CHARTS, DEPLOYER, OperatorChart
 from hooks.cli.installation.releases.strict import with_strict
+from hooks.cli.installation.removed_values import without_removed
 from hooks.cli.objects.object_client import CommandError
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.parsing.documents import merge_values
@@ -59,10 +60,11 @@ def choose_values(
     An installed release keeps its Metacontroller and gets no defaults, so that an upgrade changes no setting.
     `--registry` keeps the tag and the digest within one version, so that repeating it undoes no upgrade.
     """
+    previous = without_removed(previous)
     if not installed and isinstance(previous.get("metacontroller"), dict):
         rest = {key: value for key, value in previous["metacontroller"].items() if key not in _METACONTROLLER_CHOICE}
         previous = previous | {"metacontroller": rest}
-    values = with_strict(chart, previous, choices.values) if choices.strict else previous
+    values = with_strict(chart, previous) if choices.strict else previous
     if choices.confirm_deletion:
         values = merge_values(values, _CONFIRM_DELETION[chart.operator])
     if choices.registry:
@@ -78,13 +80,10 @@ def choose_values(
     return values if installed else _with_default_secrets(chart, values)
 
 
-def missing_team_options(values: Raw) -> list[TeamOption]:
-    """Returns the options for teams that the values leave open by default, rather than by the user's choice."""
-    return [option for option in TEAM_OPTIONS if dig(values, "options", option.name) is None]
-
-
-def with_closed(values: Raw, options: Sequence[TeamOption]) -> Raw:
-    return merge_values(values, {"options": {option.name: option.closed for option in options}})
+def with_team_options(values: Raw) -> Raw:
+    """Turns off the options for teams that the user has not set."""
+    unset = [option.name for option in TEAM_OPTIONS if dig(values, "options", option.name) is None]
+    return merge_values(values, {"options": dict.fromkeys(unset, False)})
 
 
 def chooses_metacontroller(values: Raw) -> bool:

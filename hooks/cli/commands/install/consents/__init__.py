@@ -1,0 +1,49 @@
+"""The upgrade from a release whose operators checked consent annotations, to the access policies.
+
+The policies check only writes. An object that the old operator holds back would therefore run after the upgrade,
+although nobody has allowed it. `former` has the old rules, `held_back` finds such objects, `replacements` turns the
+consents into RoleBindings, and `lost_rights` names who can do less afterwards.
+"""
+
+from collections.abc import Sequence
+
+from hooks.cli.commands.install.consents import held_back, lost_rights, replacements
+from hooks.cli.commands.install.consents.former import UPGRADE_GUIDE, read_former_state
+from hooks.cli.commands.install.stopped import StopsObjectsError
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.inspection.rbac import Rbac, read_rbac
+from hooks.cli.installation.releases.installations import ChartInstallation
+from hooks.cli.installation.removed_values import find_removed_restrictions
+from hooks.cli.installation.workloads import Workload
+from hooks.cli.objects.object_client import require
+from hooks.common.kube_types.objects import Raw
+
+
+async def check_upgrade(
+    cluster: ApiClient,
+    installations: Sequence[ChartInstallation],
+    workloads: Sequence[Workload],
+    default_account: str,
+    planned: Sequence[Raw] = (),
+) -> list[str]:
+    """Returns the lines of a report. Raises `StopsObjectsError` if the upgrade would release or stop objects.
+
+    `planned` are the objects that the installation creates, and `default_account` is that of Components afterwards.
+    """
+    older = [item for item in installations if item.predates_policies]
+    if not older:
+        return []
+    former = await read_former_state(cluster, older, workloads)
+    if held := held_back.find_held_back(former):
+        raise StopsObjectsError("the upgrade", held, "would release objects that a restriction holds back")
+    live = require(await read_rbac(cluster), "cannot list the roles and their bindings")
+    rbac = Rbac([*planned, *live.objects])
+    if stopped := lost_rights.find_components_without_cloud_role(former, rbac, default_account):
+        raise StopsObjectsError("the upgrade", stopped)
+    lines = []
+    if dropped := [value for item in older for value in find_removed_restrictions(item.values)]:
+        lines.append(f"The access policies replace these values: {', '.join(dropped)} ({UPGRADE_GUIDE})")
+    lines += former.notes
+    lines += lost_rights.describe_lost_rights(former, rbac, default_account)
+    lines += replacements.describe_replacements(former, rbac)
+    return lines
