@@ -88,10 +88,8 @@ def assemble(  # noqa: PLR0913 - tests replace each part
         client,
         http,
         clock,
-        lambda: current().cross_namespace_sources,
         lambda: current().mode == "manage",
         lambda: current().http_sources,
-        lambda: current().shared_sources,
         lambda: current().artifact_servers,
     )
     connect_remote = connect or partial(untrusted_client, user_agent=SAP_OPERATOR_NAME)

@@ -4,6 +4,7 @@ After a fenced patch, a 409, a 404 for the object, and a 422 about `metadata.uid
 """
 
 import json
+import re
 from typing import Any
 
 from msgspec.json import Decoder
@@ -80,6 +81,12 @@ SCHEMA_ERRORS = ("failed to create typed patch object", "failed to convert new o
 """In the message of a 500 after a server-side apply: a field of the object is unknown or has a wrong value."""
 MAX_MESSAGE_LENGTH = 900
 """The most characters kept of the API server's message. The middle is cut, because the reason stands at the end."""
+_ACCESS_REFUSAL = re.compile(
+    r"ValidatingAdmissionPolicy '(?:access|tenants)\.(?:arubacloud\.com|core\.cs\.sap\.com)' with binding '[^']+' "
+    r"denied request: (?P<cause>.+?)(?:(?<=can run): (?P<command>.+))?$"
+)
+"""A refusal by the policies of `hooks.manifests.access`. It can end with the command that grants the permission."""
+_MAX_REFUSAL_LENGTH = 3000
 
 
 def to_failure(response: Response) -> KubeFailure:
@@ -89,9 +96,19 @@ def to_failure(response: Response) -> KubeFailure:
     refused = 400 <= code < 500 and code not in TEMPORARY_STATUSES
     is_terminating = any(cause.reason == TERMINATING_CAUSE for cause in causes)  # the Namespace can soon be back
     permanent = (refused and not is_terminating) or any(phrase in message for phrase in SCHEMA_ERRORS)
-    text = event_text(f"the Kubernetes API answered {code}: {_message(response)}")
+    refusal = _access_refusal(message)
+    text = refusal or event_text(f"the Kubernetes API answered {code}: {_message(response)}")
     retry_after = parse_retry_after(response.headers.get("Retry-After", ""))
-    return KubeFailure(text, retry_after, permanent, code, reason, message, causes)
+    return KubeFailure(text, retry_after, permanent, code, reason, message, causes, needs_grant=bool(refusal))
+
+
+def _access_refusal(message: str) -> str:
+    """Returns the whole refusal, if it is one. Its command is quoted, so that no line break or sentence changes it."""
+    found = _ACCESS_REFUSAL.search(message)
+    if found is None:
+        return ""
+    command = f" `{found['command']}`" if found["command"] else ""
+    return meta_text.one_line(f"refused by an admission policy: {found['cause']}{command}", _MAX_REFUSAL_LENGTH)
 
 
 def _message(response: Response) -> str:

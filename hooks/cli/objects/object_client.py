@@ -20,7 +20,7 @@ from hooks.common.times import format_precise
 from hooks.component.model import names
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Reason, State
-from hooks.kube.transport import path_of
+from hooks.kube.transport import MERGE_PATCH, path_of
 
 FIELD_MANAGER = "aruba-hooks"
 """It must not begin with `kubectl`: Flux and a Component remove what such a manager has written."""
@@ -113,6 +113,13 @@ class ObjectClient:
             if isinstance(response, Patched):
                 return
         raise CommandError(f"another program keeps changing {obj.key}: run the command again")
+
+    async def check_access(self, obj: ObjectView, patch: Raw) -> None:
+        """Raises `CommandError` if an access policy would refuse the patch. A command asks before its first write."""
+        query = {"dryRun": "All"}
+        response = await self.cluster.send("PATCH", self.path(obj.key), query=query, content=patch, media=MERGE_PATCH)
+        if isinstance(response, KubeFailure) and response.needs_grant:
+            raise CommandError(f"nothing was changed, because you cannot change {obj.key}: {response.text}")
 
     async def annotate(self, obj: ObjectView, annotations: Mapping[str, str | None]) -> None:
         await self.patch_metadata(obj, lambda _: {"annotations": dict(annotations)})

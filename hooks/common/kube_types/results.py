@@ -43,6 +43,8 @@ class KubeFailure(NamedTuple):
     server_message: str = ""
     """The server's own words, for errors that no code, reason or cause tells apart. It is not redacted."""
     causes: tuple[StatusCause, ...] = ()
+    needs_grant: bool = False
+    """One of this project's admission policies has refused the writer. The text says who can grant what."""
 
     @property
     def throttled(self) -> bool:

@@ -51,7 +51,7 @@ async def customize(ports: Ports, call: CustomizeCall) -> CustomizeReply:
         if COMPONENT.plural not in decorated:
             rules += _rules_by_name(COMPONENT, await ports.dependencies.list_dependers(component.raw, deadline))
     else:
-        if plural_of(spec.sourceRef) not in decorated and not ports.sources.check_allowed(component.namespace, spec):
+        if plural_of(spec.sourceRef) not in decorated:
             rules += await ports.sources.watch_rules(component.namespace, spec.sourceRef)
         if COMPONENT.plural not in decorated:
             rules += _rules_by_name(COMPONENT, ports.dependencies.allowed_names(component.raw))

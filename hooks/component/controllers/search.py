@@ -1,7 +1,7 @@
 """The one search for the Components that another object concerns. Deletion guards and wake-ups both use it.
 
 Anybody can write labels and annotations, so these only find candidates. A candidate counts if its spec or its status
-names the object. If the settings forbid references across Namespaces, no other Namespace is read at all.
+names the object. If the settings forbid dependencies across Namespaces, the search for those reads no other Namespace.
 
 A deletion guard must not rely on labels or a cache, so it lists all Components that may refer to the object. Components
 that are deleted together share that list.
@@ -52,10 +52,6 @@ class ComponentSearch(NamedTuple):
         """Returns the Namespace with the possible dependencies and dependers of the Components in this one."""
         return ALL_NAMESPACES if self.options().cross_namespace_dependencies else namespace
 
-    def _source_scope(self, namespace: str) -> str:
-        """Returns the Namespace with the possible users of the sources in this one."""
-        return ALL_NAMESPACES if self.options().cross_namespace_sources else namespace
-
     async def read_graph(self, scope: str, deadline: Deadline) -> DependencyGraph:
         """Returns the dependencies in a `dependency_scope`. It relies on no label and no cache."""
         if scope == ALL_NAMESPACES:
@@ -85,27 +81,21 @@ class ComponentSearch(NamedTuple):
         )
         return list(checked(found))
 
-    async def find_source_users(
-        self, source: SourceName, deadline: Deadline, *, consistent: bool = False, is_shared: bool = False
-    ) -> list[Raw]:
-        """Returns the Components whose spec names this source. A `consistent` search misses none.
-
-        `is_shared`: the source has users in other Namespaces, whatever the setting cross-namespace-sources says.
-        """
+    async def find_source_users(self, source: SourceName, deadline: Deadline, *, consistent: bool = False) -> list[Raw]:
+        """Returns the Components whose spec names this source. A `consistent` search misses none."""
 
         def names_source(raw: Raw) -> bool:
             ref = dig(raw, "spec", "sourceRef", source.field)
             return (dig(ref, "namespace") or raw["metadata"]["namespace"], dig(ref, "name")) == source[1:]
 
         read, path = self.client.list if consistent else self.client.search, f"spec.sourceRef.{source.field}"
-        scope = ALL_NAMESPACES if is_shared else self._source_scope(source.namespace)
         by_name = {f"{path}.name": source.name}
-        queries = [(scope, by_name)]
+        queries = [(ALL_NAMESPACES, by_name)]
         # Many Namespaces can have a source of this name, so two narrow searches are cheaper. A consistent result needs
         # one list, because both searches could miss a Component that is edited between them.
-        if scope == ALL_NAMESPACES and source.field in SELECTABLE_NAMESPACES and not consistent:
+        if source.field in SELECTABLE_NAMESPACES and not consistent:
             implicit, explicit = (by_name | {f"{path}.namespace": value} for value in ("", source.namespace))
-            queries = [(source.namespace, implicit), (scope, explicit)]
+            queries = [(source.namespace, implicit), (ALL_NAMESPACES, explicit)]
         lists = await gather_or_fail(
             read(COMPONENT, deadline, namespace=namespace, fields=fields, summary=_summary)
             for namespace, fields in queries
@@ -115,9 +105,9 @@ class ComponentSearch(NamedTuple):
 
     async def find_version_users(self, version: BlueprintVersionId, deadline: Deadline) -> list[Raw]:
         """Returns the Components whose status names this version of a Blueprint."""
-        path, scope = ("status", "sourceRef", "artifact", "url"), self._source_scope(version.namespace)
+        path = ("status", "sourceRef", "artifact", "url")
         fields = {".".join(path): version.url}
-        found = checked(await self.client.search(COMPONENT, deadline, namespace=scope, fields=fields, summary=_summary))
+        found = checked(await self.client.search(COMPONENT, deadline, fields=fields, summary=_summary))
         return [raw for raw in found if dig(raw, *path) == version.url and not is_deleting(raw)]
 
     async def find_owner(self, key: Key, claimed: ComponentName, deadline: Deadline) -> Component | None:

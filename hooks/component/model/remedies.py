@@ -400,11 +400,6 @@ ALLOW_NAMESPACE = Remedy(
     "To allow Components in this Namespace as a cluster administrator",
     "aruba-hooks install --operator component --restrict-to {namespace}",
 )
-SHARE_SOURCE = Remedy(
-    "share-source",
-    "A Component uses a Flux source in another Namespace, and the source does not allow the Component's Namespace.",
-    "Ask its owner to add {namespace} to its annotation {key}",
-)
 
 MANIFEST_EDITS = (
     *(ANNOTATE_MANIFEST, SET_UPDATE_POLICY, SET_ORDER, ADOPT, TAKE_OWNERSHIP, KEEP_OWN_NAMESPACE, CHANGE_WAVE),

@@ -93,14 +93,7 @@ class ComponentPlanner:
         managing, kube = replace(settings, mode="manage"), dry_run_client(kube)
         self._client = client = OperatorObjects(DynamicClient(kube, clock, SAP_OPERATOR_NAME), self.redactor)
         self._kube = PlannedKube(KubeClient(kube, clock, GROUP, VERSION, SAP_OPERATOR_NAME), client)
-        sources = SourceResolver(
-            client,
-            http,
-            clock,
-            lambda: settings.cross_namespace_sources,
-            http_sources=lambda: settings.http_sources,
-            shared_sources=lambda: settings.shared_sources,
-        )
+        sources = SourceResolver(client, http, clock, http_sources=lambda: settings.http_sources)
         self._remotes = RemoteClusterCache(lambda access: dry_run_client(connect(access)), clock)
         clusters = ClusterResolver(client, self._kube, self._remotes, lambda: managing)
         search = ComponentSearch(client, self._kube, lambda: managing)

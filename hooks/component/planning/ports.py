@@ -254,7 +254,7 @@ class PlannedSteps:
         local = self.planned_sources.local
         if local is not None and await self.planned_sources.is_local(namespace, spec, deadline):
             artifact = Artifact(url="local", digest=spec.digest or "local", revision=spec.revision or "local")
-            refusal = await self.sources.check_access(namespace, spec, deadline)
+            refusal = self.sources.check_allowed(namespace, spec)
             return refusal or source_from_files(artifact, local.files)
         while True:
             found = await or_failure(self.sources.resolve(namespace, spec, deadline, keep))
@@ -280,7 +280,7 @@ class PlannedSteps:
         download = self.planned_sources.download
         if download is None:
             raise type(error)(f"{error}. To download the chart, run plan with --download-charts")
-        if refusal := await self.sources.check_access(namespace, spec, deadline):
+        if refusal := self.sources.check_allowed(namespace, spec):
             return refusal
         try:
             files = await download(chart)

@@ -1,6 +1,6 @@
 """Simulates a cluster for a user who has fewer permissions than the operator.
 
-Whoever may annotate a Component can roll it back, so the preview must not need the permission to write its objects.
+Those who only read a Component can preview its rollback, so that must not need the permission to write its objects.
 """
 
 import re

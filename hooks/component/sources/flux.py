@@ -4,8 +4,9 @@ import re
 from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import NamedTuple
+from urllib.parse import quote
 
-from hooks.common.advice import Message, ObjectName
+from hooks.common.advice import ObjectName
 from hooks.common.deadline import Deadline
 from hooks.common.http import URL
 from hooks.common.kube_types.api_resources import ApiResource
@@ -13,10 +14,8 @@ from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, checked
 from hooks.common.text import one_line
-from hooks.component.model.faults import Fault, missing, refused
+from hooks.component.model.faults import missing, refused
 from hooks.component.model.kinds import FLUX_SOURCE_GROUP
-from hooks.component.model.names import SOURCE_USERS
-from hooks.component.model.remedies import SHARE_SOURCE
 from hooks.component.model.spec import ObjectRef
 from hooks.component.model.status import Artifact, SourceStatus
 from hooks.component.sources.download import ArchiveAddress
@@ -96,18 +95,6 @@ class FluxSource(Source):
             return missing(f"{self} does not exist: create it, or change spec.sourceRef")
         return read_version(self, live, last)
 
-    async def check_consent(self, request: SourceRequest) -> Fault | None:
-        """Refuses a Namespace that the source does not list. The text does not reveal whether the source exists."""
-        client = request.access.client
-        resource = await self.find_kind(client, request.deadline)
-        if resource is None:
-            return None
-        live = checked(await client.get(resource, self.namespace, self.name, request.deadline))
-        if live is not None and is_shared_with(live, request.namespace):
-            return None
-        cause = f"{self} does not exist, or does not allow Namespace {request.namespace} to use it"
-        return refused(Message(cause, (SHARE_SOURCE.advise(namespace=request.namespace, key=SOURCE_USERS),)))
-
     async def load(self, request: SourceRequest, version: SourceStatus, artifact: Artifact) -> ResolveResult:
         url, servers = artifact.url or "", request.access.artifact_servers()
         if not is_allowed(url, servers):
@@ -115,15 +102,13 @@ class FluxSource(Source):
                 f"{self} has its artifact at {server_of(url)}, which the operator's setting artifact-servers does not "
                 "list: if that is Flux's source controller, add it to the chart's value options.artifactServers"
             )
-        address = ArchiveAddress(url, artifact.digest or "", allowed=servers)
-        if not request.access.cross_namespace():
-            # Flux lets the role edit write the status of a source, and serves all artifacts without credentials.
-            if (folder := self.own_folder(address.url)) is None:
-                return refused(
-                    f"{self}: status.artifact.url is not in the folder of this source, but the operator's setting "
-                    "cross-namespace-sources is false: let Flux write that status"
-                )
-            address = address._replace(allowed=(folder,))
+        # Flux lets the role edit write the status of a source, and serves all artifacts without credentials.
+        if (folder := self.own_folder(url)) is None:
+            return refused(
+                f"{self}: status.artifact.url is not in the folder of this source, {self._folder}: let Flux's source "
+                "controller write that status"
+            )
+        address = ArchiveAddress(url, artifact.digest or "", allowed=(folder,))
         return await download_archive(self, request, version, address, str(self))
 
     def owns_artifact(self, url: str) -> bool:
@@ -131,26 +116,21 @@ class FluxSource(Source):
         return self._folder in url
 
     def own_folder(self, url: str) -> str | None:
-        """Returns the URL of the folder that has this file, if that is certainly the folder of this source."""
-        if not is_url(url) or not f"{URL(url).path.rpartition('/')[0]}/".endswith(self._folder):
+        """Returns the URL of the folder of this source, if the file is certainly in it.
+
+        The file can be in a subfolder, because the name of a chart in an OCI registry can contain a slash.
+        """
+        if not is_url(url):
             return None
-        folder = str(URL(url).join("./"))
+        prefix, found, _ = URL(url).path.partition(self._folder)
+        if not found:
+            return None
+        folder = server_of(url) + quote(prefix + found)
         return folder if is_allowed(url, (folder,)) else None
 
     @property
     def _folder(self) -> str:
         return f"/{self.kind.lower()}/{self.namespace}/{self.name}/"
-
-
-def is_shared_with(source: Raw, namespace: str) -> bool:
-    """Returns whether the owner of a source lets the Components of another Namespace use it."""
-    return not {namespace, "*"}.isdisjoint(allowed_namespaces(source))
-
-
-def allowed_namespaces(source: Raw) -> set[str]:
-    """Returns the Namespaces with which the owner shares a source. `*` stands for all."""
-    listed = str(dig(source, "metadata", "annotations", SOURCE_USERS) or "")
-    return {name.strip() for name in listed.split(",")} - {""}
 
 
 def server_of(url: str) -> str:

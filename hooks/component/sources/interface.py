@@ -30,10 +30,8 @@ class SourceAccess(NamedTuple):
     unpacker: Unpacker
     cache: ArchiveCache
     throttles: SourceThrottles
-    cross_namespace: Callable[[], bool]
     may_store: Callable[[], bool]
     allowed_urls: Callable[[], AllowedUrls]
-    shared_sources: Callable[[], bool]
     artifact_servers: Callable[[], AllowedUrls]
 
 

@@ -12,7 +12,6 @@ from hooks.component.model.faults import Fault, FaultCause, refused
 from hooks.component.model.spec import ComponentSpec, SourceRef
 from hooks.component.model.status import SourceStatus, SourceWait
 from hooks.component.sources.cache import ArchiveCache
-from hooks.component.sources.flux import FluxSource
 from hooks.component.sources.interface import Source, SourceAccess, SourceRequest
 from hooks.component.sources.registry import find_source
 from hooks.component.sources.source import FailingSource, Fetch, FetchedSource, ResolveResult, Staleness, check_pin
@@ -28,10 +27,10 @@ DISCOVERY_TIMEOUT = 2.0
 
 
 class SourceResolver:
-    """Resolves sources. `cross_namespace` returns whether a Component may use a source in another Namespace.
+    """Resolves sources.
 
-    `stores` returns whether BlueprintVersions may be written, and `http_sources` where an `httpRepository` may be.
-    `shared_sources` and `artifact_servers` return the settings with these names.
+    `stores` returns whether BlueprintVersions may be written. `http_sources` and `artifact_servers` return the settings
+    with these names.
     """
 
     def __init__(
@@ -39,17 +38,15 @@ class SourceResolver:
         client: ClusterClient,
         http_client: AsyncClient,
         clock: Clock,
-        cross_namespace: Callable[[], bool],
         stores: Callable[[], bool] = lambda: True,
         http_sources: Callable[[], AllowedUrls] = lambda: ANY_URL,
-        shared_sources: Callable[[], bool] = lambda: False,
         artifact_servers: Callable[[], AllowedUrls] = lambda: ANY_URL,
     ) -> None:
         self._clock = clock
         self.throttles = SourceThrottles(clock)
         unpacker = Unpacker(clock)
         cache = ArchiveCache(http_client, unpacker, clock)
-        settings = (cross_namespace, stores, http_sources, shared_sources, artifact_servers)
+        settings = (stores, http_sources, artifact_servers)
         self._access = SourceAccess(client, http_client, unpacker, cache, self.throttles, *settings)
 
     async def resolve(
@@ -66,32 +63,16 @@ class SourceResolver:
         unless the spec now asks for another source or version, or the version is no longer stored.
         `last` is the version in the status of any Component. It is used again, as stale, while its source fails.
         """
-        if refusal := await self.check_access(namespace, spec, deadline):
+        if refusal := self.check_allowed(namespace, spec):
             return refusal
         if not (source := find_source(namespace, spec.sourceRef)):
             return refused("spec.sourceRef specifies no source: set one of its fields")
         request = SourceRequest(self._access, namespace, spec, deadline)
         return await _resolve_previous(source, request, keep) or await _resolve_current(source, request, last)
 
-    async def check_access(self, namespace: str, spec: ComponentSpec, deadline: Deadline) -> Fault | None:
-        """Says why the settings, or the owner of a source in another Namespace, do not allow this source."""
-        if refusal := self.check_allowed(namespace, spec):
-            return refusal
-        source = find_source(namespace, spec.sourceRef)
-        if isinstance(source, FluxSource) and source.namespace != namespace and not self._access.cross_namespace():
-            return await source.check_consent(SourceRequest(self._access, namespace, spec, deadline))
-        return None
-
     def check_allowed(self, namespace: str, spec: ComponentSpec) -> Fault | None:
         """Says why the settings do not allow this source."""
         source = find_source(namespace, spec.sourceRef)
-        target = source.object_name if source else None
-        can_consent = isinstance(source, FluxSource) and self._access.shared_sources()
-        if target and target.namespace != namespace and not (self._access.cross_namespace() or can_consent):
-            return refused(
-                f"spec.sourceRef names a source in Namespace {target.namespace}, but the operator's setting "
-                f"cross-namespace-sources is false: use a source in {namespace}"
-            )
         return source.check_allowed(self._access) if source else None
 
     def current_wait(self, namespace: str, ref: SourceRef) -> SourceWait | None:

@@ -80,7 +80,7 @@ async def send_request(
         if not is_allowed(url, allowed):
             raise ForbiddenUrlError(
                 "the server redirects to a URL that the operator's setting http-sources does not allow, or for a Flux "
-                "source, cross-namespace-sources or artifact-servers"
+                "source, to a URL outside the folder of that source"
             )
         headers = {"Accept-Encoding": "identity", "User-Agent": client.headers["User-Agent"]}
         request = Request(method, url, headers=headers, extensions={"timeout": Timeout(None).as_dict()})

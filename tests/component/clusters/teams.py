@@ -6,7 +6,7 @@ from contextlib import asynccontextmanager
 from tests.support.component.running import ComponentSystem, running_components
 from tests.support.rbac import bare_object
 
-NO_CROSS_NAMESPACE = {"cross_namespace_dependencies": False, "cross_namespace_sources": False}
+NO_CROSS_NAMESPACE = {"cross_namespace_dependencies": False}
 
 
 @asynccontextmanager

@@ -17,7 +17,7 @@ from hooks.component.controllers.search import depends_on_label
 from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.manifests.rbac import operator_rbac
-from hooks.component.model.names import HAS_DEPENDERS, OWNER_ID, SOURCE_USERS, WOKEN
+from hooks.component.model.names import HAS_DEPENDERS, OWNER_ID, WOKEN
 from hooks.component.model.resources import BLUEPRINT_VERSION, LEASES
 from hooks.component.names import ACCOUNT, NAMESPACE, operator_names
 from tests.component.clusters.teams import NO_CROSS_NAMESPACE, two_teams
@@ -25,7 +25,7 @@ from tests.support.artifacts import ArtifactServer, FakeSourceController
 from tests.support.component.app import deployment
 from tests.support.component.running import ComponentSystem, controllers_with_flux, running_components
 from tests.support.component.runs import hook_job
-from tests.support.component.scenarios_sources import config_map_archive, deploy_from_git, until_applied
+from tests.support.component.scenarios_sources import config_map_archive
 from tests.support.component.scenarios_watching import component_depending_on
 from tests.support.component.user import blueprint, component, config_map
 from tests.support.faults import KUBE_FOR_HOOKS, inject, matching
@@ -56,13 +56,12 @@ async def with_forged_owner(cluster: ComponentSystem, manifest: str, owner: str)
 
 
 @pytest.mark.quick
-async def test_a_refused_cross_namespace_reference_neither_reveals_changes_nor_blocks_a_deletion() -> None:
+async def test_a_refused_cross_namespace_dependency_neither_reveals_changes_nor_blocks_a_deletion() -> None:
     async with two_teams(**NO_CROSS_NAMESPACE) as cluster:
         user, forged = cluster.user(), {DEPENDS_ON_APP: "unknown"}
-        references = {"sourceRef": BLUEPRINT_OF_TEAM_B, "dependencies": [{"name": "app", "namespace": "default"}]}
+        references = {"dependencies": [{"name": "app", "namespace": "default"}]}
         await user.apply(of_team_a(component("listener", suspend=True, **references), labels=forged))
         await asyncio.sleep(QUIET_AFTER)
-        cluster.requests.clear()
         await user.install(config_map("a"))
         assert HAS_DEPENDERS not in await labels(cluster, "app")  # the label of a Component that others depend on
         await user.apply(*component_depending_on("own", "app"))  # the Component `own`, which depends on `app`
@@ -71,39 +70,6 @@ async def test_a_refused_cross_namespace_reference_neither_reveals_changes_nor_b
         await user.delete("Component", "own")
         await user.remove()  # deletes `app` and its Blueprint
         assert await labels(cluster, "listener", "team-a") == forged
-        assert not [path for _, path in cluster.requests if path.endswith("v1alpha1/components")]
-
-
-async def test_a_component_with_a_refused_reference_to_a_flux_source_is_not_woken() -> None:
-    async with two_teams(controllers=controllers_with_flux, **NO_CROSS_NAMESPACE) as cluster:
-        flux = await FakeSourceController(cluster.user(), ArtifactServer(cluster.net)).install()
-        await deploy_from_git(flux, "app")
-        ref = {"fluxGitRepository": {"name": "app", "namespace": "default"}}
-        await flux.user.apply(of_team_a(component("listener", sourceRef=ref)))
-        await asyncio.sleep(QUIET_AFTER)
-        await flux.publish("app", config_map_archive("app", "v2"), "v2")
-        await until_applied(flux, "app", "v2", revision=2)
-        assert await labels(cluster, "listener", "team-a") == {}
-
-
-async def test_a_flux_source_serves_only_the_namespaces_that_it_lists() -> None:
-    async with two_teams(controllers=controllers_with_flux, shared_sources=True, **NO_CROSS_NAMESPACE) as cluster:
-        flux = await FakeSourceController(cluster.user(), ArtifactServer(cluster.net)).install()
-        await flux.publish("app", config_map_archive("app"), namespace="team-a")
-        source = {"name": "app", "namespace": "team-a"}
-        await flux.user.apply(component("app", sourceRef={"fluxGitRepository": source}))
-        await flux.user.until_state("Error", "app", "does not allow Namespace default")
-
-        async def share_with(namespaces: str) -> None:
-            patch = {"metadata": {"annotations": {SOURCE_USERS: namespaces}}}
-            await flux.user.patch("GitRepository", "app", patch, namespace="team-a")
-
-        await share_with("default-2")
-        await asyncio.sleep(QUIET_AFTER)
-        assert await labels(cluster, "app") == {}
-        await flux.user.until_state("Error", "app", "does not allow Namespace default")
-        await share_with("default-2, default")
-        await until_applied(flux, "app", within=10)
 
 
 async def test_artifacts_come_only_from_the_listed_servers() -> None:
@@ -232,7 +198,7 @@ async def test_the_restricted_role_allows_the_whole_lifecycle_of_a_component() -
 async def test_the_status_of_an_own_flux_source_does_not_lead_to_the_artifact_of_another_team(path: str) -> None:
     own, theirs = "/gitrepository/default/app", "/gitrepository/team-a/app/v1.tar.gz"
     data = config_map_archive("theirs")
-    async with two_teams(**NO_CROSS_NAMESPACE) as cluster:
+    async with two_teams() as cluster:
         user, artifacts = cluster.user(), ArtifactServer(cluster.net)
         flux = await FakeSourceController(user, artifacts).install()
         await flux.publish("app", data, namespace="team-a")
@@ -240,5 +206,5 @@ async def test_the_status_of_an_own_flux_source_does_not_lead_to_the_artifact_of
         artifacts.answers[f"{own}/redirect.tar.gz"] = RedirectResponse(artifacts.url + theirs)
         await flux.set_status("app", artifact={"url": artifacts.url + path.format(own=own, theirs=theirs)})
         await user.apply(component("app", sourceRef=ref))
-        await user.until_status("Error/Error", "cross-namespace-sources")  # state/reason
+        await user.until_status("Error/Error", "the folder of")  # state/reason
         assert not [path for path in artifacts.downloads if "team-a" in path]

@@ -15,7 +15,7 @@ from tests.support.component import scenarios_sources as scenarios
 from tests.support.component.app import deployment
 from tests.support.component.running import controllers_with_flux, running_components
 from tests.support.component.scenarios_sources import config_map_archive, deploy_from_git, until_applied
-from tests.support.component.user import blueprint, component, config_map, secret
+from tests.support.component.user import component, config_map, secret
 
 
 @asynccontextmanager
@@ -148,22 +148,6 @@ async def test_a_watched_source_is_not_polled(cluster, user) -> None:
     cluster.requests.clear()
     await cluster.clock.sleep(100)
     assert cluster.requests == []
-
-
-@pytest.mark.component_scenario(19)
-async def test_a_setting_forbids_sources_in_other_namespaces(cluster, user) -> None:
-    cluster.operator = cluster.start_hooks(cross_namespace_sources=False)
-    flux = await FakeSourceController(user, ArtifactServer(cluster.net)).install()
-    await deploy_from_git(flux, "own")
-    in_kube_system = {"name": "app", "namespace": "kube-system"}
-    await user.apply({**blueprint("app", config_map("app")), "metadata": in_kube_system})
-    for ref in (
-        await flux.publish("app", config_map_archive("app"), namespace="kube-system"),
-        {"blueprint": in_kube_system},
-    ):
-        await user.apply(component("app", sourceRef=ref))
-        await user.until_status("Error/Error", "cross-namespace-sources is false")  # state/reason
-    await user.delete_and_wait("Blueprint", "app", namespace="kube-system")
 
 
 @pytest.mark.component_scenario(84)

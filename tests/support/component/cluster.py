@@ -34,7 +34,7 @@ class FakeCluster:
         self.net = Loopback({KUBE: self.api.app})
         self.client = LeanClient(transport=self.net, base_url=f"http://{KUBE}", timeout=30)
         self.objects = DynamicClient(self.client, self.clock, SAP_OPERATOR_NAME)
-        self.sources = SourceResolver(self.objects, AsyncClient(transport=self.net), self.clock, lambda: True)
+        self.sources = SourceResolver(self.objects, AsyncClient(transport=self.net), self.clock)
 
     async def prepare(self) -> FakeCluster:
         for crd in _crds():

@@ -8,11 +8,10 @@ import pytest
 
 from hooks.cli.commands import remove
 from hooks.cli.components.deployed import MANAGED_LABEL
-from hooks.cli.connection.published_settings import SETTINGS_ROLE
 from hooks.cli.objects.object_client import CommandError
 from hooks.cli.previews import cloud
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
-from hooks.component.model.names import DELETE_POLICY, SOURCE_USERS
+from hooks.component.model.names import DELETE_POLICY
 from hooks.component.sources.secret_files import SECRET_TYPE
 from tests.unit.cli.stored_cluster import CRD, DELETING, PVC, StoredCluster, owned_by, record
 
@@ -515,53 +514,30 @@ async def test_a_dry_run_names_everything_that_would_be_deleted(capsys):
         assert text in printed
 
 
-def deployed_by_member(source="GitRepository", cross_namespace_sources="false", code=403):
+def deployed_by_member(source):
     """Returns a cluster as a member of a team sees it, who can list nothing in all Namespaces."""
     cluster = deployed(source)
-    settings = json.dumps({"COMPONENT_CROSS_NAMESPACE_SOURCES": cross_namespace_sources})
-    role = {"metadata": {"annotations": {"component-operator.cs.sap.com/settings": settings}}}
-    cluster.respond(f"/clusterroles/{SETTINGS_ROLE}", 200, role)
-    cluster.respond(r"/v1\w*/(components|kustomizations|helmcharts)$", code)
+    cluster.respond(r"/v1\w*/(components|kustomizations|helmcharts)$", 403)
     return cluster
 
 
-@pytest.mark.parametrize("source", SOURCE_FIELDS)
-@pytest.mark.parametrize(("setting", "is_kept"), [("false", False), ("true", True), (None, True)])
-async def test_a_member_deletes_a_source_only_if_other_namespaces_cannot_use_it(source, setting, is_kept):
-    cluster = deployed_by_member(source, setting)
-    assert await cluster.run(REMOVE) == 0
-    assert bool(cluster.get(source, "app")) == is_kept
-
-
-@pytest.mark.parametrize(
-    ("source", "listed", "is_kept"),
-    [
-        ("GitRepository", "other", True),
-        ("GitRepository", "*", True),
-        ("GitRepository", "default, other", True),
-        ("GitRepository", " default,", False),
-        ("Blueprint", "*", False),
-    ],
-)
-async def test_a_member_keeps_a_shared_source(source, listed, is_kept):
+@pytest.mark.parametrize(("source", "is_kept"), [("Blueprint", False), ("GitRepository", True)])
+async def test_a_member_deletes_only_a_source_whose_users_the_operator_protects(source, is_kept):
     cluster = deployed_by_member(source)
-    cluster.edit(source, "app", metadata={"annotations": {SOURCE_USERS: listed}})
     assert await cluster.run(REMOVE) == 0
     assert bool(cluster.get(source, "app")) == is_kept
 
 
-@pytest.mark.parametrize("kind", ["Component", "Kustomization", "HelmChart"])
-async def test_a_member_keeps_a_source_that_is_used_in_its_own_namespace(kind):
-    cluster = deployed_by_member()
-    reference = {"kind": "GitRepository", "name": "app", "fluxGitRepository": {"name": "app"}}
-    cluster.add(kind, "reader", spec={"sourceRef": reference})
+async def test_a_member_keeps_a_blueprint_that_is_used_in_its_own_namespace():
+    cluster = deployed_by_member("Blueprint")
+    cluster.add("Component", "reader", spec={"sourceRef": {"blueprint": {"name": "app"}}})
     assert await cluster.run(REMOVE) == 0
-    assert cluster.get("GitRepository", "app")
+    assert cluster.get("Blueprint", "app")
 
 
 @pytest.mark.parametrize("discovery", ["works", "fails", "lacks the group"])
-async def test_a_member_keeps_a_source_if_the_kustomizations_of_its_own_namespace_are_unknown(discovery):
-    cluster = deployed_by_member()
+async def test_a_source_is_kept_if_the_kustomizations_are_unknown(discovery):
+    cluster = deployed("GitRepository")
     cluster.respond("/kustomizations", 403)
     if discovery == "fails":
         cluster.before("/kustomizations", lambda: cluster.respond("/apis$", 503))
@@ -572,14 +548,24 @@ async def test_a_member_keeps_a_source_if_the_kustomizations_of_its_own_namespac
 
 
 async def test_a_forbidden_kind_that_is_not_installed_does_not_keep_a_source():
-    cluster = deployed_by_member()
+    cluster = deployed("GitRepository")
     cluster.respond("/kustomizations", 403)
     cluster.respond("/apis$", 200, {"items": []})
     assert await cluster.run(REMOVE) == 0
     assert cluster.get("GitRepository", "app") is None
 
 
-async def test_a_temporary_failure_to_list_all_kustomizations_keeps_even_a_source_that_is_not_shared():
-    cluster = deployed_by_member(code=503)
+async def test_a_temporary_failure_to_list_all_kustomizations_keeps_a_source():
+    cluster = deployed("GitRepository")
+    cluster.respond("/kustomizations", 503)
     assert await cluster.run(REMOVE) == 0
     assert cluster.get("GitRepository", "app")
+
+
+async def test_nothing_is_deleted_if_an_access_policy_refuses_the_confirmation():
+    cluster = deployed(inventory=[record(PVC, "data")])
+    denial = "ValidatingAdmissionPolicy 'access.core.cs.sap.com' with binding 'b' denied request: ci may not act as"
+    cluster.respond("PATCH .*/components/app", 403, {"message": denial})
+    with pytest.raises(CommandError, match="ci may not act as"):
+        await cluster.run(f"{REMOVE} --delete-data")
+    assert cluster.get("Component", "app")

@@ -659,3 +659,18 @@ async def test_the_new_component_keeps_its_annotations_except_the_mark_of_the_re
     annotations = cluster.get("Component", "app")["metadata"]["annotations"]
     assert annotations["team"] == "blue"
     assert BACK_IN_SOURCE not in annotations
+
+
+@pytest.mark.parametrize("is_revoked_meanwhile", [False, True])
+async def test_the_component_is_not_removed_if_an_access_policy_refuses_the_new_one(cluster, is_revoked_meanwhile):
+    denial = "ValidatingAdmissionPolicy 'access.core.cs.sap.com' with binding 'b' denied request: ci may not read it"
+
+    def refuse():
+        cluster.respond(CREATION, 403, {"message": denial})
+
+    if is_revoked_meanwhile:
+        cluster.before("PATCH .*/components/app$", refuse)
+    else:
+        refuse()
+    await cluster.assert_fails(APP, "ci may not read it")
+    assert cluster.get("Component", "app")["metadata"]["uid"] == "old-app"

@@ -131,9 +131,11 @@ async def _answer(objects: ObjectClient, reviews: Sequence[Review], *, keep: boo
         live = await objects.get(key)
         if live is None or not review.is_same(await review_object(reader, live)):
             raise CommandError(f"nothing was changed, because {key} has changed meanwhile. Run the command again")
-    for review in reviews:
-        for change in review.keeping if keep else review.consents:
-            await objects.patch(change.target, partial(_constant, change.patch), FIELD_MANAGER)
+    changes = [change for review in reviews for change in (review.keeping if keep else review.consents)]
+    for change in changes[1:]:  # the first write is its own check
+        await objects.check_access(change.target, change.patch)
+    for change in changes:
+        await objects.patch(change.target, partial(_constant, change.patch), FIELD_MANAGER)
 
 
 def _constant(patch: Raw, _live: ObjectView) -> Raw:

@@ -75,10 +75,14 @@ async def remove_component(objects: ObjectClient, namespace: str, args: Namespac
         return 0
     if to_start and not args.delete_data:
         _refuse_data_loss(to_start, forecasts)
+    confirms = args.delete_data and any(entry.loses_data for entry in forecasts)
+    if live and confirms:
+        obj = parse_component(live.raw)
+        await objects.check_access(obj, {"metadata": {"annotations": {DELETION_CONFIRMED: obj.uid}}})
     for item in (*filter(None, [live]), *to_delete):
         await _delete(cluster, item)
         is_confirmed = False
-        if item is live and args.delete_data and any(entry.loses_data for entry in forecasts):
+        if item is live and confirms:
             is_confirmed = await _confirm_deletion(objects, parse_component(item.raw))
         await _wait_until_gone(cluster, item, args, is_confirmed=is_confirmed)
         print_message(f"{item.key} is deleted")

@@ -9,7 +9,6 @@ from hooks.cli.commands.remove import remedies
 from hooks.cli.commands.remove.forecast import Forecast
 from hooks.cli.components.deployed import GIT_REPOSITORY, SOURCE_FIELDS, is_deployed, source_kind
 from hooks.cli.connection.cluster import ApiClient, path_name, resource_path
-from hooks.cli.connection.published_settings import read_published_settings
 from hooks.cli.objects.component_lookup import component_path
 from hooks.cli.objects.object_client import CommandError, require
 from hooks.common.advice import Message, Subject
@@ -105,13 +104,13 @@ async def _find_files_secret(cluster: ApiClient, source: LiveObject) -> list[Liv
 
 
 async def _reason_to_keep(cluster: ApiClient, source: LiveObject, neighbours: Neighbours) -> Message:
+    """The operator holds back the deletion of a Blueprint that is in use, so its users need not all be known here."""
     namespace, name = source.key[2:]
     components = (item for item in neighbours.active if source_kind(item, namespace, name) == source.resource)
     users = [f"Component {path_name(item)}" for item in components]
-    is_private = await _is_private(cluster, source)
-    complete = neighbours.complete or is_private
+    complete = neighbours.complete or source.resource == BLUEPRINT
     for resource in _FLUX_USERS if source.resource == GIT_REPOSITORY else ():
-        items = await _list_flux_users(cluster, resource, namespace, is_private)
+        items = await _list_flux_users(cluster, resource)
         if items is None:
             complete = False
         else:
@@ -122,20 +121,9 @@ async def _reason_to_keep(cluster: ApiClient, source: LiveObject, neighbours: Ne
     return Message() if complete else Message("you cannot check whether other Namespaces use it", (delete,))
 
 
-async def _is_private(cluster: ApiClient, source: LiveObject) -> bool:
-    """Says whether the installation reserves a source for its own Namespace. A Blueprint cannot be shared."""
-    if dig(await read_published_settings(cluster), "COMPONENT_CROSS_NAMESPACE_SOURCES") != "false":
-        return False
-    return source.resource == BLUEPRINT or flux.allowed_namespaces(source.raw) <= {source.key.namespace}
-
-
-async def _list_flux_users(
-    cluster: ApiClient, resource: ApiResource, namespace: str, is_private: bool
-) -> list[Raw] | None:
-    """Returns the objects of a kind that may read a source in this Namespace, or None if they are unknown."""
+async def _list_flux_users(cluster: ApiClient, resource: ApiResource) -> list[Raw] | None:
+    """Returns the objects of a kind that may read a source, or None if they are unknown."""
     items = await cluster.list_items(resource_path(resource, ""))
-    if is_private and isinstance(items, KubeFailure) and items.code == 403:
-        items = await cluster.list_items(resource_path(resource, namespace))
     if not isinstance(items, KubeFailure):
         return items or []
     # A kind that is not installed is forbidden too, because no Role names it.

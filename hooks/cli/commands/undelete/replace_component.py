@@ -41,6 +41,7 @@ async def replace_component(objects: ObjectClient, old: ObjectView) -> ObjectVie
     """Returns the new Component, which is paused. A parent Component or a GitOps tool may have created it first."""
     saved, new = read_saved(old), await objects.get(old.key)
     if new is not None and new.deleting and (new.uid == old.uid or not _continues(new, old)):
+        await _create(objects, old, dry_run=True)  # a permission may have ended since the first check
         if new.uid != old.uid:
             await pause(objects, new)
         await release_secrets(objects.cluster, saved)

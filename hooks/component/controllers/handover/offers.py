@@ -39,7 +39,7 @@ from hooks.component.model.status import Key, Reason, State
 
 def allows_other_namespaces(ports: Ports) -> bool:
     """Says whether objects may pass between Namespaces. Each Component then learns of the other, and can delay it."""
-    return ports.options().cross_namespace_dependencies and ports.options().cross_namespace_sources
+    return ports.options().cross_namespace_dependencies
 
 
 class OfferReader:

@@ -20,7 +20,6 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.search import SourceName
 from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.read.workloads import values_at
-from hooks.component.model.names import SOURCE_USERS
 from hooks.component.model.status import SourceStatus, State
 from hooks.component.sources import flux
 
@@ -42,26 +41,13 @@ async def wake_flux_users(source: Raw, kind: flux.FluxKind, ports: Ports, deadli
     unchanged_for = min((abs((now - time).total_seconds()) for time in times), default=inf)
     if not (isinstance(version, SourceStatus) or has_failed or is_deleting(source)) and unchanged_for < FETCH_TIME:
         return FETCH_TIME
-    users = await _find_users(source, kind, ports, deadline)
+    users = await ports.search.find_source_users(SourceName(kind.field, meta["namespace"], meta["name"]), deadline)
     if isinstance(version, SourceStatus) and not is_deleting(source):
         outdated = outdated_users(users, ("digest",), version.digest or "", just_changed=unchanged_for < FETCH_TIME)
         checked(await ports.labels.wake(outdated, version.digest, deadline))
     else:
         checked(await ports.labels.wake(users, (meta["uid"], meta.get("generation"), has_failed), deadline))
     return RECHECK_DELAY if unchanged_for < RECHECK_DELAY else None
-
-
-async def _find_users(source: Raw, kind: flux.FluxKind, ports: Ports, deadline: Deadline) -> list[Raw]:
-    """Returns the Components that name the source and may use it. The others must not learn of its changes."""
-    meta, options = source["metadata"], ports.options()
-    is_shared = options.shared_sources and SOURCE_USERS in (meta.get("annotations") or {})
-    name = SourceName(kind.field, meta["namespace"], meta["name"])
-    users = await ports.search.find_source_users(name, deadline, is_shared=is_shared)
-    if options.cross_namespace_sources:
-        return users
-    namespaces = {user["metadata"]["namespace"] for user in users}
-    allowed = {namespace for namespace in namespaces if flux.is_shared_with(source, namespace)} | {meta["namespace"]}
-    return [user for user in users if user["metadata"]["namespace"] in allowed]
 
 
 def outdated_users(users: Iterable[Raw], path: tuple[str, ...], current: str, *, just_changed: bool) -> Iterator[Raw]:

@@ -77,6 +77,8 @@ class RefusalExplainer(NamedTuple):
     async def explain(self, failure: KubeFailure, step: Step, resource: ApiResource) -> RefusedWrite | KubeFailure:
         """Returns the failure of a creation or an update, with an explanation if there is one."""
         assert step.dependent is not None
+        if failure.needs_grant:  # it has its own next step
+            return failure
         dependent, text, explanation = step.dependent, failure.server_message, Message()
         if denial := _ADMISSION_DENIAL.search(text):  # its own text can look like any of the other errors
             way_out = "change the manifest as it demands, or ask an administrator for an exception"

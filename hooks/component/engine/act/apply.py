@@ -49,6 +49,8 @@ class ApplyResult:
     refused: set[Key] = field(default_factory=set)
     """The objects of those faults."""
     error_code: int = 0
+    needs_grant: bool = False
+    """A fault names the command that grants a permission. A status has no room for several of these."""
 
 
 class StaleObject(NamedTuple):
@@ -337,7 +339,10 @@ def _record_result(applied: ApplyResult, step: Step, result: StepResult) -> None
         applied.waits.append(explain(result.text, result.advice))
     elif isinstance(result, KubeFailure | RefusedWrite):
         refusal = result if isinstance(result, RefusedWrite) else RefusedWrite(result, Message())
-        cause = f"cannot {step.action.value} {key}: {refusal.message.cause.rstrip('.')}"
+        is_further_grant = applied.needs_grant and refusal.failure.needs_grant
+        reason = "it needs a permission too" if is_further_grant else refusal.message.cause.rstrip(".")
+        cause = f"cannot {step.action.value} {key}: {reason}"
+        applied.needs_grant |= refusal.failure.needs_grant
         applied.faults.append(about(key, cause, refusal.message.with_cause("")))
         applied.refused.add(key)
         applied.error_code = applied.error_code or refusal.failure.code

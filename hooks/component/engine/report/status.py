@@ -3,12 +3,14 @@
 If there is nothing new, the status is unchanged, so that no write triggers other controllers.
 
 A Component that waits for objects is polled at least every `MAX_POLL_DELAY` seconds, since not all kinds are watched.
-After an error, the pause is as long as the error has lasted, from 1 s to 5 minutes. The requeue interval gets a jitter
-of 1 to 5 %, so that Components do not stay due at the same time.
+After an error, the pause is as long as the error has lasted, from 1 s to 5 minutes. It is less than a minute if a
+permission is missing, because the grant starts no pass. The requeue interval gets a jitter of 1 to 5 %, so that
+Components do not stay due at the same time.
 """
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta
+from http import HTTPStatus
 from math import inf
 from typing import Any
 
@@ -33,6 +35,7 @@ from hooks.component.model.spec import ApiModel
 from hooks.component.model.status import HookResult, Item, Key, OperationStage, Phase, Reason, State
 
 MAX_POLL_DELAY = 10.0
+_MAX_FORBIDDEN_DELAY = 50.0
 _READY_STATUS = {State.READY: "True", State.ERROR: "False"}
 _REPORT_FIELDS = ("details", "waits", "unconfirmed", "staleSource", "sinceReady", "shortRevisions")
 """The fields that only report. The loss of one of them never costs data."""
@@ -253,6 +256,8 @@ def _requeue_delay(
         in_state_for = _seconds_since(status["conditions"][0].get("lastTransitionTime"), now)
         if outcome.state is State.ERROR and not outcome.progress.waits_for_objects:
             delay = error_backoff(in_state_for)
+            if outcome.error_code == HTTPStatus.FORBIDDEN:
+                delay = min(delay, _MAX_FORBIDDEN_DELAY)
         elif watched:
             delay = MAX_POLL_DELAY
         else:

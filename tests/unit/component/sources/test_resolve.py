@@ -29,7 +29,7 @@ class ClusterWithSources(FakeCluster):
 
     async def restart(self):
         """Empties the cache of archives, as a restart of the webhooks does."""
-        self.sources = SourceResolver(self.objects, self.client, self.clock, lambda: True)  # allows other Namespaces
+        self.sources = SourceResolver(self.objects, self.client, self.clock)
 
     async def resolve_ref(self, ref, keep=None, last=None, **pins):
         """`keep` is the version that a running rollout still uses, and `last` the one to use during an outage."""

@@ -1,13 +1,11 @@
-"""A Component gets the files of another Namespace or server only if the settings and the source's owner allow it."""
+"""A Component gets only the files of the source that it names, and only from a server that the settings allow."""
 
 import pytest
 from starlette.responses import RedirectResponse
 
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
-from hooks.common.kube_types.results import RequestFailed
 from hooks.component.model.faults import Fault, FaultCause
-from hooks.component.model.names import SOURCE_USERS
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.sources.flux import GROUP, FluxSource
 from hooks.component.sources.resolve import SourceResolver
@@ -17,7 +15,7 @@ from hooks.fakes.loopback import Loopback
 from tests.support.artifacts import ArtifactServer, digest_of, pack
 from tests.support.time import LoopClock
 from tests.unit.component.engine.deletions import live
-from tests.unit.component.engine.prepared_cluster import DEADLINE, UNAVAILABLE, PreparedCluster
+from tests.unit.component.engine.prepared_cluster import DEADLINE, PreparedCluster
 
 ARCHIVE = pack({"a": "1"})
 SERVER = "http://artifacts.test"
@@ -29,16 +27,16 @@ FOREIGN_REF = {"fluxGitRepository": {"name": "files", "namespace": "away"}}
 WITH_FLUX = ApiResources([ApiResource(GROUP, "v1", "GitRepository", "gitrepositories", namespaced=True)])
 
 
-def repository(namespace, path, annotations=None):
+def repository(namespace, path):
     ready = {
         "conditions": [{"type": "Ready", "status": "True", "observedGeneration": 1}],
         "artifact": {"url": SERVER + path, "digest": digest_of(ARCHIVE), "revision": "v1"},
     }
-    obj = live("GitRepository", "files", annotations, namespace=namespace, generation=1, status=ready)
+    obj = live("GitRepository", "files", namespace=namespace, generation=1, status=ready)
     return obj | {"apiVersion": f"{GROUP}/v1"}
 
 
-async def resolve(ref, *objects, cross_namespace=False, shared=False, allowed=ANY_URL, failures=None, last=None):
+async def resolve(ref, *objects, allowed=ANY_URL):
     """Resolves the source of a Component in the Namespace `home`. `allowed` limits both kinds of servers."""
     net = Loopback({})
     server = ArtifactServer(net)
@@ -46,47 +44,37 @@ async def resolve(ref, *objects, cross_namespace=False, shared=False, allowed=AN
     server.put(FOREIGN_PATH, ARCHIVE, etag="1")
     server.answers[REDIRECT_PATH] = RedirectResponse(SERVER + FOREIGN_PATH)
     sources = SourceResolver(
-        PreparedCluster(*objects, served=WITH_FLUX, failures=failures),
+        PreparedCluster(*objects, served=WITH_FLUX),
         AsyncClient(transport=net),
         LoopClock(),
-        cross_namespace=lambda: cross_namespace,
-        shared_sources=lambda: shared,
         http_sources=lambda: allowed,
         artifact_servers=lambda: allowed,
     )
     spec = ComponentSpec.model_validate({"sourceRef": ref})
-    return await sources.resolve("home", spec, DEADLINE, keep=last, last=last)
+    return await sources.resolve("home", spec, DEADLINE)
+
+
+async def test_a_source_in_another_namespace_has_its_artifacts_in_the_folder_of_that_namespace():
+    assert isinstance(await resolve(FOREIGN_REF, repository("away", FOREIGN_PATH)), FetchedSource)
+    assert isinstance(await resolve(FOREIGN_REF, repository("away", OWN_PATH)), Fault)
 
 
 @pytest.mark.parametrize(
-    ("settings", "users", "result"),
+    "server", ["http://source-controller.flux-system.svc.cluster.local.", "http://[::1]:9090/a%20b"]
+)
+@pytest.mark.parametrize(
+    ("kind", "file"),
     [
-        ({"cross_namespace": True}, "", FetchedSource),
-        ({"shared": True}, "shop, home", FetchedSource),
-        ({"shared": True}, "*", FetchedSource),
-        ({"shared": True}, "away,home-2", Fault),
-        ({"shared": True}, "", Fault),
-        ({}, "*", Fault),
+        ("GitRepository", "5394cb7f48332b2de7c17dd8b8384bbc84b7e738.tar.gz"),
+        ("OCIRepository", f"sha256:{'ab' * 32}.tar.gz"),
+        ("Bucket", f"{'ab' * 32}.tar.gz"),
+        ("HelmChart", "shop-1.2.3+5394cb7f4833.4.tgz"),
+        ("HelmChart", "charts/shop-1.2.3.tgz"),  # the chart charts/shop of an OCI registry
     ],
 )
-async def test_a_source_in_another_namespace_needs_the_setting_and_the_consent_of_its_owner(settings, users, result):
-    source = repository("away", FOREIGN_PATH, {SOURCE_USERS: users})
-    assert isinstance(await resolve(FOREIGN_REF, source, **settings), result)
-
-
-async def test_a_blueprint_cannot_be_shared():
-    fault = await resolve({"blueprint": {"name": "files", "namespace": "away"}}, shared=True)
-    assert fault.cause is FaultCause.REFUSED
-
-
-async def test_a_refusal_also_ends_the_use_of_the_last_version_and_hides_whether_the_source_exists():
-    source = repository("away", FOREIGN_PATH)
-    last = (await resolve(FOREIGN_REF, source, cross_namespace=True)).status
-    refusal = await resolve(FOREIGN_REF, source, shared=True, last=last)
-    assert refusal.cause is FaultCause.REFUSED
-    assert await resolve(FOREIGN_REF, shared=True, last=last) == refusal
-    with pytest.raises(RequestFailed):
-        await resolve(FOREIGN_REF, source, shared=True, last=last, failures={"get GitRepository": UNAVAILABLE})
+def test_the_files_of_the_source_controller_are_in_the_own_folder(server, kind, file):
+    folder = f"{server}/{kind.lower()}/home/files/"
+    assert FluxSource("home", "files", kind).own_folder(folder + file) == folder
 
 
 @pytest.mark.parametrize(
@@ -117,7 +105,7 @@ async def test_an_artifact_in_the_own_folder_of_an_unlisted_server_is_refused():
 
 @pytest.mark.parametrize(("path", "result"), [(OWN_PATH, FetchedSource), (FOREIGN_PATH, Fault), (REDIRECT_PATH, Fault)])
 async def test_neither_a_url_nor_its_redirect_may_leave_the_allowed_addresses(path, result):
-    settings = {"cross_namespace": True, "allowed": (f"{SERVER}/gitrepository/home",)}
+    settings = {"allowed": (f"{SERVER}/gitrepository/home",)}
     assert isinstance(await resolve(OWN_REF, repository("home", path), **settings), result)
     assert isinstance(await resolve({"httpRepository": {"url": SERVER + path}}, **settings), result)
 
