@@ -1,5 +1,6 @@
 """The settings of the Component operator. Its environment variables begin with `COMPONENT_`."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import ClassVar
 
@@ -46,6 +47,10 @@ class Settings(CommonSettings):
     """The settings that all operators have, and those of this one."""
 
     PREFIX: ClassVar[str] = "COMPONENT_"
+    REMOVED: ClassVar[Mapping[str, tuple[str, ...]]] = {
+        "cross-namespace-sources": ("true",),
+        "shared-sources": ("true", "false"),  # it only made an exception from the other setting
+    }
 
     mode: str = field(default="manage", metadata=parsed_by(one_of("manage", "observe"), protects=True))
     """With `observe`, the operator writes no dependents. It only reports what it would do."""
@@ -66,12 +71,8 @@ class Settings(CommonSettings):
     """URL of the Flux notification controller. If empty, the operator sends no notifications."""
     cross_namespace_dependencies: bool = field(default=True, metadata=parsed_by(flag, protects=True))
     """Whether a Component may depend on one in another Namespace, and so delay its deletion."""
-    cross_namespace_sources: bool = field(default=True, metadata=parsed_by(flag, protects=True))
-    """Whether a Component may use a Blueprint or a source of Flux in another Namespace."""
     http_sources: AllowedUrls = field(default=ANY_URL, metadata=parsed_by(_parse_http_sources, protects=True))
     """Where an `httpRepository` and its redirects may lead: `any`, `none`, or URLs with all that is below them."""
-    shared_sources: bool = field(default=False, metadata=parsed_by(flag, protects=True))
-    """Without `cross-namespace-sources`: whether a source of Flux may list other Namespaces that can use it."""
     artifact_servers: AllowedUrls = field(default=ANY_URL, metadata=parsed_by(_parse_http_sources, protects=True))
     """Where the artifacts of Flux may be: `any`, `none`, or the URLs of the source controller."""
     render_workers: int = field(default=2, metadata=parsed_by(count(64)))

@@ -87,10 +87,18 @@ async def test_what_another_component_needs_is_not_deleted(user):
         await kubectl("component remove app")
     await user.apply(component("other", **other))
     assert "it is the source of Component default/other" in await kubectl("component remove app")
-    await user.delete("Component", "other")
+
+
+async def test_the_operator_keeps_a_blueprint_for_a_component_that_the_user_cannot_see(user):
+    await deploy(user, packed_manifests(config_map("a")))
+    other = component("other", sourceRef={"blueprint": {"name": "app", "namespace": "default"}})
+    await user.apply(other | {"metadata": {"name": "other", "namespace": "kube-system"}})
+    kubectl = Commands(user)
     kubectl.forbidden = ("v1alpha1/components",)  # a 403 for the list of all Namespaces' Components
-    assert "cannot check whether other Namespaces use it" in await kubectl("component remove app")
-    assert "deletionTimestamp" not in (await user.live("Blueprint", "app"))["metadata"]
+    with pytest.raises(CommandError, match="kube-system/other"):
+        await kubectl("component remove app")
+    await user.delete("ConfigMap", "a", namespace="kube-system")
+    await user.until_live("ConfigMap", "a", namespace="kube-system", within=700)
 
 
 @pytest.mark.parametrize(

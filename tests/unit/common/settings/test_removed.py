@@ -3,6 +3,7 @@
 import pytest
 
 from hooks.common.settings import CommonSettings, SettingsWatcher
+from hooks.component.settings import Settings as ComponentSettings
 from tests.unit.common.settings.watchers import write_settings
 
 
@@ -44,3 +45,9 @@ def test_the_operator_has_no_settings_until_the_file_is_removed(tmp_path):
     (tmp_path / "guest-policy").unlink()
     assert watcher.refresh()
     assert watcher.current == Settings()
+
+
+@pytest.mark.parametrize(("value", "starts"), [("true", True), ("false", False)])
+def test_the_component_operator_does_not_release_sources_in_other_namespaces(value, starts):
+    environ = {"COMPONENT_CROSS_NAMESPACE_SOURCES": value, "COMPONENT_SHARED_SOURCES": value}
+    assert (ComponentSettings.load({}, {}, environ).settings is not None) == starts
