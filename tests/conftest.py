@@ -54,7 +54,6 @@ def pytest_configure(config: pytest.Config) -> None:
         "real_time: needs real sockets or processes, so it does not run in virtual time",
         "every_kind(*preferred): applies to every kind; three kinds stand for all, except with --kind or --turn=all",
         "kinds(*names): the kinds that its systems start, besides its parameter `kind`",
-        "not_for_privileged_kinds: adopts or refers across Namespaces without the grant that such kinds need",
         "not_for_restore_kinds: creates twice or under another name, which a restore does only with a new consent",
         "needs_tags_or_region: is left out for kinds whose API has no tags, region or reason of failure",
         "cloud_keeps_tags: reads tags from the cloud, so the simulator keeps those of a SecurityRule too",
@@ -87,10 +86,7 @@ def _is_marked_as_unfit(item: pytest.Item) -> bool:
         kind.collection.cloud_names and marked("not_for_kinds_named_by_cloud")
     ):
         return True
-    return bool(
-        (kind.privileged and marked("not_for_privileged_kinds"))
-        or (kind.overwrites and marked("not_for_restore_kinds"))
-    )
+    return bool(kind.overwrites and marked("not_for_restore_kinds"))
 
 
 def _kind(item: pytest.Item) -> str | None:

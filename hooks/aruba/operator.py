@@ -135,10 +135,6 @@ def engine_settings(settings: Settings) -> EngineSettings:
         listing_age=settings.listing_age,
         default_policies=settings.policies,
         vault=settings.vault_enabled,
-        tenants=settings.tenant_policy,
-        references=settings.reference_policy,
-        database_consent=settings.database_consent,
-        adoption=settings.adoption_scope,
         cluster_name=settings.cluster_name,
         all_events=settings.events == "all",
     )

@@ -24,6 +24,12 @@ class Settings(CommonSettings):
     """All settings with their defaults; `rate_limit` is in requests per second."""
 
     PREFIX: ClassVar[str] = "ARUBA_"
+    REMOVED: ClassVar[Mapping[str, tuple[str, ...]]] = {
+        "tenant-policy": ("any",),
+        "reference-policy": ("any",),
+        "database-consent": ("false",),
+        "adoption-scope": ("any",),
+    }
 
     api_gateway: str = field(default="https://api.arubacloud.com", metadata=parsed_by(url, protects=True))
     keycloak_url: str = field(default="https://mylogin.aruba.it/auth", metadata=parsed_by(url, protects=True))
@@ -47,12 +53,6 @@ class Settings(CommonSettings):
     role_namespace: str = field(default="", metadata=parsed_by(path))
     credentials_age: timedelta = field(default=timedelta(minutes=5), metadata=parsed_by(duration(1)))
     credentials_kept: timedelta = field(default=timedelta(hours=1), metadata=parsed_by(duration(1)))
-    tenant_policy: str = field(default="any", metadata=parsed_by(one_of("any", "namespace"), protects=True))
-    reference_policy: str = field(
-        default="any", metadata=parsed_by(one_of("any", "same-tenant", "granted"), protects=True)
-    )
-    database_consent: bool = field(default=False, metadata=parsed_by(flag, protects=True))
-    adoption_scope: str = field(default="any", metadata=parsed_by(one_of("any", "namespace", "none"), protects=True))
     mode: str = field(default="manage", metadata=parsed_by(one_of("manage", "observe"), protects=True))
     adoption_policy: str = field(
         default="", metadata=parsed_by(one_of("never", "if-unowned", "always", "restore"), protects=True)

@@ -11,8 +11,6 @@ from datetime import datetime
 from functools import partial
 from typing import Any, TypeVar
 
-from cachetools import TTLCache
-
 from hooks.common.clock import Clock
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient, Response
@@ -34,8 +32,6 @@ from hooks.kube.responses import (
 from hooks.kube.secrets import SecretClient
 from hooks.kube.transport import JSON, JSON_PATCH, MERGE_PATCH, KubeTransport, Observe, path_of
 
-NAMESPACE_TTL = 30.0
-"""Seconds for which the client remembers a Namespace."""
 METADATA_ONLY = {"Accept": "application/json;g=meta.k8s.io;v=v1;as=PartialObjectMetadata,application/json"}
 CRD_API = "/apis/apiextensions.k8s.io/v1"
 
@@ -74,7 +70,6 @@ class KubeClient:
         self._coalescer: ReadCoalescer[Raw | KubeFailure | None] = ReadCoalescer(clock)
         self._summarize = summarize
         self._listers: dict[str, KindLister] = {}
-        self._namespaces: TTLCache[str, Raw] = TTLCache(1000, NAMESPACE_TTL, clock.monotonic)
 
     def now(self) -> datetime:
         """Returns the API server's time."""
@@ -187,16 +182,9 @@ class KubeClient:
             return None
         return to_stale(response) if is_precondition_failed(response) else to_failure(response)
 
-    async def get_namespace(self, name: str, deadline: Deadline, version: str = "") -> Raw | KubeFailure | None:
-        """Returns the live Namespace, None if it does not exist. A recent read of this `version` needs no request."""
-        cached = self._namespaces.get(name)
-        if cached is not None and version and cached["metadata"].get("resourceVersion") == version:
-            return cached
-        found = await self._get("/api/v1", ("namespaces", "", name), deadline)
-        self._namespaces.pop(name, None)
-        if isinstance(found, dict) and found.get("metadata"):
-            self._namespaces[name] = found
-        return found
+    async def get_namespace(self, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
+        """Returns the live Namespace, None if it does not exist."""
+        return await self._get("/api/v1", ("namespaces", "", name), deadline)
 
     async def secret_value(
         self, namespace: str, name: str, key: str, secret_type: str, deadline: Deadline

@@ -173,13 +173,6 @@ FOREIGN_TAG_TEXT = "tag of an object outside this cluster"
 FOREIGN_BY_NAME = existing_vpcs(FOREIGN_TAGS)
 FOREIGN_BY_ID = existing_vpcs(FOREIGN_TAGS, by_id=True)
 ADOPTION = [  # title, reason of Ready, setup, what the message must name, and a part of it to wait for
-    Situation(
-        "The Namespace may not adopt",
-        "AdoptionNotAllowed",
-        FOREIGN_BY_ID,
-        "allow-adoption-in",
-        options={"environ": {"ARUBA_ADOPTION_SCOPE": "namespace"}},
-    ),
     Situation("The named resource belongs to another object", "AlreadyExists", id_owned_by_other_object, OWNER),
     Situation(
         "The resource with this name belongs to another object", "AlreadyExists", name_owned_by_other_object, OWNER

@@ -166,26 +166,9 @@ MISMATCHES = ("The tenant differs from the Project's", "Several errors at once")
 """The situations with the reason TenantMismatch."""
 
 
-async def tenant_not_allowed(system: System) -> str:
-    await system.annotate("Namespace", "default", tenants="t-200, t-300")
-    await system.apply(kinds.subject("Project"))
-    return "Project"
-
-
 async def just_a_project(system: System) -> str:
     await system.apply(kinds.subject("Project"))
     return "Project"
-
-
-async def reference_not_granted(system: System) -> str:
-    await system.apply(kinds.subject("VPC", projectReference=ref("shop", "team-blue")))
-    return "VPC"
-
-
-async def of_another_tenant(system: System) -> str:
-    await kinds.create_prerequisites(system, "VPC")
-    await system.apply(kinds.subject("VPC", tenant="t-200"))
-    return "VPC"
 
 
 async def no_tenant(system: System) -> str:
@@ -200,21 +183,10 @@ def empty_vault(**faults: Any) -> Any:
     return vault_options(created)
 
 
-BY_NAMESPACE = {"environ": {"ARUBA_TENANT_POLICY": "namespace"}}
-GRANTED = {"environ": {"ARUBA_REFERENCE_POLICY": "granted"}}
-SAME_TENANT = {"environ": {"ARUBA_REFERENCE_POLICY": "same-tenant"}}
-NOT_ALLOWED, DENIED, NO_CREDENTIALS = "TenantNotAllowed", "ReferenceNotPermitted", "CredentialsUnavailable"
+NO_CREDENTIALS = "CredentialsUnavailable"
 LOGIN_REFUSED = "the login at auth/approle is refused: invalid role or secret ID"
 CONNECTION_REFUSED = "the connection was refused"
 TENANCY = [
-    Situation(
-        "The Namespace does not allow the tenant", NOT_ALLOWED, tenant_not_allowed, "'ARU-000001'", options=BY_NAMESPACE
-    ),
-    Situation("The Namespace allows no tenant", NOT_ALLOWED, just_a_project, must_name="default", options=BY_NAMESPACE),
-    Situation("The reference is not granted", DENIED, reference_not_granted, "Project team-blue/shop", options=GRANTED),
-    Situation(
-        "The reference leads to another tenant", DENIED, of_another_tenant, "Project default/shop", options=SAME_TENANT
-    ),
     Situation("A Project has no tenant, with Vault", INVALID, no_tenant, "TenantRequired", options=empty_vault()),
     Situation(
         "Vault has no secret for the tenant", NO_CREDENTIALS, just_a_project, "kv/ARU-000001", options=empty_vault()

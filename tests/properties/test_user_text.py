@@ -11,7 +11,6 @@ import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
-from hooks.aruba.engine.read import tenancy
 from hooks.aruba.model import annotations
 from hooks.common.clock import Random, seeded_random
 from hooks.common.times import MAX_DURATION, format_time, parse_duration, parse_time
@@ -20,7 +19,7 @@ from tests.support import kinds
 from tests.support.system import System, running_system
 from tests.support.types import MERGE_PATCH_HEADERS
 
-CONSTANTS = [value for module in (annotations, tenancy) for value in vars(module).values() if isinstance(value, str)]
+CONSTANTS = [value for value in vars(annotations).values() if isinstance(value, str)]
 # A constant that ends with "-" is only a prefix.
 KEYS = sorted({value for value in CONSTANTS if value.startswith("arubacloud.com/") and not value.endswith("-")})
 # `none` is the value of create-pending before the first attempt.
@@ -39,7 +38,6 @@ UNUSUAL_TEXTS = (
     "\x00\u202e\n٣h",
 )
 # With these settings, the operator also reads the grants in the Namespace's annotations.
-STRICT_POLICIES = {"ARUBA_REFERENCE_POLICY": "granted", "ARUBA_ADOPTION_SCOPE": "namespace"}
 
 
 @settings(max_examples=50, derandomize=True, deadline=None)
@@ -95,7 +93,7 @@ async def test_no_text_raises_an_exception(seed: int) -> None:
     rng = seeded_random(seed)
     keys = seeded_random(seed // 6).sample(KEYS, len(KEYS))[seed % 6 :: 6]  # each seed takes another sixth of the keys
     pausing = (annotations.SUSPEND, annotations.MODE, annotations.INSTALLATION)
-    async with running_system(environ=STRICT_POLICIES if seed >= 6 else {}) as system:
+    async with running_system() as system:
         await kinds.create_subject(system, "VPC")
         await asyncio.sleep(61)  # beyond the 60 s in which a new resource may be missing from listings
         await system.apply(kinds.subject("Subnet"))

@@ -6,7 +6,6 @@ import asyncio
 from copy import deepcopy
 from typing import Any
 
-from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
 from tests.aruba.kinds.data import kind_data
 from tests.support import kinds
 from tests.support.checks import owner_tags
@@ -15,7 +14,7 @@ from tests.support.edits import nest_value, referenced_uris
 from tests.support.kinds import subject_status
 from tests.support.stacks import stack_of
 from tests.support.system import SERVER_KINDS, System
-from tests.support.types import MERGE_PATCH_HEADERS, Object
+from tests.support.types import Object
 
 Key = tuple[str, str]
 """Kind and name."""
@@ -33,21 +32,11 @@ async def create_orphaned_resources(system: System, *items: Object, keep_tags: b
     await system.patch("Project", project["metadata"]["name"], annotations_patch(delete_policy="orphan"))
     await system.delete("Project", project["metadata"]["name"])
     await system.until(system.all_gone)
-    await allow_adoption(system, *(item["kind"] for item in items))
     if not keep_tags:
         for row in await system.resources():
             kept = [tag for tag in row["tags"] if tag not in owner_tags(row)]
             await system.admin("POST", f"resources/{row['id']}", {"metadata": {"tags": kept}})
     return ids
-
-
-async def allow_adoption(system: System, *adopting: str, namespace: str = "default") -> None:
-    """Lets the Namespace adopt in all projects, if one of the kinds `adopting` always needs that permission."""
-    if any(kinds.KINDS[kind].privileged for kind in adopting):
-        await system.ensure_namespace(namespace)
-        projects = ",".join(row["id"] for row in await system.resources("Project"))
-        patch = {"metadata": {"annotations": {ADOPTION_GRANTS: projects}}}
-        await system.kube.patch(f"/api/v1/namespaces/{namespace}", json=patch, headers=MERGE_PATCH_HEADERS)
 
 
 def kind_and_name(item: Object) -> Key:
@@ -151,7 +140,6 @@ async def properties_of(system: System, kind: str) -> Object:
 async def create_foreign_resource(system: System, kind: str, tags: list[str]) -> str:
     """Creates a resource with the subject's name, in the place of the subject's, that the operator did not create."""
     project = (await system.status("Project", "shop")).get("resourceID", "")
-    await allow_adoption(system, kind)
     resource = {"kind": kind, "name": kinds.name(kind), "tags": tags, **({"projectId": project} if project else {})}
     if kind not in SERVER_KINDS or kind == "BlockStorage":  # the simulator has no defaults for these
         resource["properties"] = await properties_of(system, kind)

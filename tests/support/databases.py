@@ -5,13 +5,12 @@ from __future__ import annotations
 from base64 import b64encode
 from typing import Any
 
-from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
 from hooks.aruba.model.marks import PASSWORD
 from tests.support import kinds
 from tests.support.checks import whole_message
 from tests.support.manifests import cloud_object, ref
 from tests.support.system import System
-from tests.support.types import MERGE_PATCH_HEADERS, Object
+from tests.support.types import Object
 
 DBAAS_CHILD_KINDS = ("DBaaSDatabase", "DBaaSUser", "DBaaSGrant")
 """The kinds whose resources exist inside a DBaaS."""
@@ -44,11 +43,6 @@ async def set_password(system: System, text: str, namespace: str = "default", ki
     if response.status_code == 404:
         response = await system.kube.post(path, json=body)
     assert response.is_success, response.text
-
-
-async def allow_any_adoption(system: System) -> None:
-    patch = {"metadata": {"annotations": {ADOPTION_GRANTS: "*"}}}
-    await system.kube.patch("/api/v1/namespaces/default", json=patch, headers=MERGE_PATCH_HEADERS)
 
 
 async def create_dbaas(system: System, *items: Object) -> None:

@@ -15,7 +15,6 @@ from hooks.aruba.settings import Settings
 from hooks.cli.commands.import_.output import format_stream
 from hooks.cli.connection.cloud import RetryingCloud
 from hooks.common.http import AsyncClient
-from tests.support.adoption import allow_adoption
 from tests.support.apply_and_delete import all_active_and_ready
 from tests.support.system import System
 from tests.support.types import Object
@@ -54,7 +53,6 @@ async def check_adoption(system: System, items: list[Object]) -> None:
     """Applies the objects in reverse order, waits, and deletes them. The cloud must not change."""
     before = by_id(await system.resources())
     writes = len(await system.writes())
-    await allow_adoption(system, *(item["kind"] for item in items), namespace=items[0]["metadata"]["namespace"])
     await system.apply(*reversed(items))
     await system.until(lambda: all_active_and_ready(system))
     ids = {item["status"]["resourceID"] for item in await system.objects()}

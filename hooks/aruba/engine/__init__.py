@@ -4,9 +4,9 @@ Start with `reconcile`: one pass runs the packages `read`, `observe`, `decide`, 
 
 These rules apply to all steps:
 
-- The author of an object can write its annotations, labels and finalizers. So these never prove that the object may
-  affect another team. Only the status, the Namespace, the settings and the tags of another team's resource can prove
-  that. Objects within one Namespace trust each other.
+- Admission policies decide who may refer to another Namespace's object, adopt, name a tenant, or write the operator's
+  records (`hooks.aruba.manifests.access`). The engine acts on what the API server has accepted. Records can still be
+  copied or restored with a manifest, so the status and the tags of a resource count for more than they do.
 - One process holds the API keys of many tenants, so the body of a call must not decide which key is used or what is
   written. Before any write, `act.stale_calls` compares the call with the live objects.
 - Metacontroller calls for every change of an object or its relatives, and most passes only wait. A replica may remember

@@ -66,8 +66,7 @@ def _controller_for(
         return run
 
     def customize(call: CustomizeCall) -> CustomizeReply:
-        needs_grants = settings().for_kind(kind).requires_grants
-        return CustomizeReply(relatedResources=related_rules(kind, catalog, call.parent, needs_grants))
+        return CustomizeReply(relatedResources=related_rules(kind, catalog, call.parent))
 
     return Controller(
         kind.names.plural,

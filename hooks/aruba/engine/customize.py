@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Iterator
 
-from hooks.aruba.engine.read.references import other_namespaces
 from hooks.aruba.engine.read.users import affected_kinds, watched_users
 from hooks.aruba.model.annotations import OWNER_LABEL, user_label
 from hooks.aruba.model.catalog import Catalog
@@ -13,16 +12,13 @@ from hooks.common.webhook_api.replies import RelatedRule
 from hooks.common.webhook_api.requests import Parent
 
 
-def related_rules(kind: Kind, catalog: Catalog, parent: Parent, requires_grants: bool = False) -> list[RelatedRule]:
+def related_rules(kind: Kind, catalog: Catalog, parent: Parent) -> list[RelatedRule]:
     """Returns the rules for one object.
 
     They depend only on spec and deletionTimestamp, because Metacontroller caches them by generation (mc §4.1).
-    `requires_grants`: includes the Namespaces of referenced objects, so that a new grant starts a pass.
     """
     own_namespace = parent.metadata.namespace or ""
-    others = other_namespaces(kind, parent) if requires_grants and not parent.metadata.deleting else []
-    namespaces = [own_namespace, *others]
-    rules = [RelatedRule(apiVersion="v1", resource="namespaces", names=namespaces)] if own_namespace else []
+    rules = [RelatedRule(apiVersion="v1", resource="namespaces", names=[own_namespace])] if own_namespace else []
     if parent.metadata.deleting:
         return rules + list(_dependent_rules(kind, catalog, parent.metadata.uid))
     referenced: dict[tuple[str, str], list[str]] = {}

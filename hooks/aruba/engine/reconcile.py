@@ -87,7 +87,7 @@ async def reconcile(
     cache: ReplicaCache | None = None,
 ) -> Reply:
     """Reads the object, observes the cloud, decides one step, carries it out, and reports the status."""
-    cache, settings = cache or ReplicaCache.empty(ports.clock), settings.for_kind(kind)
+    cache = cache or ReplicaCache.empty(ports.clock)
     reply = await _run_pass(kind, catalog, call, ports, settings, deadline, cache)
     if isinstance(reply, SchemaChanged):  # the call shows the object under an old schema: repeat with the live one
         reply = await _run_pass(kind, catalog, call.with_parent(reply.raw), ports, settings, deadline, cache)
@@ -198,8 +198,7 @@ async def _read_context(
     if not call.parent.metadata.deleting or ctx.previous.deletion_sent or (awaited and is_deletion_recent(ctx)):
         return ctx, awaited
     live = await read_deletion_state(kind, catalog, call.parent, live, ports.kube, deadline)
-    _, cached_namespace = ctx.namespaces_used[0]
-    if not (live.failure or live.crd_deleting) and have_same_policies(live.own_namespace, cached_namespace):
+    if not (live.failure or live.crd_deleting) and have_same_policies(live.own_namespace, ctx.namespace):
         ctx.ancestors = live.owners
         return ctx, awaited
     ctx = build_context(kind, catalog, call, settings, ports.clock.now(), live)

@@ -124,7 +124,6 @@ CONTAINER_REGISTRY = Kind(
     may_delete=("volumeReference",),
     recreate=False,
     irreplaceable=True,
-    privileged=True,
     max_job_duration=timedelta(minutes=60),
     sample=_SAMPLE,
     full_sample={**REGIONAL_FIELDS, "size": "Small", "billingPeriod": "Hour", **_SAMPLE},

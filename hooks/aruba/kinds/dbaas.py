@@ -183,7 +183,6 @@ DBAAS = Kind(
     held_by=(Holder("Aruba.Database/backups", "dbaas", "nothing confirms that a backup outlives its DBaaS"),),
     recreate=False,
     irreplaceable=True,
-    privileged=True,
     max_job_duration=timedelta(minutes=45),
     sample=_SAMPLE,
     full_sample={

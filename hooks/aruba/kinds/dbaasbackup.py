@@ -68,7 +68,6 @@ DBAAS_BACKUP = Kind(
     refusals=(Refusal(r"Database name is not found", database_advice, temporary_for=timedelta(minutes=45)),),
     recreate=False,
     irreplaceable=True,
-    privileged=True,
     max_job_duration=timedelta(minutes=60),
     sample={"databaseReference": {"name": "shop", "namespace": "default"}},
     full_sample={

@@ -52,7 +52,6 @@ DBAAS_DATABASE = Kind(
     ),
     recreate=False,
     irreplaceable=True,
-    privileged=True,
     own_consent=True,
     group="databases",
     checks=(Check(("name",), name_fits),),

@@ -55,7 +55,6 @@ DBAAS_GRANT = Kind(
     ),
     states=States.EXISTS,
     located=False,
-    privileged=True,
     group="databases",
     output=Output(
         Accepted("password", "userReference"),

@@ -51,7 +51,6 @@ DBAAS_RESTORE = Kind(
     notes=(result_unknown,),
     located=False,
     recreate=False,
-    privileged=True,
     max_job_duration=timedelta(minutes=60),
     sample=_SAMPLE,
     sample_needs={

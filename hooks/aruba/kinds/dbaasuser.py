@@ -69,7 +69,6 @@ DBAAS_USER = Kind(
     ),
     states=States.EXISTS,
     located=False,
-    privileged=True,
     own_consent=True,
     group="databases",
     changes=(Rotate("passwordFrom.secretKeyRef", "password"),),

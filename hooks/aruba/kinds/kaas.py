@@ -195,7 +195,6 @@ KAAS = Kind(
     recreate=False,
     group="containers",
     irreplaceable=True,
-    privileged=True,
     max_job_duration=timedelta(minutes=45),
     sample=_SAMPLE,
     full_sample={

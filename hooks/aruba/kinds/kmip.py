@@ -60,7 +60,6 @@ KMIP = Kind(
     located=False,
     recreate=False,
     irreplaceable=True,
-    privileged=True,
     max_job_duration=timedelta(minutes=60),
     sample=_SAMPLE,
     full_sample={**CHILD_FIELDS, **_SAMPLE, "connectionSecret": {"name": "shop-kmip"}},

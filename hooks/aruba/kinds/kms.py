@@ -34,7 +34,6 @@ KMS = Kind(
     changes=(Put(("tags", "billingPeriod"), body=("billingPeriod",)),),
     recreate=False,
     irreplaceable=True,
-    privileged=True,
     deleted_last=True,
     max_job_duration=timedelta(minutes=20),
     sample=_SAMPLE,

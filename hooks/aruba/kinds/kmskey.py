@@ -43,7 +43,6 @@ KMS_KEY = Kind(
     located=False,
     recreate=False,
     irreplaceable=True,
-    privileged=True,
     sample=_SAMPLE,
     full_sample={**CHILD_FIELDS, **_SAMPLE},
 )

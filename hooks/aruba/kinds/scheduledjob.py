@@ -183,7 +183,6 @@ SCHEDULED_JOB = Kind(
     reference_checks=(ReferenceCheck("serverReference", server_has_no_power_state, lasting=True),),
     refusals=(Refusal(r"\bCron\b", cron_advice),),
     notes=(disabled_note,),
-    privileged=True,  # its author could switch off the server of another Namespace
     sample=_SAMPLE,
     full_sample={**REGIONAL_FIELDS, **_SAMPLE, "enabled": True, **PROJECT_FIELD},
 )

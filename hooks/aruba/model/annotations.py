@@ -79,8 +79,6 @@ ITEMS_REQUESTED = "arubacloud.com/items-requested"
 """The node pools that the operator requested. It removes no others."""
 SECRET_REPLACED = "arubacloud.com/secret-replaced"  # noqa: S105 - the name of an annotation
 """A digest of the last password or key that a request was about to replace."""
-REFERENCE_GRANTS = "arubacloud.com/allow-references-from"
-"""The Namespaces whose objects may refer to those of this Namespace, or to this database or user; `*` means all."""
 ALLOW_RESTORE = "arubacloud.com/allow-restore"
 OVERWRITTEN_BY = "arubacloud.com/overwritten-by"
 OVERWRITTEN_AT = "arubacloud.com/overwritten-at"
@@ -120,8 +118,7 @@ ALL_ANNOTATIONS = (
     *OPERATOR_ANNOTATIONS,
     *(RESOURCE_NAME, RESOURCE_ID, RECONCILE_AT, UNDELETE, ALLOW_RESTORE, ALLOW_DELETE, MOVED_FROM, MOVED_TO),
     *(ADOPTION_POLICY, DELETE_POLICY, ON_EXTERNAL_DELETE, DRIFT_POLICY, MODE, SUSPEND, PROTECTION, TIMEOUT),
-    *(ALLOW_FLAVOR, REFERENCE_GRANTS),
-    *(RUN_AT, SCHEDULED_FOR),
+    *(ALLOW_FLAVOR, RUN_AT, SCHEDULED_FOR),
 )
 SCHEDULE_LABEL = "arubacloud.com/schedule"
 """On a copy: the name of its schedule. It is no owner reference, so deleting the schedule deletes no copy."""

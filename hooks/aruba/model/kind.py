@@ -380,11 +380,8 @@ class Kind:
     refusals: tuple[Refusal, ...] = ()
     impossible: tuple[Impossible, ...] = ()
     """Warnings at `kubectl apply`. Declare one for each way in which a check can fail."""
-    privileged: bool = False
-    """Whether an object gives access to data or a server. Adoptions and cross-Namespace references then need a grant.
-    """
     own_consent: bool = False
-    """Whether the setting `database-consent` applies: to share a server is not to share this object in it."""
+    """Whether the role that shares a Namespace's objects omits the kind: to share a server is not to share this."""
     deleted_last: bool = False
     """Whether its owner deletes it after all other children, which may need it without having a reference to it."""
     ends: tuple[str, ...] = ()

@@ -132,14 +132,6 @@ RESTORE_NAMESPACE = Remedy(
     annotations={keys.ADOPTION_POLICY: "restore"},
     once=True,
 )
-GRANT_RESTORE = Remedy(
-    "grant-restore",
-    "An object has the records of an earlier object, as after a restore, and its Namespace may not adopt resources.",
-    "If the manifest is a copy of an object that still exists, give it another name. If it is restored from a backup, "
-    "a cluster administrator can let the Namespace adopt until all objects are Ready. To do so",
-    annotations={keys.ADOPTION_POLICY: "restore", "{key}": "{value}"},
-    once=True,
-)
 NAME_RESOURCE = Remedy(
     "name-resource",
     "The adoption policy is `restore`, but the operator finds no cloud resource for the object.",
@@ -350,37 +342,6 @@ CONTINUE_SCHEDULE = Remedy(
 
 # Permissions and Secrets
 
-CORRECT_TENANT = Remedy(
-    "correct-tenant",
-    "An object without a cloud resource names a tenant that its Namespace may not use, as a copied manifest does.",
-    "If the tenant is wrong, correct spec.tenant in the manifests, delete this object, which has no resource, and "
-    "apply the manifests again",
-)
-GRANT = Remedy(
-    "grant",
-    "A Namespace is not allowed to use a tenant, or to adopt resources in a project. `install --strict` also gives "
-    "this advice if such an annotation is missing.",
-    "To allow it as a cluster administrator",
-    annotations={"{key}": "{value}"},
-)
-GRANT_BY_ID = Remedy(
-    "grant-by-id",
-    "A Namespace is not allowed to adopt a project, and the object does not name the project's ID.",
-    "To allow it as a cluster administrator, look up the project's ID in the Aruba Cloud console, and add it to the "
-    "annotation arubacloud.com/allow-adoption-in of Namespace {namespace}",
-)
-GRANT_REFERENCES = Remedy(
-    "grant-references",
-    "An object refers to an object in another Namespace, and that Namespace does not allow the reference.",
-    "If the reference is wrong, correct it. Otherwise, ask the owner of Namespace {other} to add {own} to its "
-    "annotation {key}",
-)
-GRANT_OBJECT = Remedy(
-    "grant-object",
-    "An object refers to a database or a database user in another Namespace. That database or user must allow the "
-    "reference too.",
-    "Ask the owner of {other} to add {own} to its annotation {key}",
-)
 BIND_SECRETS_ROLE = Remedy(
     "bind-secrets-role",
     "The operator has no permission to read or write Secrets in the object's Namespace.",

@@ -301,7 +301,7 @@ class ShadowObjects(KubePort):
     async def get_object(self, plural: str, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
         return self._items.get((plural, namespace, name))
 
-    async def get_namespace(self, name: str, deadline: Deadline, version: str = "") -> Raw | KubeFailure | None:
+    async def get_namespace(self, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
         return self._namespaces.get(name)
 
     async def secret_value(

@@ -9,7 +9,6 @@ from hooks.aruba.engine.read.failed_reads import not_before_failure
 from hooks.aruba.engine.read.live_state import read_live_state
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.policies import EngineSettings
-from hooks.aruba.engine.read.tenancy import NOT_PERMITTED
 from hooks.aruba.model.annotations import RESOURCE_PATH, is_owner_tag, owner_tag
 from hooks.aruba.model.asker import Activity, Requester
 from hooks.aruba.model.by_name import strip_id_suffix
@@ -44,12 +43,12 @@ async def with_cloud_copies(
     ports: Ports,
     deadline: Deadline,
 ) -> ScheduleFacts | KubeFailure:
-    """Adds what the cloud lists in the project of the source, as far as a new copy would be allowed to see it."""
+    """Adds what the cloud lists in the project of the source."""
     ctx = await _context_of_new_copy(schedule, facts, catalog, settings, ports, deadline)
     if isinstance(ctx, KubeFailure):
         return ctx
     add_log_fields(tenant=ctx.tenant or None)
-    if ctx.path is None or ctx.tenant_violations or any(item.reason == NOT_PERMITTED for item in ctx.violations):
+    if ctx.path is None or ctx.tenant_violations:
         return facts
     search = _CloudSearch(schedule, facts, ctx, ports, deadline.within(ports.clock.monotonic(), READ_TIMEOUT))
     ports.cloud.begin_pass(Requester(schedule.namespace, ctx.path, Activity.AT_REST))
@@ -67,8 +66,8 @@ async def _context_of_new_copy(
     ports: Ports,
     deadline: Deadline,
 ) -> Context | KubeFailure:
-    """Lets the engine determine the tenant and the collection, so that its rules for Namespaces apply here too."""
-    now, source, settings = ports.clock.now(), facts.source, settings.for_kind(schedule.kind)
+    """Lets the engine determine the tenant and the collection, as it does for a new copy."""
+    now, source = ports.clock.now(), facts.source
     manifest = build_copy(schedule, facts, ScheduleRun(schedule.meta.name, now))
     manifest["metadata"] |= {"uid": schedule.meta.uid}
     manifest["status"] = {"phase": Phase.PENDING}  # in its first pass, an object follows no renamed reference
@@ -154,17 +153,16 @@ class _CloudSearch:
         return record if record.is_in(self._schedule.namespace) or self._has_same_source(row) else None
 
     def _is_related(self, row: Live) -> bool:
-        """Whether the copy may come from a schedule of this Namespace. Nothing is said about other teams' copies."""
+        """Whether the copy may come from a schedule of this Namespace, or from one with this name or this source."""
         record = read_record(row)
         if record and (record.is_in(self._schedule.namespace) or self._has_same_source(row)):
             return True
-        may_adopt = self._parents["project"].lower() in self._ctx.adoptable_projects
         if record:
-            return may_adopt and any(map(record.is_named, self._names))
+            return any(map(record.is_named, self._names))
         may_be_scheduled = not row.tags or (
             self._schedule.kind.collection.cloud_names and any(map(is_owner_tag, row.tags))
         )
-        return may_be_scheduled and (self._has_same_source(row) or (may_adopt and self._has_source_name(row)))
+        return may_be_scheduled and (self._has_same_source(row) or self._has_source_name(row))
 
     def _has_same_source(self, row: Live) -> bool:
         """Whether the cloud shows the source's ID or, for a database, its name and server."""

@@ -9,9 +9,7 @@ from hooks.aruba.engine.read.moves import follow_rename
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.policies import EngineSettings, Policies, namespace_annotations, read_policies
 from hooks.aruba.engine.read.relative_search import RelativeSearch
-from hooks.aruba.engine.read.relatives import RelativeFilter
-from hooks.aruba.engine.read.tenancy import Grants
-from hooks.aruba.model.annotations import CREATED_ID, RESOURCE_ID, RESOURCE_TENANT, SCHEDULED_FOR, is_copy
+from hooks.aruba.model.annotations import CREATED_ID, RESOURCE_ID, SCHEDULED_FOR, is_copy
 from hooks.aruba.model.backup_chain import ChainLink, later_increments
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
@@ -91,7 +89,6 @@ class ScheduleFacts(NamedTuple):
     """The region of the source; empty if it is unknown."""
     copies: tuple[ScheduledCopy, ...]
     """The newest comes first. Those that are being deleted are included."""
-    relatives: RelativeFilter
     """Decides which objects count as users of the source or of a copy, as it does for their deletion."""
     rename: ScheduleRename
     neighbours: tuple[OtherObject, ...]
@@ -148,13 +145,11 @@ async def observe_schedule(
             copies.append(ScheduledCopy(copy, time, _state_of(copy), own_policies, copy.is_copy_of(source)))
         else:
             unmanaged.append(copy)
-    tenant = source.spec.get("tenant") or source.recorded_value(RESOURCE_TENANT) or ""
     return ScheduleFacts(
         policies,
         source,
         region,
         copies=tuple(sorted(copies, key=lambda copy: (copy.time, copy.object.name), reverse=True)),
-        relatives=RelativeFilter(source, tenant, settings.for_kind(schedule.kind), Grants(namespace).grants),
         rename=rename,
         neighbours=tuple(listed),
         unmanaged=tuple(unmanaged),
@@ -208,7 +203,7 @@ async def _find_reference(
     copy: OtherObject, facts: ScheduleFacts, catalog: Catalog, kube: KubePort, deadline: Deadline
 ) -> OtherObject | KubeFailure | None:
     """Returns a restore or a new volume that uses the copy, or that waits for it in the same Namespace."""
-    search = RelativeSearch(facts.relatives, kube, deadline)
+    search = RelativeSearch(kube, deadline)
     user_kinds, child_kinds = catalog.users(copy.kind), catalog.children(copy.kind)
     if found := await search.users(copy, user_kinds) or await search.children([copy], child_kinds, only_blocking=True):
         return found if isinstance(found, KubeFailure) else found[0]
@@ -232,7 +227,7 @@ async def _find_increment(
     increments = next((holder.increments for holder in kind.held_by if holder.increments), None)
     if increments is None or copy.state not in (CopyState.COMPLETE, CopyState.UNKNOWN):
         return None
-    listed = await RelativeSearch(facts.relatives, kube, deadline).users(source, [kind]) if source.id else []
+    listed = await RelativeSearch(kube, deadline).users(source, [kind]) if source.id else []
     if isinstance(listed, KubeFailure):
         return listed
     (field, incremental), links = increments, {}
@@ -261,11 +256,12 @@ async def _read_object(
 
 
 async def _read_region(source: OtherObject, catalog: Catalog, kube: KubePort, deadline: Deadline) -> str | KubeFailure:
-    """A database has the region of its server. A server in another Namespace is not read: that needs a grant."""
+    """A database has the region of its server."""
     server = source.spec.get("dbaasReference") or {}
-    if server.get("namespace") != source.namespace:
+    if not server.get("name"):
         return str(source.spec.get("region") or "")
-    found = await _read_object(catalog["DBaaS"], source.namespace, server["name"], kube, deadline)
+    namespace = server.get("namespace") or source.namespace
+    found = await _read_object(catalog["DBaaS"], namespace, server["name"], kube, deadline)
     return found if isinstance(found, KubeFailure) else str(found.spec.get("region") or "")
 
 

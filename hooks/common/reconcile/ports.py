@@ -62,8 +62,8 @@ class KubePort(Protocol):
     ) -> Patched | Stale | KubeFailure:
         """Replaces the finalizers of an object, fenced by UID and resourceVersion."""
 
-    async def get_namespace(self, name: str, deadline: Deadline, version: str = "") -> Raw | KubeFailure | None:
-        """Reads the live Namespace; None if it does not exist. A recent read counts if it showed this `version`."""
+    async def get_namespace(self, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
+        """Reads the live Namespace; None if it does not exist."""
 
     async def secret_value(
         self, namespace: str, name: str, key: str, secret_type: str, deadline: Deadline

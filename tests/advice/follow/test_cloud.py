@@ -43,7 +43,6 @@ from tests.support.manifests import cloud_object, ref
 from tests.support.shop import PROTECTED, renamed  # PROTECTED is the annotation `deletion-protection`
 
 FAST_POLLING = creating.FAST_POLLING["environ"]  # the operator reads the cloud often
-NEEDS_GRANT = {"ARUBA_ADOPTION_SCOPE": "namespace"}  # a Namespace adopts only with an administrator's permission
 RESTORE_KINDS, DATABASE_KINDS, BACKUP_KINDS = ("VolumeRestore",), ("DBaaSGrant",), ("Backup",)
 
 UNLISTED_FLAVOR = "CSO4A9"  # the cloud accepts it, but the operator's catalog lacks it
@@ -450,65 +449,6 @@ async def has_complete_copy(problem: CloudProblem) -> bool:
     return await is_ready(problem) and (await problem.live())["status"].get("copies") == 1
 
 
-async def tenant_not_allowed(system):
-    await system.annotate("Namespace", "default", tenants="ARU-000002")  # the only tenant that it may use
-    await system.apply(cloud_object("Project", "shop", {"tenant": "ARU-000001"}))
-    return "Project"
-
-
-async def correct_tenant(problem: CloudProblem) -> None:
-    await problem.system.delete("Project", "shop")
-    await problem.until(partial(is_gone, problem))
-    await problem.system.apply(cloud_object("Project", "shop", {"tenant": "ARU-000002"}))
-
-
-async def keeps_other_tenant(problem: CloudProblem) -> bool:
-    namespace = await problem.live(ObjectName("Namespace", "", "default"))
-    return await is_ready(problem) and "ARU-000002" in namespace["metadata"]["annotations"]["arubacloud.com/tenants"]
-
-
-async def may_not_adopt(system):
-    return await adopting.existing_vpcs(tags=[], by_id=True)(system)
-
-
-async def project_exists_already(system):
-    await system.admin("POST", "resources", {"kind": "Project", "name": "older"})
-    await system.apply(cloud_object("Project", "older", {}, adoption_policy="if-unowned"))
-    return "Project", "older"
-
-
-async def grant_project(problem: CloudProblem) -> None:
-    (project,) = await problem.system.resources("Project")
-    await problem.system.annotate("Namespace", "default", allow_adoption_in=project["id"])
-
-
-async def reference_is_not_granted(system):
-    await system.apply(
-        cloud_object("Project", "shop", {}, namespace="team-blue"),
-        cloud_object("VPC", "shop", {"projectReference": ref("shop", "team-blue")}),
-    )
-    return "VPC"
-
-
-async def grant_references(problem: CloudProblem) -> None:
-    await problem.system.annotate("Namespace", "team-blue", allow_references_from="default")
-
-
-async def database_has_not_consented(system):
-    await system.ensure_namespace("default")
-    await databases.set_password(system, databases.valid_password())
-    await kinds.create_prerequisites(system, "DBaaSGrant")
-    await system.annotate("Namespace", "default", allow_references_from="team")
-    await system.annotate("DBaaSUser", "shop", allow_references_from="team")
-    spec = {"databaseReference": ref("shop", "default"), "userReference": ref("shop", "default")}
-    await system.apply(cloud_object("DBaaSGrant", "guest", spec, "team"))
-    return "DBaaSGrant", "guest", "team"
-
-
-async def grant_database(problem: CloudProblem) -> None:
-    await problem.system.annotate("DBaaSDatabase", "shop", allow_references_from="team")
-
-
 async def secret_of_other_type(system):
     await system.ensure_namespace("default")
     await databases.set_password(system, databases.valid_password(), kind="Opaque")  # `kind` is the Secret's type
@@ -671,7 +611,6 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
     CloudCase(
         remedies.NEW_RESOURCE, "misspelt move", adopting.renamed_from("shpo", "files"), has_resources("BlockStorage", 2)
     ),
-    CloudCase(remedies.NEW_RESOURCE, "may not adopt", may_not_adopt, has_resources("VPC", 2), environ=NEEDS_GRANT),
     CloudCase(remedies.NEW_RESOURCE, "old object waits", seen_from_new_object(typo_in_rename), old_volume_still_waits),
     CloudCase(
         remedies.NEW_RESOURCE,
@@ -740,39 +679,6 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
         has_complete_copy,
         kinds=schedules.KINDS,
         all_advice_destroys_data=True,  # so `follow` does not require a safe step first
-    ),
-    CloudCase(
-        remedies.GRANT, "tenant", tenant_not_allowed, keeps_other_tenant, environ={"ARUBA_TENANT_POLICY": "namespace"}
-    ),
-    CloudCase(
-        remedies.CORRECT_TENANT,
-        "copied manifest",
-        tenant_not_allowed,
-        is_ready,
-        correct_tenant,
-        environ={"ARUBA_TENANT_POLICY": "namespace"},
-    ),
-    CloudCase(
-        remedies.GRANT_RESTORE, "backup", adopting.restored_from_backup, has_resources("VPC", 1), environ=NEEDS_GRANT
-    ),
-    CloudCase(remedies.GRANT_BY_ID, "Project", project_exists_already, is_ready, grant_project, environ=NEEDS_GRANT),
-    CloudCase(remedies.GRANT, "adoption", may_not_adopt, has_resources("VPC", count=1), environ=NEEDS_GRANT),
-    CloudCase(
-        remedies.GRANT_REFERENCES,
-        "Project",
-        reference_is_not_granted,
-        is_ready,
-        grant_references,
-        environ={"ARUBA_REFERENCE_POLICY": "granted"},
-    ),
-    CloudCase(
-        remedies.GRANT_OBJECT,
-        "database",
-        database_has_not_consented,
-        is_ready,
-        grant_database,
-        kinds=DATABASE_KINDS,
-        environ={"ARUBA_DATABASE_CONSENT": "true"},
     ),
     CloudCase(remedies.BIND_SECRETS_ROLE, "password", secrets_are_forbidden, is_ready, kinds=DATABASE_KINDS),
     CloudCase(remedies.RETYPE_SECRET, "password", secret_of_other_type, is_ready, kinds=DATABASE_KINDS),

@@ -19,13 +19,12 @@ async def lose_cluster(system: System) -> list[dict]:
 async def restore(
     target: System, source: str, manifests: list[dict], saved: list[dict], policy: str = "restore"
 ) -> None:
-    """Follows the guide: allows the adoption, applies the objects, waits, and withdraws the permission."""
-    # `allow-adoption-in` lists the IDs of the projects in which this Namespace may adopt.
-    await target.annotate("Namespace", "default", adoption_policy=policy, allow_adoption_in="*")
+    """Follows the guide: sets the adoption policy, applies the objects, waits, and removes the policy."""
+    await target.annotate("Namespace", "default", adoption_policy=policy)
     await (target.apply(*deepcopy(manifests)) if source == "git" else apply_saved_objects(saved, target))
     for item in saved if source == "status" else ():
         await restore_status(item, target)
         await asyncio.sleep(0.05)  # so that the operator is ahead for some objects
     await asyncio.sleep(5)
     await until_all_ready(target)
-    await target.annotate("Namespace", "default", adoption_policy=None, allow_adoption_in=None)
+    await target.annotate("Namespace", "default", adoption_policy=None)

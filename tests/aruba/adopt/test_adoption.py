@@ -122,7 +122,6 @@ async def test_an_id_to_adopt_that_does_not_exist_is_reported_and_nothing_is_cre
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_privileged_kinds
 async def test_only_one_of_two_objects_adopts_a_resource_at_the_same_time(kind: str) -> None:
     """One object gets the resource. The other fails and names the first. Nothing is written."""
     async with running_system() as system:
@@ -163,7 +162,6 @@ async def test_two_resources_of_the_same_name_are_ambiguous(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_privileged_kinds
 @pytest.mark.not_for_restore_kinds  # a restore is sent a second time only with a new consent
 @pytest.mark.sample(1)
 @pytest.mark.cloud_keeps_tags

@@ -437,7 +437,6 @@ async def test_objects_of_one_name_in_two_namespaces_never_adopt_each_others_res
 @pytest.mark.quick
 @pytest.mark.parametrize("origin", ["created", "adopted"])
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_privileged_kinds
 @pytest.mark.field_case(20)
 @pytest.mark.sample(2)
 async def test_a_copied_object_does_not_take_the_resource(kind: str, origin: str) -> None:

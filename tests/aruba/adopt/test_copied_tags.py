@@ -169,7 +169,6 @@ async def test_an_object_keeps_its_present_resource_if_a_restored_status_has_an_
 
 @pytest.mark.core
 @pytest.mark.parametrize("kind", kinds.WITH_EDITABLE_TAGS)
-@pytest.mark.not_for_privileged_kinds
 async def test_copied_annotations_give_another_object_no_control_over_the_resource(kind: str) -> None:
     """Somebody writes the ID and the tag of the subject's resource on another object. It can neither change nor delete
     the resource, and its message names the subject.

@@ -128,7 +128,7 @@ async def test_a_resource_without_an_owner_tag_stays_adopted_after_a_restore():
 
 @pytest.mark.parametrize("source", SOURCES)
 @pytest.mark.sample(1)
-async def test_each_message_first_names_the_advice_that_keeps_the_data(source):
+async def test_the_message_first_names_the_advice_that_keeps_the_data(source):
     async with running_system() as first:
         manifests = [*network(), *database_server()[:1]]  # the DBaaS without its contents
         await apply_and_wait(first, *manifests)
@@ -139,11 +139,6 @@ async def test_each_message_first_names_the_advice_that_keeps_the_data(source):
                 await restore_status(item, second)
             message = await until_reason_message(second, "Project", "AlreadyExists")
             assert message.index("adoption-policy=restore") < message.index("new, empty resource")
-            await second.annotate("Namespace", "default", adoption_policy="restore")
-            message = await until_reason_message(second, "DBaaS", "AdoptionNotAllowed")
-            [project] = await first.resources("Project")
-            grant = f"arubacloud.com/allow-adoption-in={project['id']}"
-            assert message.index("annotate namespace/default") < message.index(grant) < message.index("new, empty")
 
 
 async def test_a_restore_creates_no_empty_volume_for_a_manifest_whose_name_differs_from_the_resource_name():
@@ -195,12 +190,12 @@ async def test_a_restore_does_not_correct_drift_that_is_only_reported(source):
         await system.admin("POST", f"resources/{resource['id']}", {"metadata": {"tags": [*resource["tags"], "theirs"]}})
         saved, since = await lose_cluster(system), await last_call_number(system)
         async with second_cluster(system) as target:
-            await target.annotate("Namespace", "default", adoption_policy="restore", allow_adoption_in="*")
+            await target.annotate("Namespace", "default", adoption_policy="restore")
             await (target.apply(*network_only) if source == "git" else apply_saved_objects(saved, target))
             for item in saved if source == "status" else ():
                 await restore_status(item, target)
             await target.until_reason("VPC", "shop", "Drifted")
-            await target.annotate("Namespace", "default", adoption_policy=None, allow_adoption_in=None)
+            await target.annotate("Namespace", "default", adoption_policy=None)
             await asyncio.sleep(120)
             assert await system.writes(since) == []
 

@@ -119,7 +119,6 @@ async def test_a_backup_of_manifests_adopts_all_resources_after_one_annotation_o
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_privileged_kinds
 async def test_the_manifest_of_an_adopted_object_changes_nothing_in_a_second_cluster(kind: str) -> None:
     """The copy has the annotations `resource-id` and `adoption-policy`, but adopts only if its Namespace allows it."""
     async with running_system() as first:

@@ -109,17 +109,6 @@ async def test_going_back_names_a_deletion_that_only_a_dropped_setting_holds_bac
         assert await _check_held_objects(api_of(system), ARUBA, values, {}) == []
 
 
-async def test_a_dropped_strict_setting_names_the_object_that_it_refuses():
-    async with running_system(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as system:
-        await system.apply_until_active(cloud_object("Project", "office", {}, namespace="blue"))
-        await system.apply(cloud_object("VPC", "net", {"projectReference": ref("office", "blue")}))
-        await asyncio.sleep(30)
-        before, after = ({"settings": {"reference-policy": policy}} for policy in ("granted", "same-tenant"))
-        (note,) = await install(api_of(system), ARUBA, before, after)
-        assert note.endswith("settings.reference-policy=granted, which holds back VPC default/net")
-        assert await install(api_of(system), ARUBA, after, before) == []
-
-
 @pytest.mark.parametrize(("after", "released"), [("confirm-data", ["deleted"]), ("automatic", ["deleted", "pruned"])])
 async def test_install_stops_for_the_components_whose_data_the_operator_would_delete(after, released):
     names = ("deleted", "pruned", "asks-itself", "without-data")

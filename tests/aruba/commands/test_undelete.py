@@ -10,6 +10,7 @@ from itertools import count
 
 import pytest
 
+from hooks.aruba.model.annotations import OPERATOR_ANNOTATIONS, RESOURCE_ID
 from hooks.cli.objects.object_client import CommandError
 from hooks.common.http import Response
 from tests.support import kinds
@@ -282,8 +283,8 @@ async def test_an_adopted_resource_stays_adopted():
         assert (await system.status("Project", "theirs"))["origin"] == "Adopted"
 
 
-async def test_undelete_needs_no_adoption_and_does_not_correct_drift_that_is_only_reported():
-    async with running_with_vpc(ARUBA_ADOPTION_SCOPE="none") as system:  # no Namespace may adopt a resource
+async def test_undelete_does_not_correct_drift_that_is_only_reported():
+    async with running_with_vpc() as system:
         await system.patch("VPC", "net-a", {"spec": {"tags": ["ours"]}})
         await system.until(system.all_active)
         await system.annotate("VPC", "net-a", drift_policy="report")
@@ -294,18 +295,82 @@ async def test_undelete_needs_no_adoption_and_does_not_correct_drift_that_is_onl
         await assert_undeleted(system, writes)
 
 
-async def test_a_user_who_may_not_write_the_status_cannot_get_around_the_adoption_scope(capsys):
+async def test_a_user_who_may_not_write_the_status_keeps_the_resource():
     async def refuse(_method, request):
         return Response(403, json={"kind": "Status", "message": "denied"}) if "status" in request["content"] else None
 
-    async with running_with_vpc(ARUBA_ADOPTION_SCOPE="namespace") as system:
+    async with running_with_vpc() as system:
         writes = await system.writes()
         await start_blocked_deletion(system)
-        assert await run_command(system, "undelete net-a", refuse) == 1
-        assert "Needs attention: VPC default/net-a is Failed (AdoptionNotAllowed)" in capsys.readouterr().out
-        project_id = (await system.status("Project", "prj-a"))["resourceID"]
-        await system.annotate("Namespace", "default", allow_adoption_in=project_id)  # permits the adoption
+        assert await run_command(system, "undelete net-a", refuse) == 0
         await assert_undeleted(system, writes)
+
+
+def may_not_adopt() -> Response:
+    return Response(403, json={"kind": "Status", "message": "may not adopt"})
+
+
+async def refusing_records(_method, request):
+    """Stands in for the admission policy, for a user without the permission `adopt`."""
+    annotations = request["content"].get("metadata", {}).get("annotations", {})
+    return may_not_adopt() if annotations.keys() & {*OPERATOR_ANNOTATIONS, RESOURCE_ID} else None
+
+
+async def refusing_labels(method, request):
+    """Stands in for the admission policy, for a user who has `adopt` only for the undeleted object."""
+    return may_not_adopt() if method == "PATCH" and request["content"].get("metadata", {}).get("labels") else None
+
+
+async def assert_refused_and_on_hold(system: System, kind: str, name: str, refuse) -> None:
+    """Checks that `undelete` leaves the old object in place, and that its deletion does not continue."""
+    uid, writes = (await system.get(kind, name))["metadata"]["uid"], await system.writes()
+    with pytest.raises(CommandError, match=r"may not adopt.* remain on hold.* cluster administrator"):
+        await run_command(system, f"undelete {kind} {name}", refuse)
+    await asyncio.sleep(30)
+    assert (await system.get(kind, name))["metadata"]["uid"] == uid
+    assert await system.writes() == writes
+
+
+@pytest.mark.quick
+async def test_a_user_who_may_not_adopt_is_refused_before_the_old_object_is_removed():
+    """The records of the old object do not count here, as if it had none. The new object gets some all the same."""
+
+    async def refuse(method, request):
+        annotations = request["content"].get("metadata", {}).get("annotations", {})
+        new = {key: value for key, value in annotations.items() if old["annotations"].get(key) != value}
+        return await refusing_records(method, {"content": {"metadata": {"annotations": new}}})
+
+    async with running_with_vpc() as system:
+        writes = await system.writes()
+        await start_blocked_deletion(system)
+        old = (await system.get("VPC", "net-a"))["metadata"]
+        await assert_refused_and_on_hold(system, "VPC", "net-a", refuse)
+        assert await run_command(system, "undelete net-a") == 0
+        await assert_undeleted(system, writes)
+
+
+@pytest.mark.quick
+async def test_a_user_who_may_not_relabel_a_suspended_child_is_refused_before_the_old_object_is_removed():
+    async with running_with_vpc() as system:
+        await system.annotate("VPC", "net-a", suspend="true")
+        await start_blocked_deletion(system, "Project", "prj-a")
+        await assert_refused_and_on_hold(system, "Project", "prj-a", refusing_labels)
+
+
+@pytest.mark.quick
+async def test_a_second_run_checks_the_permissions_again():
+    async def interrupt(_method, request):
+        is_removal = request["content"].get("metadata", {}).get("finalizers") == []
+        return Response(403, json={"kind": "Status", "message": "denied"}) if is_removal else None
+
+    async with running_with_vpc() as system:
+        await start_blocked_deletion(system)
+        uid = (await system.get("VPC", "net-a"))["metadata"]["uid"]
+        with pytest.raises(CommandError, match="the objects are saved"):
+            await run_command(system, "undelete net-a", interrupt)
+        with pytest.raises(CommandError, match="may not adopt"):
+            await run_command(system, "undelete net-a", refusing_records)
+        assert (await system.get("VPC", "net-a"))["metadata"]["uid"] == uid
 
 
 async def test_a_second_run_keeps_an_edit_that_was_made_after_the_interrupted_run():

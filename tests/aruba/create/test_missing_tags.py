@@ -23,7 +23,6 @@ RULE_PROPERTIES = {
     "target": {"kind": "Ip", "value": "0.0.0.0/0"},
 }
 """The properties of the rule that `kinds.subject` returns, in the form of the API."""
-NO_ADOPTION = {"ARUBA_ADOPTION_SCOPE": "none"}  # so that an object can get only a resource that it has created
 
 
 async def apply_with_dropped_post(system: System, when: str) -> None:
@@ -45,7 +44,7 @@ async def create_rule_in_console(system: System, **properties: object) -> str:
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.sample(2)
 async def test_a_resource_without_a_tag_is_owned_if_the_cloud_confirmed_its_create(kind: str, loss: str) -> None:
-    async with running_system(environ=NO_ADOPTION) as system:
+    async with running_system() as system:
         await system.set_quirks(dropsTags={kind: loss})  # the tags are never stored, or only by a PUT
         await kinds.create_subject(system, kind)
         await asyncio.sleep(700)  # more than twice the setting listing-age (300 s)
@@ -72,7 +71,7 @@ async def test_tags_that_the_cloud_stops_showing_are_sent_once_and_then_count_as
 @pytest.mark.quick
 @pytest.mark.parametrize("edited", [False, True])
 async def test_a_rule_is_found_by_name_content_and_time_after_a_lost_response(edited: bool) -> None:
-    async with running_system(environ=NO_ADOPTION) as system:
+    async with running_system() as system:
         await apply_with_dropped_post(system, "after")
         if edited:
             await system.patch(RULE, RULE_NAME, {"spec": {"port": "443"}})
@@ -123,21 +122,6 @@ async def test_the_id_in_a_create_response_that_names_another_resource_is_ignore
         await system.until(system.all_active)
         [rule] = await system.resources(RULE)
         assert (await system.status(RULE, RULE_NAME))["resourceID"] == rule["id"]
-
-
-async def test_a_forged_created_id_gives_no_existing_rule_to_a_namespace_that_may_not_adopt() -> None:
-    async with running_system(environ=NO_ADOPTION) as system:
-        item = await kinds.create_prerequisites(system, RULE)
-        foreign_id = await create_rule_in_console(system)
-        await asyncio.sleep(30)
-        await system.apply(item)
-        await system.until(lambda: kinds.has_ready_reason(system, RULE, "AdoptionNotAllowed"))
-        uid = (await kinds.live_subject(system, RULE))["metadata"]["uid"]
-        # The annotations that the operator writes for itself end with the object's UID.
-        await system.annotate(RULE, RULE_NAME, created_id=f"{foreign_id} {uid}")
-        await asyncio.sleep(60)
-        await delete_subject(system, RULE)
-        assert [rule["id"] for rule in await system.resources(RULE)] == [foreign_id]
 
 
 async def test_a_rule_is_still_deleted_after_kubectl_replace() -> None:

@@ -65,7 +65,6 @@ async def referenced_ids(system: System, kind: str, namespace: str) -> set[str]:
 
 
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
-@pytest.mark.not_for_privileged_kinds
 @pytest.mark.not_for_restore_kinds  # kinds that overwrite data from a backup
 @pytest.mark.field_case(101)
 async def test_an_object_of_the_same_name_in_the_own_namespace_is_not_used(kind: str) -> None:
@@ -110,7 +109,6 @@ def time_of_last_active(history: History, kind: str) -> datetime:
 
 
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
-@pytest.mark.not_for_privileged_kinds
 @pytest.mark.field_case(101)
 async def test_only_changes_in_the_referenced_namespace_trigger_a_reconcile(kind: str) -> None:
     """A change of the referenced object appears in the message within a second.

@@ -130,7 +130,6 @@ async def test_the_operator_waits_for_a_new_resource_that_is_invisible_for_80_se
 
 
 @pytest.mark.parametrize("kind", [kind for kind in kinds.WITH_ID if not kinds.KINDS[kind].collection.drops_tags])
-@pytest.mark.not_for_privileged_kinds
 @pytest.mark.sample(1)
 async def test_the_object_is_ambiguous_if_the_response_and_the_tags_are_lost(kind: str) -> None:
     """The untagged resource may be the object's, so the operator sends no second request and asks for its ID."""

@@ -13,7 +13,7 @@ from tests.support.checks import assert_no_rejected_writes  # rejected by the cl
 from tests.support.kinds import delete_subject
 from tests.support.manifests import cloud_object, ref
 from tests.support.system import running_system
-from tests.support.tenants import OTHER_TENANT, OWN_TENANT, in_namespace, two_tenants, until_subject_has_reason
+from tests.support.tenants import in_namespace, two_tenants, until_subject_has_reason
 from tests.support.types import Object
 
 
@@ -33,8 +33,7 @@ def rule(group: str, target: str) -> Object:
 
 
 async def test_a_stack_with_short_references_has_the_tenant_of_its_project_and_is_deleted_with_it() -> None:
-    async with two_tenants(ARUBA_TENANT_POLICY="namespace", ARUBA_REFERENCE_POLICY="same-tenant") as system:
-        await system.annotate("Namespace", "team", tenants=OWN_TENANT)
+    async with two_tenants() as system:
         await system.apply(in_namespace(in_short_form(kinds.subject("CloudServer")), "team"))
         await until_subject_has_reason(system, "CloudServer", "WaitingForReferences", namespace="team")
         await system.apply_until_active(
@@ -51,25 +50,13 @@ async def test_a_stack_with_short_references_has_the_tenant_of_its_project_and_i
         assert [event["message"] for event in await system.events() if "validation" in event["message"]] == []
 
 
-@pytest.mark.parametrize(
-    ("tenant", "allowed_from", "reason"),
-    [(OWN_TENANT, "net", "ReferenceNotPermitted"), (OTHER_TENANT, "*", "TenantNotAllowed")],
-)
-async def test_an_inherited_project_is_authorized_like_a_named_one(tenant: str, allowed_from: str, reason: str) -> None:
-    """A Namespace lists its tenants in `tenants`, and who may refer to its objects in `allow-references-from`."""
-    async with two_tenants(ARUBA_TENANT_POLICY="namespace", ARUBA_REFERENCE_POLICY="granted") as system:
-        await system.annotate("Namespace", "default", tenants=OWN_TENANT, allow_references_from=allowed_from)
-        await system.annotate("Namespace", "net", tenants=OWN_TENANT, allow_references_from="app")
-        await system.annotate("Namespace", "app", tenants=tenant)
+async def test_a_project_is_inherited_across_namespaces() -> None:
+    async with two_tenants() as system:
         await system.apply_until_active(kinds.subject("Project"), in_namespace(kinds.subject("VPC"), "net"))
         subnet = kinds.subject("Subnet", vpcReference={"name": "shop", "namespace": "net"})
-        await system.apply(in_namespace(in_short_form(subnet), "app"))  # it inherits the Project in "default"
-        subject = await until_subject_has_reason(system, "Subnet", reason, namespace="app")
-        assert "projectReference" not in subject["status"]
-        assert await kinds.create_requests(system, "Subnet") == []
-        await system.annotate("Namespace", "app", tenants=OWN_TENANT)
-        await system.annotate("Namespace", "default", allow_references_from="*")
-        await system.until(system.all_active)
+        await system.apply_until_active(in_namespace(in_short_form(subnet), "app"))
+        status = await system.status("Subnet", kinds.name("Subnet"), "app")
+        assert status["projectReference"] == {"name": "shop", "namespace": "default"}
 
 
 async def test_a_server_keeps_its_project_if_another_vpc_gets_the_name_of_its_vpc() -> None:
@@ -86,17 +73,6 @@ async def test_a_server_keeps_its_project_if_another_vpc_gets_the_name_of_its_vp
         await system.annotate("Project", "shop", allow_delete="shop")
         await system.delete("Project", "shop")
         await system.until(lambda: kinds.is_subject_gone(system, "CloudServer"))
-
-
-async def test_the_owner_label_does_not_make_an_unrelated_object_a_child() -> None:
-    async with running_system(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as system:
-        await kinds.create_subject(system, "Project")
-        unrelated = in_namespace(in_short_form(kinds.subject("CloudServer")), "team")
-        uid = (await kinds.live_subject(system, "Project"))["metadata"]["uid"]
-        unrelated["metadata"]["labels"] = {"arubacloud.com/owner-project": uid}
-        await system.apply(unrelated)
-        await delete_subject(system, "Project")
-        assert ["deletionTimestamp" in item["metadata"] for item in await system.objects()] == [False]
 
 
 async def test_a_rule_waits_for_its_target_group_and_blocks_its_deletion() -> None:

@@ -13,14 +13,7 @@ from tests.support import kinds
 from tests.support.apply_and_delete import all_active_and_ready, until_all_deleted
 from tests.support.checks import assert_no_rejected_writes  # no write to the cloud has failed
 from tests.support.cloud_plans import plan_report
-from tests.support.databases import (
-    allow_any_adoption,
-    create_dbaas,
-    create_in_console,
-    database,
-    delete_in_console,
-    until_reason_message,
-)
+from tests.support.databases import create_dbaas, create_in_console, database, delete_in_console, until_reason_message
 from tests.support.history import phase_sequence, recording
 from tests.support.manifests import cloud_object, ref
 from tests.support.second_cluster import apply_saved_objects, second_cluster
@@ -87,9 +80,6 @@ async def test_without_tags_a_lost_response_makes_the_object_ambiguous_and_cause
         await create_foreign_backup(system, "blog")
         await system.inject_faults(LOST_RESPONSE)
         await system.apply(backup())
-        message = await until_reason_message(system, BACKUP, "AdoptionNotAllowed")
-        assert "without tags may belong to this object" in message
-        await allow_any_adoption(system)  # lets the Namespace adopt resources in any project
         message = await until_reason_message(system, BACKUP, "Ambiguous")
         await asyncio.sleep(120)
         *_, resource = await system.resources(BACKUP)
@@ -102,7 +92,6 @@ async def test_without_tags_a_lost_response_makes_the_object_ambiguous_and_cause
 async def test_without_tags_a_refused_request_that_had_an_effect_makes_the_object_ambiguous() -> None:
     async with running_system() as system:
         await system.set_quirks(databaseBackupDropsTags=True)
-        await allow_any_adoption(system)
         await create_dbaas(system, database())
         await system.inject_faults(LOST_RESPONSE | {"then": {"status": 403, "work": True}})
         await system.apply(backup())
@@ -178,7 +167,6 @@ async def test_a_restored_cluster_finds_its_backup_and_makes_no_other(reason: st
         if reason != "Available":
             await delete_in_console(system, BACKUP)
         async with second_cluster(system, ARUBA_ADOPTION_POLICY="always") as second:
-            await allow_any_adoption(second)
             await apply_saved_objects(saved, second)
             await until_reason_message(second, BACKUP, reason)
         assert len(await kinds.create_requests(system, BACKUP)) == 1

@@ -16,7 +16,6 @@ from tests.support.adoption import with_resource_id
 from tests.support.cloud_plans import exit_codes, plan_report
 from tests.support.databases import (
     DBAAS_CHILD_KINDS,
-    allow_any_adoption,
     create_dbaas,
     create_in_console,
     database,
@@ -45,7 +44,6 @@ async def test_databases_users_and_grants_are_imported_without_a_write() -> None
         assert result.skipped == ()
         imported = [item["kind"] for item in items if item["kind"] in DBAAS_CHILD_KINDS]
         assert imported == ["DBaaSDatabase", *DBAAS_CHILD_KINDS]  # with the database from the console
-        await system.annotate("Namespace", "adopted", allow_adoption_in=project["id"])  # the Namespace of the import
         await system.apply_until_active(*reversed(items))
         await asyncio.sleep(400)  # longer than the setting listing-age (300 s)
         messages = [item["status"].get("message") for item in await system.objects() if item["kind"] in imported]
@@ -112,7 +110,6 @@ async def test_a_plan_without_the_permission_to_read_secrets_says_what_it_cannot
     async with running_system() as system:
         await create_dbaas(system, dbaas_user())
         await create_in_console(system, "DBaaSUser", name="theirs")
-        await allow_any_adoption(system)  # sets allow-adoption-in to "*" on the Namespace
         await system.apply(with_resource_id(dbaas_user("theirs", username="theirs", passwordFrom=None), "theirs"))
         await create_in_console(system, "DBaaSUser", name="third")
         await until_reason_message(system, "DBaaSUser", "Available", name="theirs")

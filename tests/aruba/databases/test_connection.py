@@ -141,7 +141,6 @@ async def test_the_password_of_another_namespace_is_left_out() -> None:
     async with running_system() as system:
         await create_dbaas(system, database(), dbaas_user())
         await system.ensure_namespace("other")
-        await system.annotate("Namespace", "default", allow_references_from="other")
         await set_password(system, valid_password(3), namespace="other")
         await system.apply(in_namespace(grant(**WITH_SECRET), "other"))
         assert "another Namespace" in await until_reason_message(system, GRANT, "Available", namespace="other")
@@ -153,9 +152,6 @@ async def test_the_secret_has_the_password_of_an_adopted_user_only_after_the_pas
     async with running_system() as system:
         await create_dbaas(system, database())
         await create_in_console(system, "DBaaSUser")
-        await system.annotate(
-            "Namespace", "default", allow_adoption_in=(await system.status("DBaaS", "shop"))["projectID"]
-        )
         await system.apply(with_annotations(dbaas_user(), adoption_policy="if-unowned"), grant(**WITH_SECRET))
         assert "adopted" in await until_reason_message(system, GRANT, "Available")
         assert "password" not in await secret_values(system)
@@ -269,43 +265,23 @@ async def test_a_forged_webhook_call_gets_no_kubeconfig() -> None:
 
 
 @with_cluster_kinds
-@pytest.mark.parametrize("may_refer", [False, True])
-async def test_another_namespace_gets_no_kubeconfig_unless_it_may_adopt(may_refer: bool) -> None:
-    """The cluster has no object any more, and all settings have their defaults."""
+async def test_a_copied_manifest_gets_no_kubeconfig_but_an_adoption_does() -> None:
     async with running_system() as system:
         cluster_id = await create_cluster(system)
-        await system.patch(KAAS, "shop", {"metadata": {"annotations": {annotations.DELETE_POLICY: "orphan"}}})
+        await system.annotate(KAAS, "shop", delete_policy="orphan")
         old = await system.get(KAAS, "shop") or {}
-        await system.delete(KAAS, "shop")
-        await asyncio.sleep(30)
-        await system.annotate("Namespace", "default", allow_references_from="other" if may_refer else "")
-        named = {annotations.RESOURCE_NAME: "shop"}  # the name of the cluster in the cloud
-        records = {  # the annotations of the deleted object
-            key: text for key, text in old["metadata"]["annotations"].items() if key != annotations.DELETE_POLICY
-        }
+        await system.delete_and_wait(KAAS, "shop")
         attempts = {
-            "by-name": named | {annotations.ADOPTION_POLICY: "always"},
+            "copied": old["metadata"]["annotations"] | {annotations.RESOURCE_NAME: "shop"},
             "by-id": {annotations.RESOURCE_ID: cluster_id, annotations.ADOPTION_POLICY: "always"},
-            "copied": named | records,
-            "forged": named | records | {annotations.OWNER_TAG: annotations.owner_tag(old["metadata"]["uid"])},
         }
-        for name, own_annotations in attempts.items():
+        for name, reason in (("copied", "AlreadyExists"), ("by-id", "Available")):
             item = kinds.subject(KAAS, connectionSecret={"name": name})
-            item["metadata"] = {"name": name, "namespace": "other", "annotations": own_annotations}
+            item["metadata"] = {"name": name, "namespace": "other", "annotations": attempts[name]}
             await system.apply(item)
-        uid = (await system.get(KAAS, "forged", namespace="other") or {})["metadata"]["uid"]
-        forged = {key: text.replace(old["metadata"]["uid"], uid) for key, text in attempts["forged"].items()}
-        await system.patch(KAAS, "forged", {"metadata": {"annotations": forged}}, namespace="other")
-        await asyncio.sleep(200)
-        assert not await system.calls(path=f"{cluster_id}/download")
-        assert [name for name in attempts if await secret_values(system, name, namespace="other")] == []
-
-        if may_refer:
-            for name in attempts.keys() - {"by-id"}:
-                await system.patch(KAAS, name, {"metadata": {"annotations": {annotations.SUSPEND: "true"}}}, "other")
-            await system.annotate("Namespace", "other", allow_adoption_in=old["status"]["projectID"])
-            await until_reason_message(system, KAAS, "Available", name="by-id", namespace="other")
-            assert await secret_values(system, "by-id", "other") == {"value": await kubeconfig(system, cluster_id)}
+            await until_reason_message(system, KAAS, reason, name=name, namespace="other")
+        assert not await secret_values(system, "copied", "other")
+        assert await secret_values(system, "by-id", "other") == {"value": await kubeconfig(system, cluster_id)}
 
 
 @pytest.mark.kinds("DBaaSRestore", *DBAAS_CHILD_KINDS)

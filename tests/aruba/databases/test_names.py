@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import re
+from datetime import timedelta
 
 import pytest
 
@@ -11,7 +12,6 @@ from hooks.common.times import format_time
 from tests.support import kinds
 from tests.support.databases import (
     DBAAS_CHILD_KINDS,  # DBaaSDatabase, DBaaSUser and DBaaSGrant
-    allow_any_adoption,
     create_dbaas,
     create_in_console,
     database,
@@ -96,7 +96,6 @@ async def test_a_database_that_a_person_has_created_again_is_adopted_as_advised(
         await delete_in_console(system, "DBaaSDatabase")
         await create_in_console(system, "DBaaSDatabase")
         [new_id] = re.findall("resource-id=([^']+)", await until_reason_message(system, "DBaaSDatabase", "Ambiguous"))
-        await allow_any_adoption(system)
         await system.annotate("DBaaSDatabase", "shop", resource_id=new_id)
         status = (await system.until_reason("DBaaSDatabase", "shop", "Available", within=5))["status"]
         assert (status["resourceID"], status["origin"], status.get("message", "")) == (new_id, "Adopted", "")
@@ -141,7 +140,6 @@ async def test_a_database_that_is_found_after_a_lost_response_is_deleted_only_wi
 async def test_a_database_that_the_cloud_creates_despite_a_422_can_be_adopted_as_the_message_says() -> None:
     async with running_system() as system:
         await create_dbaas(system)
-        await allow_any_adoption(system)  # sets allow-adoption-in to "*" on the Namespace
         refusal = {"status": 422, "work": True, "body": {"title": "No", "status": 422}}
         await inject_create_fault(system, "DBaaSDatabase", refusal)
         await system.apply(database())
@@ -187,75 +185,22 @@ async def test_a_name_with_a_hyphen_is_refused_until_it_is_edited() -> None:
         assert await cloud_names(system) == ["my_shop"]
 
 
-@pytest.mark.core
-async def test_a_reference_from_another_namespace_always_needs_allow_references_from() -> None:
-    async with running_system() as system:
-        await create_dbaas(system, database())
-        await system.apply(dbaas_user(namespace="team"))
-        await until_reason_message(system, "DBaaSUser", "ReferenceNotPermitted", namespace="team")
-
-        owner = await system.get("DBaaSDatabase", "shop")
-        await system.apply(database("thief", namespace="team"))
-        uid = (await system.get("DBaaSDatabase", "thief", namespace="team"))["metadata"]["uid"]
-        records = owner["metadata"]["annotations"].items()
-        forged = {name: text.replace(owner["metadata"]["uid"], uid) for name, text in records}  # with the thief's UID
-        await system.annotate("DBaaSDatabase", "shop", delete_policy="orphan")
-        await system.delete_and_wait("DBaaSDatabase", "shop", within=600)
-        await system.patch("DBaaSDatabase", "thief", {"metadata": {"annotations": forged}}, namespace="team")
-        await asyncio.sleep(5)
-        await system.delete("DBaaSDatabase", "thief", namespace="team")
-        await asyncio.sleep(600)
-        assert (await cloud_names(system), await cloud_names(system, "DBaaSUser")) == (["shop"], [])
-
-
-async def test_a_forged_created_id_takes_no_database_in_the_server_of_another_namespace() -> None:
-    async with running_system() as system:
-        await create_dbaas(system)
-        await system.annotate("Namespace", "default", allow_references_from="team", allow_adoption_in=None)
-        await create_in_console(system, "DBaaSDatabase")
-        await asyncio.sleep(600)
-        await system.apply(database(namespace="team"))
-        await asyncio.sleep(30)
-        uid = (await system.get("DBaaSDatabase", "shop", namespace="team"))["metadata"]["uid"]
-        forged = {"created_id": f"shop {uid}", "create_pending": f"{format_time(system.clock.now())} {uid}"}
-        await system.annotate("DBaaSDatabase", "shop", namespace="team", **forged)
-        await asyncio.sleep(30)
-        await system.delete("DBaaSDatabase", "shop", namespace="team")
-        await asyncio.sleep(600)
-        assert await cloud_names(system) == ["shop"]
-
-
-async def test_an_object_that_may_no_longer_refer_to_the_server_reserves_no_name() -> None:
-    async with running_system() as system:
-        await create_dbaas(system)
-        await system.annotate("Namespace", "default", allow_references_from="team")
-        await system.apply(dbaas_user(namespace="team"))  # its Secret is missing, so nothing is sent
-        await asyncio.sleep(30)
-        await system.annotate("Namespace", "default", allow_references_from=None)
-        await until_reason_message(system, "DBaaSUser", "ReferenceNotPermitted", namespace="team")
-        await system.apply(dbaas_user())
-        await until_reason_message(system, "DBaaSUser", "Available")
-
-
 @pytest.mark.quick
-@pytest.mark.parametrize(("namespace", "is_object_first"), [("default", False), ("team", True)])
-async def test_forged_create_pending_adopts_no_existing_database(namespace: str, is_object_first: bool) -> None:
+async def test_a_database_that_is_older_than_a_lost_request_is_not_taken_for_its_result() -> None:
+    """Such a request is sent if the cloud shows the other database late."""
     async with running_system() as system:
         await create_dbaas(system)
-        await system.annotate("Namespace", "default", allow_references_from="team", allow_adoption_in=None)
-        if is_object_first:  # its status records an intent, and it then waits until the database exists
-            await system.inject_faults({"match": {"method": "POST", "path": "/databases$"}, "then": {"status": 403}})
-            await system.apply(database(namespace=namespace))
-        await asyncio.sleep(10)
         await create_in_console(system, "DBaaSDatabase")
-        created = format_time(system.clock.now())  # the annotation below claims a create request at this time
+        created = system.clock.now()
         await asyncio.sleep(30)
-        if not is_object_first:
-            await system.apply(database(namespace=namespace))
-        await asyncio.sleep(30)
-        uid = (await system.get("DBaaSDatabase", "shop", namespace=namespace))["metadata"]["uid"]
-        await system.annotate("DBaaSDatabase", "shop", namespace=namespace, create_pending=f"{created} {uid}")
-        await until_reason_message(system, "DBaaSDatabase", "AdoptionNotAllowed", namespace=namespace)
+        await system.apply(database())
+        await until_reason_message(system, "DBaaSDatabase", "AlreadyExists")
+        uid = (await system.get("DBaaSDatabase", "shop"))["metadata"]["uid"]
+        sent_at = format_time(created + timedelta(seconds=30))
+        await system.annotate("DBaaSDatabase", "shop", create_pending=f"{sent_at} {uid}")  # the record of that request
+        await asyncio.sleep(300)
+        await until_reason_message(system, "DBaaSDatabase", "AlreadyExists")
+        assert "resourceID" not in await system.status("DBaaSDatabase", "shop")
 
 
 async def test_a_suspended_object_grants_no_access_to_a_namesake_of_its_database() -> None:

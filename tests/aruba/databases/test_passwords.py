@@ -16,7 +16,6 @@ from tests.support.connection_secrets import assert_not_reported, secret_values,
 from tests.support.console import last_call_number
 from tests.support.databases import (
     DBAAS_CHILD_KINDS,
-    allow_any_adoption,
     create_dbaas,
     create_in_console,
     database,
@@ -100,13 +99,11 @@ async def test_a_missing_secret_or_one_of_another_type_is_named() -> None:
         await system.until(lambda: cloud_has_password(system, valid_password(2)), within=25)
 
 
-async def test_a_user_is_adopted_only_if_the_namespace_allows_it_and_keeps_its_password() -> None:
+async def test_an_adopted_user_keeps_its_password() -> None:
     async with running_system() as system:
         await create_dbaas(system)
         await create_in_console(system, "DBaaSUser", password=valid_password(7))
         await system.apply(with_resource_id(dbaas_user(), "shop"))  # requests adoption; a user's ID is its name
-        await until_reason_message(system, "DBaaSUser", "AdoptionNotAllowed")
-        await allow_any_adoption(system)  # sets the Namespace's annotation allow-adoption-in to "*"
         assert await until_reason_message(system, "DBaaSUser", "Available") == ""
         await asyncio.sleep(600)
         assert await cloud_has_password(system, valid_password(7))
@@ -116,7 +113,6 @@ async def adopt_user(system: System, *, with_secret: bool = True) -> None:
     """Adopts a user whose password differs from the one in the Secret, and gives it a DBaaSGrant."""
     await create_dbaas(system, database())
     await create_in_console(system, "DBaaSUser", password=valid_password(7))
-    await allow_any_adoption(system)
     item = dbaas_user() if with_secret else dbaas_user(passwordFrom=None)
     await system.apply(with_resource_id(item, "shop"), grant(connectionSecret={"name": "out"}))
     await until_reason_message(system, "DBaaSGrant", "Available")
@@ -167,7 +163,6 @@ async def test_the_annotation_confirmed_from_before_the_adoption_does_not_set_th
         await create_dbaas(system)
         await patch_secret_and_wait(system, annotations={"confirmed": "last year"})
         await create_in_console(system, "DBaaSUser", password=valid_password(7))
-        await allow_any_adoption(system)
         await system.apply(with_resource_id(dbaas_user(), "shop"))
         await until_reason_message(system, "DBaaSUser", "Available")
         await patch_secret_and_wait(system, labels={"team": "shop"})
@@ -272,7 +267,6 @@ async def test_a_good_password_is_accepted_soon_if_a_new_dbaas_refuses_it_at_fir
 async def test_a_user_without_a_password_is_adopted_by_its_name() -> None:
     async with running_system() as system:
         await create_dbaas(system)
-        await allow_any_adoption(system)
         await system.apply(with_annotations(dbaas_user(passwordFrom=None), adoption_policy="always"))
         assert "a new user needs" in await until_reason_message(system, "DBaaSUser", "IntentionValidationFailed")
         await create_in_console(system, "DBaaSUser", password=valid_password(7))

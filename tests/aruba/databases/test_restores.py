@@ -22,12 +22,9 @@ from tests.aruba.databases.restores import (
 )
 from tests.support import kinds
 from tests.support.apply_and_delete import until_all_deleted
-from tests.support.checks import (
-    assert_no_rejected_writes,  # rejected by the cloud
-    whole_message,
-)
+from tests.support.checks import assert_no_rejected_writes  # rejected by the cloud
 from tests.support.cloud_plans import exit_codes, plan_report
-from tests.support.databases import allow_any_adoption, create_in_console, delete_in_console
+from tests.support.databases import create_in_console, delete_in_console
 from tests.support.manifests import cloud_object, ref
 from tests.support.second_cluster import apply_saved_objects, restore_status, second_cluster
 from tests.support.system import running_system
@@ -45,24 +42,9 @@ async def run_restore(system):
     await until_object_has_reason(system, "Available")  # the reason of a finished restore
 
 
-async def test_a_backup_of_another_environment_is_explained_before_a_grant_is_asked_for():
-    async with running_system() as system:
-        await system.apply_until_active(*kinds.prerequisites(DATABASE), database(allow_restore="undo"))
-        await system.ensure_namespace("prod")
-        item = restore()
-        item["spec"]["backupReference"] = {"name": "nightly", "namespace": "prod"}
-        await system.apply(item)
-        status = (await system.until_reason(KIND, "undo", "ReferenceNotPermitted"))["status"]
-        assert "can only overwrite the database that it was made of" in status["message"]
-        assert "kubectl aruba download nightly -n prod" in status["message"]
-        assert "allow-references-from" not in status["message"]
-        assert "allow-references-from" in whole_message(status)
-
-
 async def test_the_server_of_another_namespace_must_consent_for_its_databases_without_an_object():
     async with running_system() as system:
         await system.apply_until_active(*kinds.prerequisites(DATABASE))
-        await system.annotate("Namespace", "default", allow_references_from="team")
         await create_in_console(system, DATABASE, "ledger")
         own = {"dbaasReference": {"name": "shop", "namespace": "default"}, "name": "shop"}
         target = {"databaseReference": {"name": "shop"}}
@@ -271,7 +253,6 @@ async def test_a_restored_cluster_does_not_repeat_the_restore(source):
         objects = [*saved[source], restore()] if source in saved else await first.objects()
         await asyncio.sleep(5)
         async with second_cluster(first, ARUBA_ADOPTION_POLICY="always") as second:
-            await allow_any_adoption(second)  # sets allow-adoption-in to "*" on the Namespace
             await apply_saved_objects(objects, second)  # with new UIDs, and without their status
             for item in objects if source == "backup with status" else ():
                 await restore_status(item, second)
@@ -287,7 +268,6 @@ async def test_with_the_adoption_policy_restore_a_finished_restore_is_ready_in_a
         objects = await first.objects()
         await asyncio.sleep(5)
         async with second_cluster(first, ARUBA_ADOPTION_POLICY="restore") as second:
-            await allow_any_adoption(second)
             await apply_saved_objects(objects, second)
             await until_object_has_reason(second, "Available")
             await asyncio.sleep(LONG_WAIT)

@@ -149,7 +149,6 @@ async def test_a_restore_needs_the_consent_of_a_database_of_a_protected_server_o
         ledger = restores.database("ledger")
         if "Namespace" in cause:
             await system.ensure_namespace("team")
-            await system.annotate("Namespace", "default", allow_references_from="team")
             ledger["metadata"]["namespace"], ledger["spec"]["dbaasReference"] = "team", ref("shop")
         else:
             await system.annotate("DBaaS", "shop", deletion_protection="true")

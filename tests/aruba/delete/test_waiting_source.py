@@ -28,7 +28,6 @@ def database_backup(name: str = "shop", **annotations: str) -> dict[str, Any]:
 async def adopted_project(system: System) -> dict[str, Any]:
     """Creates a project in the console, and returns a manifest that adopts it."""
     await system.ensure_namespace("default")
-    await databases.allow_any_adoption(system)  # objects in the Namespace default may adopt in any project
     row = await system.admin("POST", "resources", {"kind": "Project", "name": "shop"})
     return cloud_object("Project", "shop", {}, resource_id=row["id"], adoption_policy="always")
 

@@ -159,7 +159,6 @@ async def test_a_429_pauses_an_update_or_a_delete(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_privileged_kinds
 @pytest.mark.not_for_restore_kinds  # a restore is sent again only with a new consent of the user
 @pytest.mark.field_case(7)
 async def test_a_409_to_a_create_leads_to_the_resource_with_the_same_name(kind: str) -> None:

@@ -9,7 +9,7 @@ import pytest
 
 from hooks.fakes.aruba_cloud import ADMIN_PATH, REALISTIC
 from tests.support import kinds
-from tests.support.adoption import allow_adoption, with_resource_id
+from tests.support.adoption import with_resource_id
 from tests.support.apply_and_delete import until_all_deleted
 from tests.support.checks import assert_no_rejected_writes
 from tests.support.cloud_plans import exit_codes, plan_report
@@ -50,7 +50,7 @@ async def test_a_foreign_key_with_the_same_name_is_never_adopted_after_a_lost_re
         await kinds.apply_with_create_fault(system, "KMSKey", {"drop": drop}, times=1)
         await system.until(lambda: kinds.was_create_sent(system, "KMSKey"), every=0.01)
         foreign = await create_in_console(system, "KMSKey")
-        await until_reason_message(system, "KMSKey", "Available" if drop == "after" else "AdoptionNotAllowed")
+        await until_reason_message(system, "KMSKey", "Available" if drop == "after" else "AlreadyExists")
         assert len(await kinds.create_requests(system, "KMSKey")) == 1
         assert (await system.status("KMSKey", "shop")).get("resourceID") != foreign["id"]
         await system.annotate("KMSKey", "shop", delete_policy="delete")
@@ -63,7 +63,6 @@ async def test_a_key_is_adopted_without_a_write() -> None:
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, "KMSKey")
         foreign, writes = await create_in_console(system, "KMSKey", name="Old key"), await system.writes()
-        await allow_adoption(system, "KMSKey")  # a privileged kind needs the consent of the Namespace
         await system.apply_until_active(with_resource_id(item, foreign["id"]))
         await delete_subject(system, "KMSKey")
         assert await system.writes() == writes
@@ -196,7 +195,6 @@ async def test_plan_and_import_cover_key_stores_and_registries() -> None:
         [project], writes = await system.resources("Project"), await system.writes()
         imported, found = await run_import(system, project["id"], take_over=True)  # also those with an owner tag
         assert (imported.skipped, len(found)) == ((), len(items) + 1)  # with the key from the console
-        await system.annotate("Namespace", "adopted", allow_adoption_in=project["id"])  # the Namespace of the import
         await system.apply_until_active(*reversed(found))
         await system.clock.sleep(100)
         assert {obj["status"].get("message") for obj in await system.objects()} == {None}

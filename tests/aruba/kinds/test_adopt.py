@@ -12,13 +12,7 @@ from hooks.fakes.aruba_cloud.resource import ResourceStore
 from tests.aruba.kinds.data import kind_data, update_advice
 from tests.aruba.kinds.null_values import nulls_in
 from tests.support import kinds
-from tests.support.adoption import (
-    allow_adoption,
-    create_orphaned_resources,
-    kind_and_name,
-    set_tunnel_key,
-    with_resource_id,
-)
+from tests.support.adoption import create_orphaned_resources, kind_and_name, set_tunnel_key, with_resource_id
 from tests.support.checks import is_active_and_ready
 from tests.support.console import last_call_number
 from tests.support.edits import (
@@ -89,7 +83,6 @@ class OrphanedResources:
             ids, store, id_generator = self._saved[key]
             world.store = copy_of_store(store)
             world.ids = deepcopy(id_generator)
-            await allow_adoption(system, *(item["kind"] for item in items))
         else:
             ids = await create_orphaned_resources(system, *items)
             if not await system.resources("ScheduledJob"):  # a copy would lack the timer of its next run

@@ -56,14 +56,14 @@ async def new_cluster(first):
 
 async def restore(system, *manifests, saved=()):
     """Follows the guide to restoring a cluster: allows the adoption, and applies manifests and saved objects."""
-    await system.annotate("Namespace", "default", adoption_policy="restore", allow_adoption_in="*")  # in any project
+    await system.annotate("Namespace", "default", adoption_policy="restore")
     await system.apply(*deepcopy(manifests))
     await apply_saved_objects(list(saved), system)
     await asyncio.sleep(90)
 
 
 async def end_restore(system):
-    await system.annotate("Namespace", "default", adoption_policy=None, allow_adoption_in=None)
+    await system.annotate("Namespace", "default", adoption_policy=None)
 
 
 async def run_second_on_days(first, second, *days):
@@ -230,10 +230,9 @@ async def test_copies_without_the_tags_of_a_schedule_are_found_by_name_or_listed
             assert await copy_names(second, "DBaaSBackup") == []
 
 
-async def test_an_orphaned_copy_is_not_adopted_again_and_is_reported_only_in_its_own_namespace():
-    async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace"}) as system:
+async def test_an_orphaned_copy_is_not_adopted_again_and_is_reported():
+    async with running_system() as system:
         await create_schedule(system, schedule(keep=1))
-        await system.annotate("Namespace", "default", allow_references_from="*")
         await system.apply(
             cloud_object("BlockStorage", "shop", {"projectReference": ref("shop")}, "other", resource_name="theirs")
         )
@@ -245,7 +244,6 @@ async def test_an_orphaned_copy_is_not_adopted_again_and_is_reported_only_in_its
         await run_on_july_days(system, 3)
         assert (await copy_names(system), len(await resource_ids(system, "Backup"))) == (copy_names_of_days(3), 2)
         assert f"have no object, and they are billed: {copy_name(2)}" in (await reason_and_message(system))[1]
-        assert "message" not in await system.status(SCHEDULE, "nightly", namespace="other")
         await system.patch(SCHEDULE, "nightly", {"spec": {"template": {"kind": "Snapshot"}}})
         await asyncio.sleep(30)
         _, message = await reason_and_message(system)
@@ -329,7 +327,6 @@ async def test_the_protection_of_a_recreated_volume_also_covers_the_copies_of_th
 @pytest.mark.parametrize("project_namespace", ["team", "default"])
 async def test_deleting_a_namespace_deletes_the_copies_only_together_with_their_project(project_namespace):
     async with running_system() as system:
-        await system.annotate("Namespace", "default", allow_references_from="*")
         volume = cloud_object("BlockStorage", "shop", {"projectReference": ref("shop", project_namespace)}, "team")
         await system.apply(cloud_object("Project", "shop", {}, project_namespace), volume)
         await until_all_ready(system)
@@ -349,7 +346,7 @@ async def test_deleting_an_adopted_project_does_not_delete_the_copies_of_a_volum
         await create_schedule(first)
         await lose_cluster(first)
         async with new_cluster(first) as second:
-            await second.annotate("Namespace", "default", adoption_policy="always", allow_adoption_in="*")
+            await second.annotate("Namespace", "default", adoption_policy="always")
             await create_schedule(second)
             await run_on_july_days(second, 2)
             await second.delete("Project", "shop")
@@ -372,9 +369,8 @@ async def test_an_existing_copy_needs_no_source(kind, way):
         field = "volumeReference" if kind == "Backup" else "databaseReference"
         spec = {field: ref("gone"), "projectReference": ref("shop")}
         async with new_cluster(first) as second:
-            await second.annotate("Namespace", "default", adoption_policy="always", allow_adoption_in="*")
+            await second.annotate("Namespace", "default", adoption_policy="always")
             if way == "import":
-                await second.annotate("Namespace", "adopted", allow_adoption_in="*")
                 await second.apply(*(await run_import(first, project, take_over=True))[1])
             elif way == "saved":
                 saved[-1]["spec"] = {field: ref("gone")}  # the copy

@@ -14,7 +14,6 @@ from tests.support.adoption import create_orphaned_resources, kind_and_name
 from tests.support.apply_and_delete import all_active_and_ready, until_all_deleted
 from tests.support.checks import assert_no_rejected_writes, is_active_and_ready
 from tests.support.console import last_call_number
-from tests.support.databases import until_reason_message
 from tests.support.edits import edit, is_up_to_date, try_patch
 from tests.support.importing import check_adoption, run_import
 from tests.support.kinds import until_message
@@ -136,15 +135,6 @@ async def test_a_job_reports_a_conflicting_power_state_of_its_server_before_and_
         await until_message(system, JOB, "would undo each run", within=400)
         await system.until(lambda: is_up_to_date(system, "CloudServer"))
         assert f"{JOB} default/{kinds.name(JOB)} is affected" in (await system.status("CloudServer", "shop"))["message"]
-
-
-async def test_another_namespace_needs_a_grant_to_power_a_server_on_or_off() -> None:
-    async with running_system() as system:
-        await kinds.create_prerequisites(system, JOB)
-        await system.apply(one_time_job("2027-01-01T00:00:00Z", namespace="other"))
-        message = await until_reason_message(system, JOB, "ReferenceNotPermitted", namespace="other")
-        assert "allow-references-from" in message
-        assert not await kinds.was_create_sent(system, JOB)
 
 
 async def test_import_omits_the_power_state_of_a_server_that_a_job_has_stopped() -> None:

@@ -18,7 +18,6 @@ from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.cloud_commands import run_command
 from tests.support.cloud_plans import plan_report
-from tests.support.databases import allow_any_adoption
 from tests.support.faults import forbid, inject, matching, pass_through, respond_with_status
 from tests.support.manifests import cloud_object
 from tests.support.schedules import (
@@ -214,7 +213,6 @@ async def test_after_a_restore_of_the_cluster_the_schedule_continues(with_status
             await system.delete(item["kind"], item["metadata"]["name"])
         await system.until(system.all_gone)
         await system.annotate("Namespace", "default", delete_policy=None)
-        await allow_any_adoption(system)  # sets allow-adoption-in to "*" on the Namespace
         await system.annotate("Namespace", "default", adoption_policy="restore")  # adopts as after a lost cluster
         for item in reversed(saved):
             await apply_saved_objects([item], system)  # with a new UID and without a status

@@ -255,59 +255,22 @@ async def test_a_move_to_another_namespace_needs_the_old_object_to_be_deleted_or
         assert [row["method"] for row in await system.writes()] == ["POST", "POST"]  # the Project and the volume
 
 
-async def test_an_object_whose_parent_has_moved_needs_allow_references_from_on_the_new_namespace():
-    async with running_system(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as system:
+async def test_an_object_whose_parent_has_moved_to_another_namespace_is_told_the_new_name():
+    async with running_system() as system:
         await apply_and_wait(system, PROJECT, VOLUME)
         await system.annotate("Project", "shop", moved_to="team/store")
         await system.apply(renamed(PROJECT, "store", namespace="team", moved_from="default/shop"))
         await system.delete_and_wait("Project", "shop")
         await system.patch("BlockStorage", "shop", {"spec": {"sizeGB": 500}})
-        assert "Project team/store" in await until_reason_message(system, "BlockStorage", "ReferenceNotPermitted")
-        assert await system.calls(method="PUT") == []
-        await system.annotate("Namespace", "team", allow_references_from="default")
         await kinds.until_message(system, "BlockStorage", "set it to store in the Namespace team")
 
 
-async def test_a_move_to_another_namespace_needs_that_namespace_to_be_allowed_to_adopt():
-    async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace"}) as system:
-        await apply_and_wait(system, PROJECT, VOLUME)
-        await system.annotate("BlockStorage", "shop", moved_to="team/files")
-        await system.apply(renamed(VOLUME, "files", namespace="team", moved_from="default/shop"))
-        await until_reason_message(system, "BlockStorage", "AdoptionNotAllowed", name="files", namespace="team")
-        await system.delete("BlockStorage", "shop")
-        await until_reason_message(system, "BlockStorage", "DeletionBlocked")
-        await system.annotate("Namespace", "team", allow_adoption_in="*")
-        await until_all_ready(system)
-        assert [row["method"] for row in await system.writes()] == ["POST", "POST"]  # the Project and the volume
-
-
-@pytest.mark.parametrize("keeps_annotation", [True, False])
-async def test_the_old_object_gives_its_namespace_no_access_to_a_resource_that_has_moved(keeps_annotation):
-    async with running_system(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as system:
-        await apply_and_wait(system, PROJECT, renamed(VOLUME, "shop", moved_to="team/files"))
-        await system.annotate("Namespace", "default", allow_references_from="team")
-        await system.apply(renamed(VOLUME, "files", namespace="team", moved_from="default/shop"))
-        await until_reason_message(system, "BlockStorage", "Available", name="files", namespace="team")
-        await until_reason_message(system, "BlockStorage", "Moved")
-        if not keeps_annotation:
-            await system.annotate("BlockStorage", "shop", handed_over=None, suspend="true")
-        await system.apply(BACKUP)
-        await asyncio.sleep(90)
-        assert await kinds.create_requests(system, "Backup") == []
-        if keeps_annotation:
-            await system.annotate("Namespace", "team", allow_references_from="default")
-            await until_reason_message(system, "Backup", "Available")
-
-
-async def test_a_database_is_kept_while_its_new_namespace_lacks_the_permission_to_adopt():
+async def test_a_database_moves_to_another_namespace_when_its_old_object_is_deleted():
     async with running_system() as system:
         await create_dbaas(system, database())
-        await system.annotate("Namespace", "default", allow_references_from="team")
         await system.apply(renamed(database(), "shop", namespace="team", moved_from="default/shop"))
         await system.delete("DBaaSDatabase", "shop")
         await asyncio.sleep(90)
-        assert "is taking over" in await until_reason_message(system, "DBaaSDatabase", "DeletionBlocked")
-        await system.annotate("Namespace", "team", allow_adoption_in="*")
         await until_all_ready(system)
         assert await kinds.deleted_paths(system) == []
 
@@ -320,15 +283,6 @@ async def test_a_protected_object_is_not_taken_by_another_namespace_while_its_de
         await asyncio.sleep(90)
         message = await until_reason_message(system, "BlockStorage", "CannotMove", name="files", namespace="team")
         assert "does not allow the move" in message
-
-
-async def test_a_move_that_the_setting_forbids_does_not_ask_for_the_consent_of_the_old_object():
-    async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "none"}) as system:
-        await apply_and_wait(system, PROJECT, VOLUME)
-        await system.apply(renamed(VOLUME, "files", namespace="team", moved_from="default/shop"))
-        message = await until_reason_message(system, "BlockStorage", "CannotMove", name="files", namespace="team")
-        assert "adoption-scope forbids" in message
-        assert "moved-to" not in message
 
 
 async def test_moved_from_in_another_namespace_does_not_redirect_a_reference():

@@ -32,9 +32,9 @@ pytestmark = pytest.mark.kinds(RULE)
 
 
 @asynccontextmanager
-async def running_with_subject(kind: str, adoption_scope: str = "none") -> AsyncIterator[tuple[System, str]]:
-    """Yields a system with an Active subject, and the ID of its resource. By default, no object may adopt."""
-    async with running_system(environ={"ARUBA_ADOPTION_SCOPE": adoption_scope}) as system:
+async def running_with_subject(kind: str) -> AsyncIterator[tuple[System, str]]:
+    """Yields a system with an Active subject, and the ID of its resource."""
+    async with running_system() as system:
         await system.set_quirks(uniqueNames=True)  # the cloud refuses a second resource of the same name
         yield system, await kinds.create_subject(system, kind)
 
@@ -159,7 +159,7 @@ async def test_a_hand_over_whose_reply_is_lost_is_repeated() -> None:
 
 @pytest.mark.parametrize("kind", EDITS)
 async def test_the_new_object_finds_the_resource_whose_create_response_was_lost(kind: str) -> None:
-    async with running_with_subject(kind, adoption_scope="any") as (system, old):
+    async with running_with_subject(kind) as (system, old):
         await system.set_quirks(uniqueNames=False)
         lost = {"match": CREATE_REQUESTS, "times": 1, "then": {"delay": 2, "drop": "after"}}  # the response is lost
         await system.inject_faults(lost)
@@ -185,7 +185,7 @@ async def test_a_resize_finishes_after_a_rename_although_the_old_object_still_ex
 @pytest.mark.sample(6)
 async def test_a_rule_is_replaced_once_after_a_kill_at_any_write(write: int, kill_in_hand_over: bool) -> None:
     """The writes are those of the replacement, or those of the hand-over of a refused replacement."""
-    async with running_with_subject(RULE, adoption_scope="any") as (system, old):
+    async with running_with_subject(RULE) as (system, old):
         await system.set_quirks(uniqueNames=False)
         if kill_in_hand_over:
             await system.inject_faults({"match": CREATE_REQUESTS, "times": 1, "then": REFUSAL})

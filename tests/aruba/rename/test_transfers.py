@@ -77,7 +77,7 @@ async def undelete(system: System, kind: str) -> None:
 async def restore(target: System, kind: str, saved: list[Object]) -> None:
     """Restores the saved objects with their status, or else the manifests."""
     await set_password(target, valid_password())
-    await target.annotate("Namespace", "default", adoption_policy="restore", allow_adoption_in="*")
+    await target.annotate("Namespace", "default", adoption_policy="restore")
     if saved:
         await apply_saved_objects(saved, target)
     else:

@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 from itertools import product
 
-from hooks.aruba.engine.read.tenancy import MAX_NAMESPACES  # how many Namespaces one pass may read
 from hooks.aruba.model.long_form import MAX_LIST_LENGTH  # a longer list is cut to this length plus one, and refused
 from tests.aruba.load.kubernetes_reads import count_kubernetes_reads
 from tests.support import kinds
@@ -14,8 +13,6 @@ from tests.support.manual_calls import HookCaller
 from tests.support.noisy_neighbor import NoisyNeighbor
 from tests.support.system import HOOKS, running_system
 from tests.support.tenants import in_namespace, last_call_or_login_number, until_subject_has_reason
-
-GRANTED_POLICY = {"ARUBA_REFERENCE_POLICY": "granted"}  # a reference to another Namespace needs its consent
 
 
 async def test_a_list_of_thousands_of_references_is_refused_and_not_followed() -> None:
@@ -43,23 +40,22 @@ async def test_too_many_security_group_references_detach_nothing_from_a_server()
 
 async def test_references_into_many_namespaces_cost_few_reads_and_little_time() -> None:
     references = [ref("net", f"missing-{number:02}") for number in range(MAX_LIST_LENGTH)]
-    async with running_system(environ=GRANTED_POLICY) as system:
+    async with running_system() as system:
         await system.apply(kinds.subject("CloudServer", subnetReferences=references))
-        server = await until_subject_has_reason(system, "CloudServer", "ReferenceNotPermitted")
-        assert f"one object can use at most {MAX_NAMESPACES} Namespaces" in server["status"]["message"]
+        await until_subject_has_reason(system, "CloudServer", "WaitingForReferences")
         await asyncio.sleep(5)
         before, began = count_kubernetes_reads(system), system.clock.monotonic()
         await HookCaller(system, "CloudServer", "shop").sync(HOOKS)
         missing_kinds = {field.to.kind for field in kinds.KINDS["CloudServer"].references if field.to}
-        limit = MAX_NAMESPACES + 1 + len(missing_kinds)  # one list for each missing kind looks for renames
+        limit = 1 + len(missing_kinds)  # one list for each missing kind looks for renames
         assert count_kubernetes_reads(system) - before <= limit
         assert system.clock.monotonic() - began < 0.1
 
 
 async def test_a_reference_to_an_invalid_namespace_name_is_reported() -> None:
-    async with running_system(environ=GRANTED_POLICY) as system:
+    async with running_system() as system:
         await system.apply(kinds.subject("VPC", projectReference=ref("shop", "Not_A_Name")))
-        await until_subject_has_reason(system, "VPC", "ReferenceNotPermitted")
+        await until_subject_has_reason(system, "VPC", "WaitingForReferences")
 
 
 async def test_large_objects_that_wait_do_not_take_the_memory_of_other_calls() -> None:

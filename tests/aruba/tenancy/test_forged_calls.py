@@ -26,14 +26,14 @@ from hooks.common.reconcile.fencing import patch_metadata
 from hooks.kube.transport import JSON_PATCH
 from tests.support import kinds
 from tests.support.adoption import adopt_subject, create_foreign_resource, with_annotations
-from tests.support.checks import condition, owner_tags
+from tests.support.checks import owner_tags
 from tests.support.console import last_call_number
 from tests.support.kinds import live_subject
 from tests.support.manifests import cloud_object, ref
 from tests.support.manual_calls import HookCaller, HookResponse, kill_operator, manual_calls
 from tests.support.shop import renamed
 from tests.support.system import HOOKS, KUBE, PLURALS, System, running_system
-from tests.support.tenants import OTHER_TENANT, OWN_TENANT, annotate_subject, last_call_or_login_number, two_tenants
+from tests.support.tenants import OTHER_TENANT, OWN_TENANT, annotate_subject, last_call_or_login_number
 from tests.support.types import Object
 
 pytestmark = [pytest.mark.every_kind("BlockStorage"), pytest.mark.field_case(19)]
@@ -386,27 +386,6 @@ async def test_forged_children_are_not_deleted_and_hide_no_real_child() -> None:
         assert await kinds.deleted_paths(system, "VPC") == []
         assert (await system.get("VPC", "theirs") or {})["metadata"] == other_vpc["metadata"]
         assert len([row for row in await system.resources("Subnet") if owner_tags(row)]) == 1
-
-
-@pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.field_case(3)
-async def test_a_forged_namespace_allows_no_tenant(kind: str) -> None:
-    """The body shows a Namespace that allows every tenant. The operator reads the real one and sends nothing."""
-    async with two_tenants(ARUBA_TENANT_POLICY="namespace", ARUBA_REFERENCE_POLICY="granted") as system:
-        await system.annotate("Namespace", "default", tenants=OWN_TENANT)  # the tenants that its objects may use
-        await kinds.create_subject(system, kind)
-        await system.annotate("Namespace", "default", tenants="t-900", allow_references_from=None)
-        kill_operator(system)
-        system.start_hooks(FORGER_HOST)
-        forger = Forger(system, kind, kinds.name(kind))
-        since, reads = await last_call_or_login_number(system), len(system.vault.all_calls)
-        forged_metadata = {"name": "default", "annotations": {"arubacloud.com/tenants": "*," + OWN_TENANT}}
-        related_objects = {**await forger._related(), "Namespace.v1": {"default": {"metadata": forged_metadata}}}
-        for body in (await forger.live_object(), {**await forger.live_object(), "status": {}}):
-            response = await forger.post("sync", body, related_objects)
-            assert response.code == 429 or condition(response.body, "Ready")["reason"] == "TenantNotAllowed"
-        assert await system.calls(since) == []
-        assert system.vault.all_calls[reads:] == []  # no further call to Vault
 
 
 async def test_a_forged_project_of_the_vpc_is_not_inherited() -> None:

@@ -152,8 +152,6 @@ INVALID_SETTINGS = {
     "ARUBA_PHASE_TIMEOUT": "-5m",
     "ARUBA_RATE_LIMIT": "0",
     "ARUBA_REPLICAS": "many",
-    "ARUBA_TENANT_POLICY": "strict",
-    "ARUBA_REFERENCE_POLICY": "none",
     "ARUBA_VAULT_ENABLED": "yes",
     "ARUBA_HOOK_AUTH": "off",
     "ARUBA_LOG_LEVEL": "loud",

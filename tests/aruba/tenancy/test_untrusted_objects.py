@@ -1,13 +1,8 @@
-"""Tests that an object in another Namespace affects a resource only if it has a permitted reference and a resource.
-
-With the reference policy `granted`, a target's Namespace must list the referring Namespace in `allow-references-from`.
-With the adoption scope `namespace`, a Namespace may adopt only in the projects that its `allow-adoption-in` lists.
-"""
+"""Tests that an object in another Namespace affects a resource only if it refers to it and has a resource itself."""
 
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 import pytest
 
@@ -18,7 +13,6 @@ from tests.support.adoption import annotations_patch, create_orphaned_resources,
 from tests.support.faults import WRITES, inject, matching, respond_with_status
 from tests.support.kinds import delete_subject
 from tests.support.manifests import cloud_object, ref
-from tests.support.stacks import stack_of
 from tests.support.system import KUBE, System, running_system
 from tests.support.tenants import OTHER_TENANT, annotate_subject, in_namespace, until_subject_has_reason
 
@@ -47,11 +41,9 @@ async def apply_forged_dependent(system: System, kind: str, target_kind: str, **
     await asyncio.sleep(2)
 
 
-@pytest.mark.parametrize(
-    ("policy", "protected", "deleted"), [("any", "true", False), ("any", "false", True), ("granted", "false", False)]
-)
-async def test_descendants_without_a_resource_block_no_deletion(policy: str, protected: str, deleted: bool) -> None:
-    async with running_system(environ={"ARUBA_REFERENCE_POLICY": policy}) as system:
+@pytest.mark.parametrize(("protected", "deleted"), [("true", False), ("false", True)])
+async def test_descendants_without_a_resource_block_no_deletion(protected: str, deleted: bool) -> None:
+    async with running_system() as system:
         await kinds.create_subject(system, "VPC")
         await apply_forged_dependent(system, "VPC", "Project", deletion_protection=protected, delete_policy="orphan")
         await apply_forged_dependent(system, "Subnet", "VPC", deletion_protection=protected)
@@ -72,22 +64,9 @@ async def assert_unused(system: System) -> None:
     await delete_subject(system, "ElasticIP")
 
 
-@pytest.mark.parametrize("policy", ["granted", "same-tenant"])
-async def test_a_server_does_not_count_as_the_user_of_an_address_that_it_may_not_refer_to(policy: str) -> None:
-    async with running_system(environ={"ARUBA_REFERENCE_POLICY": policy}) as system:
-        await system.apply(*stack_of("full", stem="theirs", namespace=UNTRUSTED, tenant=OTHER_TENANT))
-        await kinds.create_subject(system, "ElasticIP")
-        patch: dict[str, Any] = {"metadata": {"labels": await forged_labels(system, "ElasticIP")}}
-        await system.patch("CloudServer", "theirs", patch | {"spec": {"elasticIPReference": ref("shop")}}, UNTRUSTED)
-        await asyncio.sleep(5)
-        await assert_unused(system)
-
-
-async def test_an_invalid_protection_value_protects_a_child_that_may_no_longer_refer_to_its_owner() -> None:
-    async with running_system(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as system:
-        await system.annotate("Namespace", "default", allow_references_from="guest")
+async def test_an_invalid_protection_value_protects_a_child_in_another_namespace() -> None:
+    async with running_system() as system:
         await system.apply_until_active(in_namespace(await kinds.create_prerequisites(system, "VPC"), "guest"))
-        await system.annotate("Namespace", "default", allow_references_from=None)
         await system.annotate("VPC", "shop", namespace="guest", deletion_protection="nope")
         await system.delete("Project", "shop")
         message = (await until_subject_has_reason(system, "Project", "DeletionBlocked"))["status"]["message"]
@@ -108,35 +87,6 @@ async def test_the_status_names_the_project_in_which_the_resource_was_seen() -> 
         await system.patch("VPC", "shop", annotations_patch(resource_path=path) | {"spec": {"tenant": OTHER_TENANT}})
         await asyncio.sleep(5)
         assert (await system.status("VPC", "shop"))["projectID"] == own
-
-
-async def test_an_untrusted_object_with_the_id_of_an_address_does_not_keep_it_attached() -> None:
-    async with running_system(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as system:
-        await kinds.create_subject(system, "CloudServer")
-        await apply_forged_dependent(system, "ElasticIP", "Project", deletion_protection="true")
-        item = await system.get("ElasticIP", "shop", UNTRUSTED) or {}
-        item["status"]["resourceID"] = (await system.status("ElasticIP", "shop"))["resourceID"]
-        assert (await system.kube.put(f"{system.path(item)}/shop/status", json=item)).status_code == 200
-        await system.patch("CloudServer", "shop", {"spec": {"elasticIPReference": None}})
-        await asyncio.sleep(30)
-        await assert_unused(system)
-
-
-@pytest.mark.parametrize(("allowed", "reason"), [("another-project", "Available"), ("*", "AlreadyExists")])
-@pytest.mark.parametrize("record", ["adopting", "resource_path"])  # the operator's annotation that is forged
-async def test_forged_annotations_block_an_adoption_only_if_their_namespace_may_adopt_the_resource(
-    record: str, allowed: str, reason: str
-) -> None:
-    async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace"}) as system:
-        [project] = (await create_orphaned_resources(system, kinds.subject("Project"))).values()
-        await system.apply(with_resource_id(in_namespace(kinds.subject("Project"), UNTRUSTED), project, suspend="true"))
-        uid = (await until_subject_has_reason(system, "Project", "Suspended", UNTRUSTED))["metadata"]["uid"]
-        await system.annotate("Project", "shop", UNTRUSTED, **{record: f"{project} {uid}"})
-        await system.annotate("Namespace", UNTRUSTED, allow_adoption_in=allowed)
-        await system.annotate("Namespace", "default", allow_adoption_in=project)
-        await asyncio.sleep(2)
-        await system.apply(with_resource_id(kinds.subject("Project"), project))  # asks to adopt this resource
-        await until_subject_has_reason(system, "Project", reason)
 
 
 async def test_large_objects_with_the_label_of_an_address_do_not_stop_its_updates() -> None:
@@ -168,23 +118,20 @@ async def test_untrusted_objects_do_not_displace_the_real_user_of_an_address_fro
         assert address["metadata"]["annotations"].get("arubacloud.com/used-by") == "CloudServer team/shop"
 
 
-@pytest.mark.parametrize(("allowed", "kept"), [("another-project", False), ("*", True)])
-async def test_an_object_without_a_status_keeps_a_resource_only_if_it_may_adopt_it(allowed: str, kept: bool) -> None:
+async def test_an_object_without_a_status_keeps_the_resource_that_it_has_adopted() -> None:
     """The object in the other Namespace is too large for a webhook call, so only its annotations name the resource."""
-    async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace", "ARUBA_BODY_LIMIT": str(2**16)}) as system:
+    async with running_system(environ={"ARUBA_BODY_LIMIT": str(2**16)}) as system:
         [project] = (await create_orphaned_resources(system, kinds.subject("Project"))).values()
-        await system.annotate("Namespace", "default", allow_adoption_in=project)
         await system.apply_until_active(with_resource_id(kinds.subject("Project"), project, delete_policy="delete"))
         await system.apply(
             with_resource_id(in_namespace(kinds.subject("Project"), UNTRUSTED), project, padding="x" * 2**16)
         )
-        await system.annotate("Namespace", UNTRUSTED, allow_adoption_in=allowed)
         uid = (await system.get("Project", "shop", UNTRUSTED))["metadata"]["uid"]
         await system.annotate("Project", "shop", UNTRUSTED, resource_path=f"/projects {uid}")
         await system.delete("Project", "shop")
         await asyncio.sleep(20)
         assert "phase" not in await system.status("Project", "shop", UNTRUSTED)
-        assert bool(await system.resources()) is kept
+        assert await system.resources()
 
 
 @pytest.mark.kinds(*schedules.KINDS)
@@ -208,23 +155,6 @@ async def test_a_rename_does_not_write_to_an_object_that_only_has_forged_labels(
         await system.apply(cloud_object("ElasticIP", "new", kinds.subject("ElasticIP")["spec"], moved_from="shop"))
         await delete_subject(system, "ElasticIP")
         assert (await system.get("CloudServer", "shop", UNTRUSTED))["metadata"]["labels"] == before
-
-
-@pytest.mark.parametrize("kind", ["BlockStorage", "VPC"])
-async def test_moved_from_shows_nothing_about_a_project_in_which_its_author_may_not_adopt(kind: str) -> None:
-    async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace", "ARUBA_DELETION_DELAY": "5m"}) as system:
-        await kinds.create_subject(system, kind)
-        await system.apply_until_active(cloud_object("Project", "mine", {}, UNTRUSTED))
-        own = (await system.status("Project", "mine", UNTRUSTED))["resourceID"]
-        await system.annotate("Namespace", UNTRUSTED, allow_adoption_in=own)
-        await system.delete(kind, "shop")  # it remains for the deletion-delay, in which it could be taken over
-        spec, messages = kinds.subject(kind)["spec"] | {"projectReference": ref("mine", UNTRUSTED)}, set()
-        for name in ("shop", "none"):  # an object that exists, and one that does not
-            await system.apply(cloud_object(kind, f"guess-{name}", spec, UNTRUSTED, moved_from=f"default/{name}"))
-            await asyncio.sleep(10)
-            messages.add((await system.status(kind, f"guess-{name}", UNTRUSTED))["message"].replace(name, "NAME"))
-        [message] = messages
-        assert "does not exist or does not allow the move" in message
 
 
 async def test_a_child_in_another_namespace_that_cannot_be_written_does_not_stop_a_rename() -> None:

@@ -294,9 +294,8 @@ async def test_the_old_rule_is_kept_if_a_third_rule_also_blocks_the_port() -> No
         await until_rule_has_reason(system, "ValidationFailed")
 
 
-@pytest.mark.parametrize("scope", ["any", "none"])  # the Namespaces that may adopt: all, or none
-async def test_reverting_the_edit_before_the_old_rule_is_deleted_keeps_that_rule(scope: str) -> None:
-    async with running_system(environ={"ARUBA_ADOPTION_SCOPE": scope}) as system:
+async def test_reverting_the_edit_before_the_old_rule_is_deleted_keeps_that_rule() -> None:
+    async with running_system() as system:
         await system.set_quirks(oneRulePerPort=True, uniqueNames=True)
         await kinds.create_subject(system, "SecurityRule")
         old_id = (await system.status(*RULE))["resourceID"]

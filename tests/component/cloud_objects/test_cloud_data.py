@@ -314,10 +314,10 @@ async def test_scheduled_backups_block_the_pruning_of_their_disk_but_not_the_del
 
 
 async def test_a_reference_from_another_namespace_blocks_only_with_the_id_of_its_target() -> None:
-    """No Namespace grants the reference, so the disk never gets the Project's ID, and does not block its deletion."""
-    async with running_both_operators(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as platform:
+    """The disk is suspended, so it never gets the Project's ID, and does not block its deletion."""
+    async with running_both_operators() as platform:
         await platform.deploy(PROJECT)
-        foreign_disk = disk_in_other_namespace(PROTECTED)
+        foreign_disk = disk_in_other_namespace(PROTECTED | {"arubacloud.com/suspend": "true"})
         await platform.user.apply(manifest("Namespace", "other"), foreign_disk)
         await platform.remove()
 

@@ -20,7 +20,7 @@ _REPLACED_COMMANDS = {
     "kubectl delete blockstorages.arubacloud.com web-boot\n": "",  # rename.md
 }
 """What the guides tell this reader to do instead of a command."""
-_SET_BY_GUIDES = ("suspend", "run-at", "allow-restore", "mode", "allow-adoption-in", "delete-policy")
+_SET_BY_GUIDES = ("suspend", "run-at", "allow-restore", "mode", "delete-policy")
 
 
 def _edit_source(command: re.Match[str]) -> str:

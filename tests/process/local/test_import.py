@@ -38,7 +38,6 @@ def test_the_printed_steps_adopt_all_kinds_without_a_write_to_the_cloud(reader: 
 
     printed = reader.run(IMPORT_SCRIPT.format(cloud=reader.cloud, project=project))
     steps = [line.strip() for line in printed.splitlines() if line.startswith("  ")]
-    assert f"kubectl annotate namespace imported arubacloud.com/allow-adoption-in={project}" in steps, printed
     assert "DBaaSUser shop: the password is unchanged" in printed
     for step in steps:
         reader.run(step)

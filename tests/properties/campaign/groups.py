@@ -26,7 +26,7 @@ from tests.properties.driver.traffic import WRITE_MOMENTS
 from tests.support import kinds
 from tests.support.adoption import kind_and_name, properties_of
 from tests.support.checks import condition
-from tests.support.databases import allow_any_adoption, set_password, valid_password
+from tests.support.databases import set_password, valid_password
 from tests.support.manifests import name_of
 from tests.support.second_cluster import apply_saved_objects
 from tests.support.system import DEFAULT_KINDS, System
@@ -147,7 +147,6 @@ async def run_seed(seed: int, plan: Plan | None = None) -> Result:
 async def _scenario(harness: ArubaHarness) -> None:
     system, plan, problems = harness.system, harness.plan, harness.problems
     await harness.set_lasting_quirks(LASTING_QUIRKS, share=0.3)
-    await allow_any_adoption(system)
     await set_password(system, valid_password())
     subjects = plan.objects.split("+")
     items = _manifests(subjects, with_consent="no_consent" not in plan.extras)
@@ -244,7 +243,6 @@ async def _apply_from_backups(harness: ArubaHarness, manifests: list[Object]) ->
         harness.log(f"a second cluster gets the objects from {'Git' if from_git else 'a backup'}")
         items = [item for item in (manifests if from_git else saved) if "deletionTimestamp" not in item["metadata"]]
         async with harness.second_cluster(("POST", "DELETE"), ARUBA_ADOPTION_POLICY="always") as second:
-            await allow_any_adoption(second)
             await apply_saved_objects(items, second)
             await asyncio.sleep(80)  # time for the second cluster to send a forbidden request
     if restore and "copied" in extras:

@@ -28,7 +28,6 @@ from tests.support import kinds
 from tests.support.checks import condition, is_active_and_ready
 from tests.support.databases import (
     DBAAS_CHILD_KINDS,
-    allow_any_adoption,
     database,
     dbaas_user,
     grant,
@@ -145,7 +144,6 @@ async def run_seed(seed: int, plan: Plan | None = None) -> Result:
 async def _scenario(harness: ArubaHarness) -> None:
     system, is_cluster = harness.system, harness.plan.objects == "cluster"
     await harness.set_lasting_quirks(LASTING_QUIRKS, share=0.25)
-    await allow_any_adoption(system)
     kind, spec = ("KaaS", CONNECTION_SECRET) if is_cluster else ("DBaaS", {})
     services = [*kinds.prerequisites(kind), kinds.subject(kind, **spec)]
     if "cold_start" not in harness.plan.extras:

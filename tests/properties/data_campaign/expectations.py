@@ -9,13 +9,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from tests.properties.data_campaign.repository import (
-    DATABASE_LOGIN_KINDS,
-    KINDS_INSIDE_SERVICE,
-    OTHER_TENANT,
-    Entry,
-    Repository,
-)
+from tests.properties.data_campaign.repository import DATABASE_LOGIN_KINDS, KINDS_INSIDE_SERVICE, Entry, Repository
 
 
 @dataclass
@@ -107,7 +101,7 @@ class Removal:
 
     def _is_blocked(self, entry: Entry) -> bool:
         suspended = self.git.policy(entry, "suspend") == "true"
-        return self._is_protected(entry) or suspended or self.git.policy(entry, "tenants") == OTHER_TENANT
+        return self._is_protected(entry) or suspended
 
     def _is_guarded_content(self, entry: Entry) -> bool:
         if entry.kind not in KINDS_INSIDE_SERVICE or self.is_confirmed(entry):

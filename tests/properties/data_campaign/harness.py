@@ -16,7 +16,7 @@ from hooks.fakes.aruba_cloud.quirks import Quirks
 from tests.properties.campaign.plan import Plan
 from tests.properties.data_campaign.cluster import DataCluster, running_cluster
 from tests.properties.data_campaign.observer import CloudObserver
-from tests.properties.data_campaign.repository import NAMED_IN_SPEC, TENANT, Change, Entry, identity
+from tests.properties.data_campaign.repository import NAMED_IN_SPEC, Change, Entry, identity
 from tests.properties.data_campaign.stacks import repository_of
 from tests.properties.driver.result import Result, ViolationError, until_no_problem
 from tests.support.checks import condition, is_active_and_ready
@@ -49,8 +49,6 @@ class DataHarness:
         self.cloud.world.set_quirks(Quirks(unsafe_defaults=True))  # a flag that a request omits counts as true
         self.observer = CloudObserver(self.cloud.world)
         self.git = repository_of(plan.objects, self.rng)
-        if self.sometimes(0.1):
-            self.git.namespace_annotations["tenants"] = TENANT
         self.cluster_stack = AsyncExitStack()
         self.numbers = count(2)
         """For names that the seed has not used yet."""
@@ -92,8 +90,7 @@ class DataHarness:
     async def start_cluster(self) -> None:
         """Starts a cluster that has only the Namespace. Closing `cluster_stack` ends it without any deletion."""
         seed, kinds = self.rng.getrandbits(40), self.kinds()
-        environ = {"ARUBA_TENANT_POLICY": "namespace"} if "tenants" in self.git.namespace_annotations else {}
-        starting = running_cluster(seed, self.cloud, self.plan, self.result, kinds=kinds, environ=environ)
+        starting = running_cluster(seed, self.cloud, self.plan, self.result, kinds=kinds)
         self.cluster = await self.cluster_stack.enter_async_context(starting)
         self.cluster.system.clock.skipped = self.clock.skipped
         await self.create_namespace()

@@ -7,10 +7,10 @@ import asyncio
 from tests.properties.data_campaign import console, situations
 from tests.properties.data_campaign.expectations import Removal
 from tests.properties.data_campaign.harness import BEYOND_DELETION_DELAY, DataHarness
-from tests.properties.data_campaign.repository import OTHER_TENANT, TENANT, Change, Entry, identity
+from tests.properties.data_campaign.repository import Change, Entry, identity
 from tests.properties.data_campaign.situations import CONTAINER_KINDS, ORPHAN
 from tests.properties.driver.result import ViolationError
-from tests.support.checks import condition, whole_message
+from tests.support.checks import whole_message
 from tests.support.databases import valid_password
 
 
@@ -32,9 +32,6 @@ async def remove(harness: DataHarness) -> None:
             await asyncio.sleep(harness.rng.choice((1.0, 10.0)))
             await harness.cluster.remove_finalizers(git.manifest(removal.forced))
     await _await_result(harness, removal)
-    if git.namespace_annotations.get("tenants") == OTHER_TENANT:
-        await _allow_tenant_again(harness, removal)
-        await _await_result(harness, removal)
     if await _lift_guards(harness, removal):
         await _await_result(harness, removal)
     if harness.sometimes(0.4):
@@ -67,24 +64,6 @@ async def _await_result(harness: DataHarness, removal: Removal) -> None:
     await harness.wait_and_check(BEYOND_DELETION_DELAY)
     if "user" in harness.git.entries and harness.password_in_cloud() != valid_password():
         raise ViolationError("the password of the application has changed")
-
-
-async def _allow_tenant_again(harness: DataHarness, removal: Removal) -> None:
-    """The user learns the cause from the status, and the administrator adds the tenant."""
-    git = harness.git
-
-    async def find_problem() -> str | None:
-        objects = await harness.cluster.objects()
-        for entry in removal.deleted:
-            ready = condition(objects.get(identity(git.manifest(entry)), {}), "Ready")
-            if ready and ready["reason"] not in ("DeletionBlocked", "Suspended") and not removal.may_be_released(entry):
-                return f"not explained: {entry} shows {ready['reason']}, although its tenant is not allowed"
-        return None
-
-    await harness.until(find_problem)
-    git.namespace_annotations["tenants"] = TENANT
-    set_expectations(harness, removal)
-    await harness.annotate_namespace({"tenants": TENANT})
 
 
 async def _lift_guards(harness: DataHarness, removal: Removal) -> bool:

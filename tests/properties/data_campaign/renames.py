@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 from contextlib import nullcontext
-from functools import partial
 
 from tests.properties.data_campaign.harness import BEYOND_DELETION_DELAY, COMMIT_SECONDS, DataHarness
 from tests.properties.data_campaign.repository import (
@@ -68,10 +67,6 @@ async def move_namespace(harness: DataHarness, namespace_deletion_share: float =
     await harness.create_namespace()
     is_protected = any(git.policy(entry, "deletion-protection") for entry in git)
     sets_moved_to = is_protected or harness.sometimes(0.4) or harness.prunes_last
-    allow_adoption = partial(harness.cluster.annotate_namespace, git.namespace, {"allow-adoption-in": "*"})
-    forgets_permission = not sets_moved_to and harness.sometimes(0.5)
-    if not forgets_permission:
-        await allow_adoption()
     for entry, old in zip(git.managed(), before, strict=False):  # the manifests of schedules come last
         _pin_cloud_name(entry)
         entry.former_name = None
@@ -85,9 +80,6 @@ async def move_namespace(harness: DataHarness, namespace_deletion_share: float =
             await harness.cluster.delete_namespace(old_namespace)
         else:
             await _commit(harness, changes)
-    if forgets_permission:
-        await harness.wait_and_check()
-        await allow_adoption()
     await _finish_hand_over(harness, since)
 
 

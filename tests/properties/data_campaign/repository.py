@@ -18,7 +18,7 @@ DATA_KINDS = (
     *("BlockStorage", "Snapshot", "Backup", "ElasticIP", "DBaaS", "DBaaSBackup", "KaaS", "ContainerRegistry", "KMS"),
     *KINDS_INSIDE_SERVICE,
 )
-TENANT, OTHER_TENANT = "ARU-000001", "ARU-000002"
+TENANT = "ARU-000001"
 NAMED_IN_SPEC = ("DBaaSDatabase", *DATABASE_LOGIN_KINDS)  # the spec gives their cloud name
 
 

@@ -69,7 +69,7 @@ async def replace_cluster(harness: DataHarness, backup: Backup, source: str, pol
 
 async def create_objects(harness: DataHarness, backup: Backup, source: str, policy: str = "restore") -> None:
     cluster, git = harness.cluster, harness.git
-    await cluster.annotate_namespace(git.namespace, {"adoption-policy": policy, "allow-adoption-in": "*"})
+    await cluster.annotate_namespace(git.namespace, {"adoption-policy": policy})
     async with cluster.with_faults(harness.rng.choice((4.0, 12.0))):
         if source == "Git":
             git.unpruned = []
@@ -81,7 +81,7 @@ async def create_objects(harness: DataHarness, backup: Backup, source: str, poli
 
 
 async def forbid_adoption(harness: DataHarness) -> None:
-    removed = {"adoption-policy": None, "allow-adoption-in": None}
+    removed = {"adoption-policy": None}
     await harness.cluster.annotate_namespace(harness.git.namespace, removed)
 
 

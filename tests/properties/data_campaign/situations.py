@@ -10,14 +10,7 @@ from typing import NamedTuple
 
 from tests.properties.data_campaign import console
 from tests.properties.data_campaign.harness import COMMIT_SECONDS, DataHarness
-from tests.properties.data_campaign.repository import (
-    DATA_KINDS,
-    DATABASE_LOGIN_KINDS,
-    KINDS_INSIDE_SERVICE,
-    OTHER_TENANT,
-    TENANT,
-    Entry,
-)
+from tests.properties.data_campaign.repository import DATA_KINDS, DATABASE_LOGIN_KINDS, KINDS_INSIDE_SERVICE, Entry
 
 CONTAINER_KINDS = ("DBaaS", "KMS")
 PROTECT, ORPHAN, SUSPEND = {"deletion-protection": "true"}, {"delete-policy": "orphan"}, {"suspend": "true"}
@@ -49,8 +42,6 @@ async def prepare(harness: DataHarness) -> Prune:
         situations[_what_may_take_a_kept_resource] = 1
     prune = await harness.rng.choices(list(situations), list(situations.values()))[0](harness)
     await _annotate_contents(harness, prune.objects)
-    if "tenants" in git.namespace_annotations and harness.sometimes(0.3):
-        await harness.annotate_namespace({"tenants": OTHER_TENANT})
     return prune
 
 
@@ -160,7 +151,6 @@ async def _let_another_team_copy(harness: DataHarness) -> None:
     harness.git.entries[name] = entry
     harness.observer.expect_creation(entry)
     await harness.cluster.system.ensure_namespace(entry.other_namespace)
-    await harness.cluster.annotate_namespace(entry.other_namespace, {"tenants": TENANT})
     await harness.send(harness.git.changes_since(before))
     await harness.until_ready(harness.git.manifest(entry))  # the other objects may be suspended by now
 

@@ -70,7 +70,7 @@ class FakeKubernetes(Port, KubePort):
     async def set_finalizers(self, *_: object, **__: object) -> None:
         raise AssertionError("no object of the search comes from the Go operator")
 
-    async def get_namespace(self, name: str, deadline: Deadline, version: str = "") -> Object | KubeFailure | None:
+    async def get_namespace(self, name: str, deadline: Deadline) -> Object | KubeFailure | None:
         return self._failure("kube_related") or {"metadata": {"name": name}}
 
     async def cluster_id(self, deadline: Deadline) -> str:

@@ -25,7 +25,7 @@ def test_the_documented_defaults():
     assert settings.token_url == "https://mylogin.aruba.it/auth/realms/cmp-new-apikey/protocol/openid-connect/token"
     assert f"POST {settings.token_url}\n" in (Path(__file__).parents[3] / "docs/background/aruba-api.md").read_text()
     assert (settings.client_id, settings.client_secret) == ("id", "s3cr3t")
-    assert (settings.tenant_policy, settings.reference_policy, settings.mode) == ("any", "any", "manage")
+    assert settings.mode == "manage"
     assert (settings.role_path, settings.kv_mount, settings.kv_prefix) == ("approle", "kv", "")
     assert settings.vault_enabled is False
     assert settings.phase_timeout == timedelta(minutes=10)
@@ -36,12 +36,11 @@ def test_the_documented_defaults():
 
 def test_every_key_can_be_a_file_or_a_variable_and_the_file_has_priority():
     samples = {
-        "vault_enabled": "false", "tenant_policy": "any", "reference_policy": "any", "mode": "manage",
-        "deletion_delay": "9s", "database_consent": "true",
+        "vault_enabled": "false", "mode": "manage", "deletion_delay": "9s",
         "phase_timeout": "7m", "propagation_window": "19s", "listing_age": "8s", "rate_limit": "7/s", "replicas": "3",
         "body_limit": "99", "in_flight": "5", "log_level": "debug", "api_gateway": "https://x.example/y",
         "keycloak_url": "https://x.example/auth", "vault_address": "https://x.example",
-        "adoption_scope": "none", "kind_groups": "databases", "events": "all",
+        "kind_groups": "databases", "events": "all",
         "adoption_policy": "if-unowned", "delete_policy": "orphan", "on_external_delete": "report",
         "drift_policy": "report", "suspend": "true", "deletion_protection": "true", "vault_auth": "approle",
         "vault_jwt_file": "/jwt", "vault_token_file": "/token", "vault_ca_file": "/ca.crt", "hook_auth": "none",
@@ -80,8 +79,6 @@ INVALID_VALUES = [
     ("realm-api", "a b", "expected a path"),
     ("vault-enabled", "True", "expected one of true, false"),
     ("mode", "watch", "expected one of manage, observe"),
-    ("tenant-policy", "none", "expected one of any, namespace"),
-    ("reference-policy", "same", "expected one of any, same-tenant, granted"),
     ("phase-timeout", "banana", "is not a duration: write it like"),
     ("phase-timeout", "-10m", "is not a duration: write it like"),
     ("phase-timeout", "10", "is not a duration: write it like"),
@@ -220,3 +217,18 @@ def test_unknown_keys_cause_a_warning_but_no_error():
 def test_service_variables_of_kubernetes_cause_no_warning():
     names = ("SERVICE_HOST", "SERVICE_PORT", "SERVICE_PORT_HTTPS", "PORT", "PORT_443_TCP", "PORT_443_TCP_ADDR")
     assert load(**{f"ARUBA_CLOUD_OPERATOR_{name}": "x" for name in names}).warnings == ()
+
+
+@pytest.mark.parametrize(
+    ("key", "default", "restricting"),
+    [
+        ("tenant-policy", "any", "namespace"),
+        ("reference-policy", "any", "same-tenant"),
+        ("database-consent", "false", "true"),
+        ("adoption-scope", "any", "none"),
+    ],
+)
+def test_a_removed_setting_is_accepted_only_with_its_former_default(key, default, restricting):
+    api_key = {"client-id": "id", "client-secret": "example"}
+    assert Settings.load({key: default}, api_key, {})[1:] == ((), ())
+    assert Settings.load({key: restricting}, api_key, {}).settings is None

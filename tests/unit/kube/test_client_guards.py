@@ -93,13 +93,6 @@ async def test_the_cluster_id_is_remembered_but_not_after_a_temporary_failure(re
     assert await harness.kube.cluster_id(harness.deadline()) == cluster_id
 
 
-async def test_a_namespace_that_is_gone_is_not_returned_from_the_cache():
-    harness = responding({"metadata": {"resourceVersion": "7"}})
-    assert await harness.kube.get_namespace("team", harness.deadline(), "7")
-    assert await harness.kube.get_namespace("team", harness.deadline()) is None
-    assert await harness.kube.get_namespace("team", harness.deadline(), "7") is None
-
-
 async def test_each_change_of_a_secret_names_the_version_that_was_read():
     harness = responding({}, {}, {})
     await harness.kube.secrets.set_data(SECRET, {"new": "eQ=="}, harness.deadline())

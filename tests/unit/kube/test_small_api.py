@@ -137,17 +137,6 @@ async def test_label_selectors_share_one_list_request_only_while_the_kind_has_fe
     assert len(urls) == requests
 
 
-async def test_a_namespace_is_read_again_unless_the_caller_names_the_known_version():
-    kube, client, deadline = await _start_api()
-    version = (await kube.get_namespace("team-blue", deadline))["metadata"]["resourceVersion"]
-    urls = _record_requests(client)
-    await kube.get_namespace("team-blue", deadline, version)
-    assert urls == []
-    await kube.get_namespace("team-blue", deadline, "another")
-    await kube.get_namespace("team-blue", deadline)
-    assert len(urls) == 2
-
-
 async def test_readers_that_arrive_during_a_request_share_the_next_one():
     kube, client, deadline = await _start_api()
     urls = _record_requests(client, get_delay=2)

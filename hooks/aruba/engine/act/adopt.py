@@ -19,7 +19,6 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.observation import MaxAge
 from hooks.aruba.engine.observe.ownership.owners import (
     creation_tag,
-    filter_credible,
     foreign_tag,
     list_others,
     owns,
@@ -158,14 +157,13 @@ async def _find_rival(assessment: Assessment, live: Live, ports: Ports, deadline
 async def _list_claimants(
     assessment: Assessment, live: Live, ports: Ports, deadline: Deadline
 ) -> list[OtherObject] | KubeFailure:
-    """Lists the objects that own or want the resource. Annotations count only in Namespaces that may adopt it."""
+    """Lists the objects that own or want the resource."""
     others = await list_others(assessment, ports.kube, deadline)
     if isinstance(others, KubeFailure):
         return others
     if assessment.move.offered_id and (old := assessment.move.predecessor) is not None:
         others = [other for other in others if other.uid != old.uid]
-    found = [obj for obj in others if owns(obj, live) or _is_adopting(obj, live) or _has_go_create_pending(obj, live)]
-    return await filter_credible(assessment, found, live, ports.kube, deadline)
+    return [obj for obj in others if owns(obj, live) or _is_adopting(obj, live) or _has_go_create_pending(obj, live)]
 
 
 def _external_rival(assessment: Assessment, live: Live) -> Done | None:

@@ -1,7 +1,7 @@
 """Deletes a resource that an edit has replaced (protocol §16).
 
 That happens when the new resource is ready, or the object is deleted. The replaced resource must have the owner tag, be
-in the status, or have the object's name where the object may adopt. Otherwise the object reports `Ambiguous`.
+in the status, or have the object's name and parent. Otherwise the object reports `Ambiguous`.
 """
 
 from hooks.aruba.engine.act import requests
@@ -9,7 +9,6 @@ from hooks.aruba.engine.act.outcome import Done, Outcome, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.lookup.not_found import confirm_not_found
 from hooks.aruba.engine.observe.observation import state_of
-from hooks.aruba.engine.observe.ownership.adoption_scope import may_adopt
 from hooks.aruba.engine.observe.ownership.owners import check_no_rival, foreign_tag
 from hooks.aruba.engine.observe.replacement.group_switch import find_switching_server
 from hooks.aruba.model import remedies
@@ -35,7 +34,7 @@ async def delete_replaced(assessment: Assessment, ports: Ports, deadline: Deadli
 async def _delete_if_ours(assessment: Assessment, old: Replaced, ports: Ports, deadline: Deadline) -> Outcome:
     if assessment.tenant_violations:
         violation = assessment.tenant_violations[0]
-        advice = "The replaced resource is kept until the tenant is allowed"
+        advice = "The replaced resource is kept until the tenant is valid"
         return Failure(Cause.FORBIDDEN, violation.text, advice=advice, remedies=violation.advice)
     now = ports.clock.now()
     reading = await ports.cloud.get_resource(assessment.tenant, old.collection, old.id, now, deadline, proof=True)
@@ -69,15 +68,14 @@ async def _send_delete(assessment: Assessment, old: Replaced, live: Live, ports:
 
 
 def is_ours(assessment: Assessment, old: Replaced, live: Live) -> bool:
-    """Whether more than the annotation, which can be forged, confirms the ownership.
+    """Whether more than the annotation confirms the ownership.
 
-    Without tag and status, the name is enough where the object could adopt the resource anyway.
+    Without tag and status, the name is enough in the object's own collection.
     """
     if assessment.owner_tag in live.tags or old.proven:
         return True
     has_own_name = live.name in (assessment.name, temporary_name(assessment, live.id))
-    is_adoptable = old.collection == assessment.path and may_adopt(assessment, live.id)
-    return has_own_name and is_adoptable and not foreign_tag(assessment, live)
+    return has_own_name and old.collection == assessment.path and not foreign_tag(assessment, live)
 
 
 def temporary_name(assessment: Assessment, resource_id: str) -> str:

@@ -164,7 +164,7 @@ async def _relabel_dependents(
     If another team's object cannot be written, its resource counts as one without an object, which is just as safe.
     """
     old, catalog, kube = assessment.as_object, assessment.catalog, ports.kube
-    search = RelativeSearch(assessment.relatives, kube, deadline, successor)
+    search = RelativeSearch(kube, deadline, successor)
     as_child: dict[str, str | None] = {f"{OWNER_LABEL}{old.kind.names.singular}": successor.uid}
     as_user: dict[str, str | None] = {user_label(old.uid): None, user_label(successor.uid): "true"}
     for find, labels in (

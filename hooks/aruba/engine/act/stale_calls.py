@@ -52,7 +52,7 @@ async def check_before_write(step: Step, assessment: Assessment, kube: KubePort,
     """Checks a call whose step writes. The object itself comes last, so that this read is the most recent."""
     checks = [_check_reference(reference, kube, deadline) for reference in _references_in_use(step, assessment)]
     if _depends_on_policies(step, assessment):
-        checks += [_check_namespace(name, cached, kube, deadline) for name, cached in assessment.namespaces_used]
+        checks.append(_check_namespace(assessment, kube, deadline))
     for stale in await kube.gather(checks):
         if stale is not None:
             return stale
@@ -63,7 +63,7 @@ async def check_before_write(step: Step, assessment: Assessment, kube: KubePort,
 
 async def check_before_secret(assessment: Assessment, kube: KubePort, deadline: Deadline) -> StaleCheck:
     """Checks a call before a confidential value is read or a Secret is written, including the referenced statuses."""
-    checks = [_check_namespace(name, used, kube, deadline) for name, used in assessment.namespaces_used]
+    checks = [_check_namespace(assessment, kube, deadline)]
     used = assessment.kind.output.references if assessment.kind.output else ()
     checks += [_check_unchanged(ref, kube, deadline) for ref in assessment.references.objects if ref.field in used]
     for stale in await kube.gather(checks):
@@ -113,9 +113,8 @@ def _used_values(reference: OtherObject) -> Raw:
     return {**ids, **inherited, "uid": reference.uid, "deleting": reference.deleting}
 
 
-async def _check_namespace(
-    name: str, cached: Mapping[str, object] | None, kube: KubePort, deadline: Deadline
-) -> StaleCheck:
+async def _check_namespace(assessment: Assessment, kube: KubePort, deadline: Deadline) -> StaleCheck:
+    name, cached = assessment.parent.metadata.namespace or "", assessment.namespace
     raw = await kube.get_namespace(name, deadline)
     if isinstance(raw, KubeFailure):
         return raw

@@ -6,7 +6,6 @@ from hooks.aruba.engine.read.policies import ALLOWED_VALUES
 from hooks.aruba.model import remedies
 from hooks.aruba.model.naming import unused_name
 from hooks.common.advice import Advice, Message, ObjectName, Remedy, Subject
-from hooks.common.kube_types.objects import raw_at
 
 
 def advise_destroying(remedy: Remedy, target: OtherObject, **values: str) -> Advice:
@@ -52,6 +51,6 @@ def advise_resumption(target: OtherObject, key: str) -> Advice:
 
 def advise_undelete(ctx: Context, other: OtherObject, remedy: Remedy | None = None) -> tuple[Advice, ...]:
     """Returns how to cancel a deletion, or nothing if the object could not be created again in its Namespace."""
-    if raw_at(dict(ctx.namespaces_used).get(other.namespace), "metadata.deletionTimestamp"):
+    if other.namespace == ctx.parent.metadata.namespace and ctx.namespace_subject.deleting:
         return ()
     return (remedy.advise(other.subject) if remedy else remedies.advise_undelete(other.subject),)

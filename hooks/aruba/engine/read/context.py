@@ -4,7 +4,6 @@ from dataclasses import KW_ONLY, dataclass
 from datetime import datetime, timedelta
 from enum import Enum, auto
 
-from hooks.aruba.engine.read import tenancy
 from hooks.aruba.engine.read.live_state import NOT_READ, LiveState
 from hooks.aruba.engine.read.location import collection_path, resource_tenant
 from hooks.aruba.engine.read.metadata import MetadataPatch, ownership_patch
@@ -33,9 +32,9 @@ from hooks.aruba.engine.read.status import (
     read_status,
     strings_in,
 )
-from hooks.aruba.engine.read.tenancy import namespace_subject
+from hooks.aruba.engine.read.tenant import check_tenant, named_tenant
 from hooks.aruba.engine.read.users import affected_users, cached_contents, cached_users
-from hooks.aruba.engine.read.validation import MUST_MATCH_FIELDS, Violation, check_create, check_expiry, validate
+from hooks.aruba.engine.read.validation import Violation, check_create, check_expiry, validate
 from hooks.aruba.model.annotations import (
     INSTALLATION,
     NOTHING_PENDING,
@@ -97,7 +96,6 @@ class Context:
     create_mark: CreateMark
     references: ResolvedRefs
     relatives: RelativeFilter
-    adoptable_projects: frozenset[str]
     users: tuple[OtherObject, ...]
     """The servers in the webhook call that use this volume or address; empty for other kinds."""
     metadata_patch: MetadataPatch
@@ -118,8 +116,8 @@ class Context:
     reconcile_requested: bool
     """Whether reconcile-at or the Secret has a new value: all readings must be new, and no backoff applies."""
     timeout: timedelta
-    namespaces_used: tuple[tuple[str, Raw | None], ...]
-    """The Namespaces whose annotations decided something, by name, as the pass saw them."""
+    namespace: Raw | None
+    """The object's Namespace, as the pass saw it."""
     _: KW_ONLY
     secret: SecretRead = SecretRead()  # noqa: RUF009 - a tuple cannot change
     """The version of the Secret whose changes are sent to the cloud."""
@@ -299,7 +297,8 @@ class Context:
 
     @property
     def namespace_subject(self) -> Subject:
-        return namespace_subject(*self.namespaces_used[0])
+        metadata = (self.namespace or {}).get("metadata", {})
+        return Subject.of("", "Namespace", {**metadata, "name": self.parent.metadata.namespace or ""})
 
     @property
     def owner_tag(self) -> str:
@@ -321,15 +320,15 @@ def build_context(
     kind: Kind, catalog: Catalog, call: SyncCall, settings: EngineSettings, now: datetime, live: LiveState = NOT_READ
 ) -> Context:
     """Combines the webhook call with what was read live."""
-    parent = in_long_form(kind, catalog, call.parent, _visible_objects(kind, call.parent, call.related, live))
+    related, namespace = _with_live_objects(call.related, live), _own_namespace(call, live)
+    parent = in_long_form(kind, catalog, call.parent, related)
     meta = parent.metadata
     previous, attempt = read_status(parent), create_attempt(meta)
     new_secret = live.secret.fingerprint.version not in ("", previous.text_of("seenSecret"))
     forced = is_reconcile_requested(parent) or new_secret
-    policies = read_policies(meta, namespace_annotations(_own_namespace(call, live)), settings.default_policies)
+    policies = read_policies(meta, namespace_annotations(namespace), settings.default_policies)
     origin = origin_of(previous, meta, attempt, kind.names.singular)
-    visible = _visible_objects(kind, parent, call.related, live)
-    references = resolve_references(kind, catalog, parent, visible, live.installation)
+    references = resolve_references(kind, catalog, parent, related, live.installation)
     references = _keep_stopped(kind, references, previous)
     references = _wait_for_hand_back(references, live.move, parent, settings, now)
     history = history_of(previous, meta, now, forced or references.awaits_new_resource)
@@ -339,16 +338,14 @@ def build_context(
         history, mark = History.INTENT_RECORDED, CreateMark.INTENT
     if kind.invocation and previous.resource_id:  # no lookup could confirm the ID, or show it late
         history, mark = history if history is History.DELETED else History.CONFIRMED, CreateMark.EXPIRED
-    tenant = resource_tenant(parent, previous, mark, tenancy.named_tenant(parent, references))
+    named = named_tenant(parent, references)
+    tenant = resource_tenant(parent, previous, mark, named)
     raw = {"metadata": {"annotations": meta.annotations}, "status": parent.status}
-    obj = OtherObject(kind, meta.namespace or "", meta.name, raw)
-    relatives = RelativeFilter(obj, tenant, settings, tenancy.Grants(_own_namespace(call, live)).grants)
+    relatives = RelativeFilter(OtherObject(kind, meta.namespace or "", meta.name, raw))
     users = cached_users(relatives, catalog, call.related)
-    tenancy_check = tenancy.check_tenancy(kind, parent, references, tenant, settings, live.namespaces)
+    tenant_check = check_tenant(kind, named, tenant, settings)
     has_named_id = named_resource_id(meta) and not previous.is_replaced(named_resource_id(meta))
     exists = previous.resource_id or has_named_id or live.move.offered_id
-    # With the policy same-tenant, `check_tenancy` already reports a reference to another tenant.
-    must_match = [name for name in MUST_MATCH_FIELDS if name != "tenant" or settings.references != tenancy.SAME_TENANT]
     return Context(
         kind=kind,
         catalog=catalog,
@@ -365,7 +362,6 @@ def build_context(
         create_mark=mark,
         references=references,
         relatives=relatives,
-        adoptable_projects=tenancy.adoptable_projects(meta, settings, live.namespaces),
         users=users,
         metadata_patch=ownership_patch(kind, parent, references, users, previous, origin, live.installation),
         installation=live.installation,
@@ -375,11 +371,11 @@ def build_context(
         tenant=tenant,
         path=collection_path(kind, parent, previous, mark, references),
         violations=(
-            *tenancy_check.for_calls,
-            *tenancy_check.for_changes,
-            *validate(kind, parent, references, must_match, bool(exists)),
+            *tenant_check.for_calls,
+            *tenant_check.for_changes,
+            *validate(kind, parent, references, bool(exists)),
         ),
-        tenant_violations=tenancy_check.for_calls,
+        tenant_violations=tenant_check.for_calls,
         create_violations=()
         if exists
         else check_create(kind, parent, references) + check_expiry(kind, references, now),
@@ -390,10 +386,7 @@ def build_context(
         move=live.move,
         ancestors=live.owners,
         timeout=policies.timeout or settings.phase_timeout,
-        namespaces_used=(
-            (meta.namespace or "", _own_namespace(call, live)),
-            *((name, read.raw) for name, read in live.namespaces.items()),
-        ),
+        namespace=namespace,
     )
 
 
@@ -440,11 +433,8 @@ def _own_namespace(call: SyncCall, live: LiveState) -> Raw | None:
     return live.own_namespace or cached
 
 
-def _visible_objects(kind: Kind, parent: Parent, related: Related, live: LiveState) -> Related:
-    """Returns the other objects that this one may refer to."""
-    if not (live.inherited or live.namespaces or live.references or live.successors):
+def _with_live_objects(related: Related, live: LiveState) -> Related:
+    """Returns the related objects of the webhook call, together with those that were read live."""
+    if not (live.inherited or live.references or live.successors):
         return related
-    inherited = {group: dict(objects) for group, objects in live.inherited.items()}
-    candidates = merge_related(related | inherited, live.successors)
-    visible = tenancy.permitted_objects(kind, parent, candidates, live.namespaces)
-    return merge_related(visible, live.references)
+    return merge_related({**related, **live.inherited}, live.successors, live.references)

@@ -15,7 +15,6 @@ from hooks.aruba.engine.read.policies import EngineSettings, own_deletion_policy
 from hooks.aruba.engine.read.references import in_long_form, spec_tenant
 from hooks.aruba.engine.read.secrets import SecretRead, read_rotated_secret
 from hooks.aruba.engine.read.status import PreviousStatus, read_status, recorded_parents
-from hooks.aruba.engine.read.tenancy import Grants, denied_references, permitted_objects, read_namespaces
 from hooks.aruba.model.annotations import RESOURCE_TENANT, create_attempt, recorded_path, recorded_value
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.fields import FieldSpec
@@ -35,8 +34,6 @@ EMPTY: Mapping[str, Any] = MappingProxyType({})
 class LiveState(NamedTuple):
     """What the pass has read live from the Kubernetes API."""
 
-    namespaces: Mapping[str, Grants] = EMPTY
-    """Namespaces whose annotations allow tenants and references; empty unless the settings ask for them."""
     references: Mapping[str, Mapping[str, Raw]] = EMPTY
     """Referenced objects, as in `SyncCall.related`, if a deletion still needs them."""
     inherited: Mapping[str, Mapping[str, Raw]] = EMPTY
@@ -64,9 +61,6 @@ async def read_live_state(
     kind: Kind, catalog: Catalog, call: SyncCall, settings: EngineSettings, kube: KubePort, deadline: Deadline
 ) -> LiveState | KubeFailure:
     """Reads what this call needs. Returns a KubeFailure if a later attempt may succeed and nothing is known yet."""
-    namespaces = await read_namespaces(kind, call, settings, kube, deadline)
-    if isinstance(namespaces, KubeFailure):
-        return namespaces
     cluster = await kube.cluster_id(deadline)
     if isinstance(cluster, KubeFailure):
         if own_deletion_policy(call.parent.metadata) != "orphan":
@@ -78,75 +72,52 @@ async def read_live_state(
     move = await read_move(kind, call.parent, settings, kube, deadline)
     if isinstance(move, KubeFailure):
         return move
-    state = LiveState(namespaces, installation=Installation(settings.cluster_name, cluster), secret=secret, move=move)
+    state = LiveState(installation=Installation(settings.cluster_name, cluster), secret=secret, move=move)
     if not (call.finalizing and call.parent.metadata.deleting):
-        return await _read_references(kind, catalog, call, settings, state, kube, deadline)
+        return await _read_references(kind, catalog, call, state, kube, deadline)
     needed = set(_locating_fields(kind, catalog, call.parent, settings))
     if not needed:
         return state
-    parent = in_long_form(kind, catalog, call.parent, permitted_objects(kind, call.parent, call.related, namespaces))
+    parent = in_long_form(kind, catalog, call.parent, call.related)
     return state._replace(references=await _read_locating_references(kind, catalog, parent, needed, kube, deadline))
 
 
 async def _read_references(
-    kind: Kind,
-    catalog: Catalog,
-    call: SyncCall,
-    settings: EngineSettings,
-    state: LiveState,
-    kube: KubePort,
-    deadline: Deadline,
+    kind: Kind, catalog: Catalog, call: SyncCall, state: LiveState, kube: KubePort, deadline: Deadline
 ) -> LiveState | KubeFailure:
     """Adds the renamed and the inherited references, which the webhook call lacks."""
     status = call.parent.status or {}
-    permitted = _permitted_references(kind, catalog, call.parent, call.related, state)
-    renamed = await follow_references(permitted, status, kube, deadline)
+    named = _named_objects(kind, catalog, call.parent, call.related)
+    renamed = await follow_references(named, status, kube, deadline)
     if isinstance(renamed, KubeFailure):
         return renamed
     fields = omitted(kind, call.parent.spec)
     if not fields:
-        return await _read_further_grants(kind, call, settings, state._replace(successors=renamed), kube, deadline)
-    visible = permitted_objects(kind, call.parent, merge_related(call.related, renamed), state.namespaces)
-    parent = in_long_form(kind, catalog, call.parent, visible)
+        return state._replace(successors=renamed)
+    parent = in_long_form(kind, catalog, call.parent, merge_related(call.related, renamed))
     inherited = await _read_inherited(kind, catalog, parent, fields, kube, deadline)
     if isinstance(inherited, KubeFailure):
         return inherited
-    sources = [other for other in permitted if other.raw is not None and not other.handed_over]
-    permitted = _permitted_references(kind, catalog, parent, inherited, state)
-    candidates = [other for other in permitted if kind.by_name[other.field] in fields]
+    sources = [other for other in named if other.raw is not None and not other.handed_over]
+    in_long_spec = _named_objects(kind, catalog, parent, inherited)
+    candidates = [other for other in in_long_spec if kind.by_name[other.field] in fields]
     also_renamed = await follow_references([*sources, *candidates], status, kube, deadline)
     if isinstance(also_renamed, KubeFailure):
         return also_renamed
-    state = state._replace(inherited=inherited, successors=merge_related(renamed, also_renamed))
-    return await _read_further_grants(kind, call.model_copy(update={"parent": parent}), settings, state, kube, deadline)
+    return state._replace(inherited=inherited, successors=merge_related(renamed, also_renamed))
 
 
-async def _read_further_grants(
-    kind: Kind, call: SyncCall, settings: EngineSettings, state: LiveState, kube: KubePort, deadline: Deadline
-) -> LiveState | KubeFailure:
-    """Reads the Namespaces again, because inherited references and moved objects may lead to further ones."""
-    if not ((state.inherited or state.successors) and settings.requires_grants):
-        return state
-    moved_to = {raw["metadata"]["namespace"] for objects in state.successors.values() for raw in objects.values()}
-    moved_to -= {call.parent.metadata.namespace}
-    namespaces = await read_namespaces(kind, call, settings, kube, deadline, sorted(moved_to))
-    return namespaces if isinstance(namespaces, KubeFailure) else state._replace(namespaces=namespaces)
-
-
-def _permitted_references(
-    kind: Kind, catalog: Catalog, parent: Parent, visible: Related, state: LiveState
-) -> list[OtherObject]:
-    """Returns the objects that the spec names and may refer to, also those that are missing."""
-    denied = set(denied_references(kind, parent, state.namespaces))
+def _named_objects(kind: Kind, catalog: Catalog, parent: Parent, related: Related) -> list[OtherObject]:
+    """Returns the objects that the spec names, also those that are missing."""
     return [
         OtherObject(
             catalog[field.to.kind],
             *ref,
-            visible.get(f"{field.to.kind}.{GROUP}/{VERSION}", {}).get(str(ref)),
+            related.get(f"{field.to.kind}.{GROUP}/{VERSION}", {}).get(str(ref)),
             field.name,
         )
         for field, ref in named_references(kind, parent.spec, parent.metadata.namespace)
-        if field.to is not None and (field.to.kind, *ref) not in denied
+        if field.to is not None
     ]
 
 

@@ -6,7 +6,6 @@ from typing import NamedTuple
 from hooks.aruba.engine.read.other_object import OtherObject, ids_in, wrap_object
 from hooks.aruba.engine.read.policies import EngineSettings, namespace_annotations, read_policies
 from hooks.aruba.engine.read.status import read_status
-from hooks.aruba.engine.read.tenancy import may_adopt_from
 from hooks.aruba.model.annotations import HANDED_OVER, MOVED_FROM, MOVED_TO, create_attempt, recorded_value
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import ReferencedName
@@ -126,7 +125,7 @@ async def _has_consented(
 ) -> bool | KubeFailure:
     """Whether the old object allows the move. Otherwise anybody who may adopt could take another team's resource.
 
-    Its deletion counts as consent only for a Namespace that could adopt the resource. Others must not learn of it.
+    Its deletion counts as consent, unless it is protected.
     """
     if old.namespace == new.namespace or parse_name(old.annotation(MOVED_TO), old.namespace) == new:
         return True
@@ -135,9 +134,7 @@ async def _has_consented(
     namespace = await kube.get_namespace(old.namespace, deadline)
     if isinstance(namespace, KubeFailure):
         return namespace
-    if read_policies(old.meta, namespace_annotations(namespace), settings.default_policies).protected:
-        return False
-    return await may_adopt_from(old, new.namespace, settings, kube, deadline)
+    return not read_policies(old.meta, namespace_annotations(namespace), settings.default_policies).protected
 
 
 async def _read_successor(kind: Kind, parent: Parent, kube: KubePort, deadline: Deadline) -> Move | KubeFailure:

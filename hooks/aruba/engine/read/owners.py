@@ -8,7 +8,6 @@ from hooks.aruba.engine.read.moves import follow_rename
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.policies import NO_ANNOTATIONS, Policies, namespace_annotations, read_policies
 from hooks.aruba.engine.read.status import PreviousStatus, read_status, recorded_parents
-from hooks.aruba.engine.read.tenancy import Grants
 from hooks.aruba.model.annotations import recorded_path, user_label
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
@@ -32,8 +31,6 @@ class Ancestor(NamedTuple):
     deleted_at: datetime | None = None
     """When the deletion of the object or of its Namespace was requested."""
     namespace_deleting: bool = False
-    grants: frozenset[str] = frozenset()
-    """The Namespaces that may refer to the object's."""
 
     @property
     def orphans(self) -> bool:
@@ -152,4 +149,4 @@ async def _read_ancestor(
     times = [parse_time(raw_at(item, "metadata.deletionTimestamp")) for item in (other.raw, namespace)]
     policies = read_policies(other.meta, defaults, NO_ANNOTATIONS)
     deleted_at = min(filter(None, times), default=None)
-    return Ancestor(other, verified, policies, deleted_at, times[1] is not None, Grants(namespace).grants)
+    return Ancestor(other, verified, policies, deleted_at, times[1] is not None)

@@ -23,7 +23,6 @@ from hooks.aruba.model.annotations import (
     is_copy,
     read_duration,
 )
-from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import DEFAULT_PHASE_TIMEOUT
 from hooks.aruba.model.wire import DEFAULT_LISTING_AGE
 from hooks.common.kube_types.object_meta import ObjectMeta
@@ -42,17 +41,10 @@ class EngineSettings(NamedTuple):
     """Default values of policies, by annotation."""
     vault: bool = False
     """Each tenant has its own credentials, in Vault."""
-    tenants: str = "any"
-    """Which tenants an object may name: `any`, or with `namespace` those that its Namespace allows."""
-    references: str = "any"
-    """Which objects a spec may refer to: `any`, `same-tenant`, or those whose Namespace has `granted` it."""
     act_within: timedelta = timedelta(seconds=5)
     """Maximum time between the fenced write and the POST."""
     hook_timeout: timedelta = timedelta(seconds=30)
     cluster_name: str = ""
-    adoption: str = "any"
-    """Where objects may adopt: in `any` project, in those that their `namespace` lists, or in `none`."""
-    privileged: bool = False
     all_events: bool = False
     """Also records the Normal Events that only repeat the status."""
     deletion_delay: timedelta = timedelta(seconds=5)
@@ -63,31 +55,11 @@ class EngineSettings(NamedTuple):
     """A plan asks no question, so that it shows what a confirmation would destroy."""
     protects_old_volumes: bool = True
     """A rebuild protects the old boot volume if the new one may only be its new name."""
-    is_adoption_narrowed: bool = False
-    """The setting is `any`, and only the privileged kind has made `adoption` stricter."""
-    database_consent: bool = False
-    """A reference from another Namespace to a kind with `own_consent` needs the annotation on the object too."""
 
     @property
     def prune_duration(self) -> timedelta:
         """The time that a tool may need to apply and delete the objects of one commit."""
         return PRUNE_FACTOR * self.deletion_delay
-
-    @property
-    def restricts_tenants(self) -> bool:
-        return self.tenants == "namespace"
-
-    @property
-    def requires_grants(self) -> bool:
-        return self.references == "granted" or self.privileged
-
-    def for_kind(self, kind: Kind) -> EngineSettings:
-        """Returns the settings for the objects of a kind."""
-        if not kind.privileged:
-            return self
-        if self.adoption != "any":
-            return self._replace(privileged=True)
-        return self._replace(privileged=True, adoption="namespace", is_adoption_narrowed=True)
 
 
 ALLOWED_VALUES = MappingProxyType(

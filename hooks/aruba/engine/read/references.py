@@ -239,13 +239,6 @@ def _find_object(
     return found
 
 
-def other_namespaces(kind: Kind, parent: Parent) -> list[str]:
-    """Returns the other Namespaces that a spec refers to."""
-    references = named_references(kind, parent.spec, parent.metadata.namespace)
-    names = {ref.namespace for field, ref in references if field.to is not None}
-    return sorted(names - {parent.metadata.namespace or ""})
-
-
 def spec_tenant(spec: BaseSpec | None, raw: Raw) -> str:
     """Returns the tenant in a spec, or an empty string."""
     value = value_at(spec, "tenant") if spec is not None else raw.get("tenant")

@@ -17,15 +17,13 @@ OWNERS_PER_LIST = 40
 class RelativeSearch:
     """Lists live. `renamed` is the new object of a rename, whose name the relatives may already use."""
 
-    def __init__(
-        self, relatives: RelativeFilter, kube: KubePort, deadline: Deadline, renamed: OtherObject | None = None
-    ) -> None:
-        self._relatives, self._kube, self._deadline = relatives, kube, deadline
+    def __init__(self, kube: KubePort, deadline: Deadline, renamed: OtherObject | None = None) -> None:
+        self._kube, self._deadline = kube, deadline
         self._renamed = [renamed] if renamed else []
 
     async def users(self, target: OtherObject, kinds: Sequence[Kind]) -> list[OtherObject] | KubeFailure:
         """Returns the objects of these kinds that use the target."""
-        tests = [self._relatives.for_target(other).is_user for other in (target, *self._renamed)]
+        tests = [RelativeFilter(other).is_user for other in (target, *self._renamed)]
         return await self._find(kinds, f"{user_label(target.uid)}=true", tests)
 
     async def children(
@@ -36,7 +34,7 @@ class RelativeSearch:
         for start in range(0, len(owners), OWNERS_PER_LIST):
             batch = owners[start : start + OWNERS_PER_LIST]
             label, uids = f"{OWNER_LABEL}{batch[0].kind.names.singular}", ",".join(owner.uid for owner in batch)
-            filters = [self._relatives.for_target(owner) for owner in (*batch, *self._renamed)]
+            filters = [RelativeFilter(owner) for owner in (*batch, *self._renamed)]
             tests = [item.is_blocking_child if only_blocking else item.is_child for item in filters]
             found = await self._find(kinds, f"{label} in ({uids})" if batch[1:] else f"{label}={uids}", tests)
             if isinstance(found, KubeFailure):

@@ -56,13 +56,10 @@ def validation_message(violations: tuple[Violation, ...]) -> Message:
     return joined.with_cause(f"validation failed: {joined.cause}")
 
 
-def validate(
-    kind: Kind, parent: Parent, references: ResolvedRefs, must_match: Collection[str], exists: bool = False
-) -> tuple[Violation, ...]:
+def validate(kind: Kind, parent: Parent, references: ResolvedRefs, exists: bool = False) -> tuple[Violation, ...]:
     """Returns the broken rules among those that hold for every object, whether its resource exists or not.
 
-    `must_match`: the fields that must have the same value in this object and in its references. If the resource
-    `exists`, it is not compared with the objects that only its creation needed.
+    If the resource `exists`, it is not compared with the objects that only its creation needed.
     """
     if references.spec is None:
         return (Violation("SpecUnreadable", references.error),)
@@ -70,7 +67,7 @@ def validate(
     return (
         *_check_moved_from(parent),
         *_check_reference_names(kind, parent.spec, references),
-        *_check_consistency(kind, parent.spec, references._replace(objects=compared), must_match),
+        *_check_consistency(kind, parent.spec, references._replace(objects=compared)),
         *_check_within(kind, references),
     )
 
@@ -108,9 +105,7 @@ def _check_reference_names(kind: Kind, spec: Raw, references: ResolvedRefs) -> I
             yield Violation(f"{_rule_stem(field)}ReferenceRequired", f"spec.{field.name} needs a name")
 
 
-def _check_consistency(
-    kind: Kind, spec: Raw, references: ResolvedRefs, must_match: Collection[str]
-) -> Iterator[Violation]:
+def _check_consistency(kind: Kind, spec: Raw, references: ResolvedRefs) -> Iterator[Violation]:
     """Compares the parents and values that this object shares with its references. One mistake is reported once.
 
     A reference to an object with another parent is wrong, so that object's other values are not compared.
@@ -126,7 +121,7 @@ def _check_consistency(
             advice = tuple(remedies.DOWNLOAD_BACKUP.advise(backup.subject) for backup in backups)
             yield Violation(_mismatch_rule(kind, _rule_stem(field), wrong), text, advice=advice)
             others = [other for other in others if other not in wrong]
-    yield from _check_shared_values(kind, spec, others, must_match)
+    yield from _check_shared_values(kind, spec, others)
 
 
 def _with_other_parent(
@@ -138,10 +133,8 @@ def _with_other_parent(
     return [o for o in wrong if not any(_leads_to(o, field, ref) for ref in references.for_field(field.name))]
 
 
-def _check_shared_values(
-    kind: Kind, spec: Raw, others: list[OtherObject], names: Collection[str]
-) -> Iterator[Violation]:
-    for name in names:
+def _check_shared_values(kind: Kind, spec: Raw, others: list[OtherObject]) -> Iterator[Violation]:
+    for name in MUST_MATCH_FIELDS:
         own = spec.get(name)
         wrong = [o for o in others if own and o.spec.get(name) and o.spec[name] != own]
         if name == "tenant" and any(o.kind.owner is None and o.spec.get(name) == own for o in others):

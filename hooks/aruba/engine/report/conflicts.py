@@ -2,7 +2,6 @@
 
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.observation import ResourceState
-from hooks.aruba.engine.observe.ownership.adoption_scope import START_AGAIN
 from hooks.aruba.engine.observe.ownership.owners import has_other_source, missing_evidence
 from hooks.aruba.engine.observe.shared_advice import advise_take_over, with_other_name
 from hooks.aruba.engine.report.messages import source_noun
@@ -22,7 +21,8 @@ def report_not_ours(assessment: Assessment, live: Live) -> PassReport:
         message = describe_ambiguity(assessment, live)
         if collection.cloud_names:
             keep = remedies.KEEP_WHEN_DELETED.advise(assessment.subject)
-            message = message.with_advice(START_AGAIN, keep)
+            start_again = "To get a new resource, delete this object without its resource, and create it again"
+            message = message.with_advice(remedies.advise_step(start_again), keep)
         else:
             step = "delete this object" if collection.by_name else "rename it in the cloud"
             message = message.with_advice(remedies.advise_step(f"If it is somebody else's, {step}"))

@@ -168,9 +168,7 @@ def _phase_events(before: str, after: str, resource_id: str) -> Iterator[PassEve
         yield PassEvent(False, "Updated" if updated else "Active", text)
 
 
-INVALID_SPEC_REASONS = frozenset(
-    {"IntentionValidationFailed", "ValidationFailed", "TenantMismatch", "TenantNotAllowed", "ReferenceNotPermitted"}
-)
+INVALID_SPEC_REASONS = frozenset({"IntentionValidationFailed", "ValidationFailed", "TenantMismatch"})
 """Reasons for an invalid spec. An object that has a resource remains Active with them."""
 WARNING_REASONS = frozenset(
     {

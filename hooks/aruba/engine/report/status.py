@@ -295,7 +295,7 @@ def _parent_id_fields(assessment: Assessment, report: PassReport) -> Raw:
 
 
 def _inherited_fields(assessment: Assessment) -> Raw:
-    """Returns the references that the spec omits. They prove ownership, so only permitted ones are recorded."""
+    """Returns the references that the spec omits. They prove ownership, so only valid ones are recorded."""
     fields: Raw = {}
     if assessment.goal is not Goal.KEEP:
         return fields

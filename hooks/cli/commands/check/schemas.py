@@ -9,7 +9,6 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, ALLOWED_TENANTS
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import ALL_ANNOTATIONS
 from hooks.aruba.model.phases import API_VERSION
@@ -42,7 +41,6 @@ _GROUPS_WITH_OTHER_NAMES = ("apiregistration.k8s.io", "certificates.k8s.io", "ne
 _NEWER_FLUX = f"If your Flux is newer than {flux_sources.FLUX_VERSION}, pass its CRDs with -f"
 _ANNOTATIONS = {
     *ALL_ANNOTATIONS,
-    *(ADOPTION_GRANTS, ALLOWED_TENANTS),
     *(text for text in vars(names).values() if isinstance(text, str) and text.startswith(names.PREFIX)),
 } - {names.PREFIX}
 

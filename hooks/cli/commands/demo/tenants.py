@@ -14,9 +14,9 @@ from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw
 
 TENANTS = {"team-blue": "t-100", "team-green": "t-200"}
-"""Namespaces, and the tenant that each may use."""
+"""Namespaces, and the tenant that each uses."""
 CLIENTS = {"t-100": "client-blue", "t-200": "client-green"}
-FOREIGN_TENANT, FOREIGN_PROJECT = "foreign-tenant", "foreign-project"
+FOREIGN_PROJECT = "foreign-project"
 
 
 class CloudCall(NamedTuple):
@@ -36,8 +36,7 @@ async def run_demo(folder: Path, timings: str, seed: int, clock: Clock, rng: Ran
     async with run_openbao(folder, keys, clock, rng) as settings:
         view.announce(f"Starting the local stack in Vault mode (seed {seed}), without an API key in its settings")
         options = ("--timings", timings, "--seed", str(seed))
-        environ = {**settings, "ARUBA_TENANT_POLICY": "namespace"}
-        async with run_stack(folder, clock, *options, environ=environ) as endpoints:
+        async with run_stack(folder, clock, *options, environ=settings) as endpoints:
             await _register_clients(endpoints, dict(keys.values()))
             await _run_scenario(folder, view, Kubectl(endpoints.kubeconfig), endpoints, clock, seed)
     view.announce("demo: neither tenant could read the other's resources, and no process is left running")
@@ -63,10 +62,6 @@ async def _run_scenario(
 
     view.announce("Calls with each API key, as the cloud recorded them")
     _check_isolation(view, await _fetch_calls(endpoints), owners)
-    view.announce("team-green uses the tenant of team-blue")
-    borrower = _project_object(FOREIGN_TENANT, TENANTS["team-blue"], {})
-    await kubectl("apply", "-f", _write_manifests(folder / "tenant.yaml", [borrower]))
-    view.print_output(await _wait_for_refusal(kubectl, clock, FOREIGN_TENANT, "TenantNotAllowed"))
     view.announce("team-green tries to adopt the project of team-blue by its ID")
     blue_project = _project_id(objects, "team-blue")
     adopter = _project_object(FOREIGN_PROJECT, TENANTS["team-green"], {"arubacloud.com/resource-id": blue_project})
@@ -101,8 +96,7 @@ def _with_tenant(node: Any, namespace: str, tenant: str) -> Any:
 
 
 def _namespaces() -> list[Raw]:
-    metadata = [{"name": name, "annotations": {"arubacloud.com/tenants": tenant}} for name, tenant in TENANTS.items()]
-    return [{"apiVersion": "v1", "kind": "Namespace", "metadata": meta} for meta in metadata]
+    return [{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}} for name in TENANTS]
 
 
 def _project_object(name: str, tenant: str, annotations: dict[str, str]) -> Raw:

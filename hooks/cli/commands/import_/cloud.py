@@ -20,8 +20,8 @@ from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.model.wire import Listing, Reading
 from hooks.aruba.settings import Settings
-from hooks.cli.commands.import_.existing import read_existing, read_installed_settings, read_namespaces
-from hooks.cli.commands.import_.next_steps import STRICT_SETTINGS, format_commands, needed_grants, secret_notes
+from hooks.cli.commands.import_.existing import namespace_exists, read_existing
+from hooks.cli.commands.import_.next_steps import format_commands, secret_notes
 from hooks.cli.commands.import_.output import file_name, format_stream, write_files
 from hooks.cli.commands.import_.writing import SUGGESTED_FILE, select_manifests, write_stdout
 from hooks.cli.connection.cloud import RetryingCloud, with_key_hints
@@ -32,7 +32,6 @@ from hooks.cli.usage.import_ import STDOUT
 from hooks.common.clock import SystemClock
 from hooks.common.http import InvalidURL, clients
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
 from hooks.common.settings import SettingsWatcher
 from hooks.common.text import list_first, one_line
 from hooks.kube import KubeconfigError
@@ -79,7 +78,7 @@ async def _read_cloud_and_import(
             found = await _read_project(catalog, cloud, args.project, progress)
     if isinstance(found, str):
         return report_failure("import", found)
-    return await _write_manifests(catalog, settings, found, objects, target, args)
+    return await _write_manifests(catalog, found, objects, target, args)
 
 
 def _print_projects(projects: Listing | Failure, objects: list[Raw]) -> int:
@@ -97,12 +96,7 @@ def _print_projects(projects: Listing | Failure, objects: list[Raw]) -> int:
 
 
 async def _write_manifests(
-    catalog: Catalog,
-    settings: Settings,
-    contents: ProjectContents,
-    objects: list[Raw],
-    target: ImportTarget,
-    args: Namespace,
+    catalog: Catalog, contents: ProjectContents, objects: list[Raw], target: ImportTarget, args: Namespace
 ) -> int:
     selected = []
     for selector in args.resource:
@@ -119,33 +113,25 @@ async def _write_manifests(
     if args.output != STDOUT or not sys.stdout.isatty():  # otherwise the terminal shows them as comments
         for line in [*contents.warnings, *contents.refused, *map(str, result.skipped)]:
             print_line(line, sys.stderr)
-    await _print_steps(catalog, settings, result, target.namespace, args)
+    await _print_steps(catalog, result, target.namespace, args)
     return 1 if result.skipped or contents.warnings else 0
 
 
-async def _print_steps(
-    catalog: Catalog, settings: Settings, result: ImportResult, namespace: str, args: Namespace
-) -> None:
-    """Prints the next steps to stderr. For manifests on stdout, it does so only if applying them is not enough."""
+async def _print_steps(catalog: Catalog, result: ImportResult, namespace: str, args: Namespace) -> None:
+    """Prints the next steps to stderr. For manifests on stdout, it does so only if there are notes about Secrets."""
     to_files = args.output != STDOUT
     if disabled := [group for group in GROUPS if group not in catalog.groups]:
         _log(f"skipped the resources of groups of kinds that are disabled in the cluster: {', '.join(disabled)}")
     if not result.imported:
         _log("no manifests were generated, so there is nothing to apply")
         return
-    installed = await read_installed_settings(args)
-    if isinstance(installed, KubeFailure):
-        _log(f"the steps assume a strict installation, because the operator's settings are unknown: {installed.text}")
-        installed = STRICT_SETTINGS
-    grants = needed_grants(result, args.project, settings, installed)
     notes = list(secret_notes(result))
-    if not (to_files or grants or notes):
+    if not (to_files or notes):
         return
-    namespaces = await read_namespaces({namespace, *(grant.namespace for grant in grants)}, args)
     count = len(result.imported)
     intro = f"{count} manifests are in {args.output}" if to_files else f"Save the manifests as {SUGGESTED_FILE}"
     files = select_manifests(args.output, {file_name(resource) for resource in result.imported})
-    lines = format_commands(result, namespace, grants, namespaces, files)
+    lines = format_commands(result, namespace, await namespace_exists(namespace, args), files)
     print(f"{intro}. To adopt the resources, run:", *(f"  {line}" for line in lines), *notes, sep="\n", file=sys.stderr)
 
 

@@ -3,7 +3,6 @@
 from collections.abc import Iterator
 from pathlib import Path
 
-from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
 from hooks.aruba.importing import ImportedResource, ImportResult, ProjectContents
 from hooks.aruba.model.groups import missing_group_hint
 from hooks.cli.commands.import_.writing import LEFT_OUT_FILE, write_folder
@@ -35,9 +34,8 @@ def file_name(resource: ImportedResource) -> str:
 
 def _format_document(resource: ImportedResource) -> str:
     kind = resource.found.kind
-    grant_hint = f"its Namespace needs the ID of the project in the annotation {ADOPTION_GRANTS}"
     group_hints = [missing_group_hint(kind.group)] if kind.group else []
-    remarks = (*(group_hints), *([grant_hint] if kind.privileged else []), *resource.remarks)
+    remarks = (*group_hints, *resource.remarks)
     return "".join(f"# {resource.found}: {remark}\n" for remark in remarks) + to_yaml(resource.manifest)
 
 

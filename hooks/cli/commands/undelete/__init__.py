@@ -28,7 +28,7 @@ async def undelete_objects(objects: ObjectClient, namespace: str, args: Namespac
         if key.is_component:
             results.append(await undelete_component(objects, journal, key))
         else:
-            results.append(await undelete_cloud_object(objects, journal, key, impersonates=bool(args.as_user)))
+            results.append(await undelete_cloud_object(objects, journal, key))
     return 0 if all(results) else 1
 
 

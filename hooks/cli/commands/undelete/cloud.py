@@ -20,25 +20,25 @@ from hooks.cli.commands.undelete.pause_deletion import (
     too_late_message,
     try_hold,
 )
-from hooks.cli.commands.undelete.recreate import RESUME_TIMEOUT, check_replaceable, recreate_object, relabel_user
-from hooks.cli.connection.permissions import Write, read_team_permissions
+from hooks.cli.commands.undelete.recreate import (
+    RESUME_TIMEOUT,
+    RefusedError,
+    check_can_relabel,
+    check_replaceable,
+    recreate_object,
+    relabel_user,
+)
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.deleters import advise_cancellation
 from hooks.cli.objects.object_client import CommandError, ObjectClient, is_reconciled
-from hooks.cli.objects.views import ObjectKey, ObjectView, format_state
+from hooks.cli.objects.views import ObjectKey, ObjectView, OwnerIndex, format_state
 from hooks.cli.output.formatting import print_message, wrap_message
 from hooks.common.advice import Message
 from hooks.common.text import capitalize
 
 
-class _NeedsAdministratorError(CommandError):
-    """The user lacks a permission, so repeating the command would not help."""
-
-
-async def undelete_cloud_object(
-    objects: ObjectClient, journal: UndeleteJournal, key: ObjectKey, *, impersonates: bool = False
-) -> bool:
-    """Finishes an interrupted run, and takes back a deletion that is left. `impersonates` is true with `--as`."""
+async def undelete_cloud_object(objects: ObjectClient, journal: UndeleteJournal, key: ObjectKey) -> bool:
+    """Finishes an interrupted run, and takes back a deletion that is left."""
     interrupted = journal.find(objects.catalog, key).items()
     results = [await _resume_interrupted(objects, journal, file, on_hold) for file, on_hold in interrupted]
     target = await objects.get(key)
@@ -52,18 +52,14 @@ async def undelete_cloud_object(
     await check_can_undelete(objects, target)
     try:
         on_hold, too_late = await hold_deletions(objects, target)
-        for obj in on_hold:
-            await check_replaceable(objects, obj)
-        if impersonates:
-            await _check_team_can_keep_resources(objects, on_hold)
+        await _check_all_replaceable(objects, on_hold)
         file = journal.save(on_hold)
     except CommandError as error:
         await check_namespace_remains(objects, await objects.get(key) or target)  # it may have been deleted meanwhile
-        needs_other = isinstance(error, _NeedsAdministratorError)
-        step = (
-            "Ask a cluster administrator to run this command without --as" if needs_other else "Run the command again"
-        )
-        advice = f"{step}, or remove that annotation to delete them"
+        step = "Run the command again"
+        if isinstance(error, RefusedError):
+            step = "Run the command again with that permission, or ask a cluster administrator to run it"
+        advice = f"{step}. To delete the objects instead, remove that annotation"
         raise error.followed_by(f"Objects with {MODE}: observe remain on hold. {advice}") from None
     for late_key in too_late:
         print(*wrap_message(capitalize(too_late_message(late_key)), ""), sep="\n")
@@ -72,15 +68,13 @@ async def undelete_cloud_object(
     return await _replace_held(objects, file, on_hold) and not too_late
 
 
-async def _check_team_can_keep_resources(objects: ObjectClient, on_hold: list[ObjectView]) -> None:
-    """Refuses the ServiceAccount of a team. Without a status, the new object would need a grant for an adoption."""
-    for obj in (obj for obj in on_hold if obj.resource_id):
-        permissions = await read_team_permissions(objects.cluster, obj.key.namespace)
-        write = Write("patch", f"{obj.key.kind.lower()}.{obj.key.group}", obj.key.namespace, "status")
-        if permissions and permissions.forbids(write):
-            raise _NeedsAdministratorError(
-                f"the deletion of {obj.key} is paused, but not cancelled, because you may not write the object's status"
-            )
+async def _check_all_replaceable(objects: ObjectClient, on_hold: list[ObjectView]) -> None:
+    """Tries the writes as dry runs. Once an old object is removed, a refusal would leave its resource without one."""
+    for old in on_hold:
+        await check_replaceable(objects, old)
+        index = await list_visible_objects(objects, old.key.namespace)
+        for user in _users_to_relabel(index, old):
+            await check_can_relabel(objects, user, old)
 
 
 async def _resume_interrupted(
@@ -88,6 +82,7 @@ async def _resume_interrupted(
 ) -> bool:
     """Confirms the holds again, because anything may have happened since the interruption."""
     remaining: list[ObjectView] = []
+    not_removed: list[ObjectView] = []
     for old in on_hold:
         await check_namespace_remains(objects, old)
     for old in on_hold:
@@ -96,8 +91,10 @@ async def _resume_interrupted(
             remaining.append(old)
         elif await try_hold(objects, [live]):
             remaining.append(live)  # with the edits since then
+            not_removed.append(live)
         else:
             print(*wrap_message(capitalize(too_late_message(old.key)), ""), sep="\n")
+    await _check_all_replaceable(objects, not_removed)
     return await _replace_held(objects, journal.save(remaining, file), remaining) and len(remaining) == len(on_hold)
 
 
@@ -121,10 +118,14 @@ async def _replace_held(objects: ObjectClient, file: Path, on_hold: list[ObjectV
     return all(results)
 
 
+def _users_to_relabel(index: OwnerIndex, old: ObjectView) -> list[ObjectView]:
+    """Returns the users that are suspended or being deleted. The operator relabels all others."""
+    return [user for user in index.users(old.key) if (user.suspended or user.deleting) and old.key in index.by_key]
+
+
 async def _relabel_users(objects: ObjectClient, old: ObjectView) -> list[ObjectView]:
-    """Relabels and returns the users that are suspended or being deleted. The operator relabels all others."""
     index = await list_visible_objects(objects, old.key.namespace)
-    users = [user for user in index.users(old.key) if (user.suspended or user.deleting) and old.key in index.by_key]
+    users = _users_to_relabel(index, old)
     for user in users:
         await relabel_user(objects, user, old, index.by_key[old.key])
     return users

@@ -23,25 +23,56 @@ from hooks.cli.objects.object_client import (
 )
 from hooks.cli.objects.releasing.metadata import read_metadata
 from hooks.cli.objects.views import ObjectView, parse_cloud_object
+from hooks.common.http import Response
 from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from hooks.kube.responses import json_body
-from hooks.kube.transport import JSON, path_of
+from hooks.kube.transport import JSON, MERGE_PATCH, path_of
 
 IDENTITY_FIELDS = frozenset({"account", "installation", "connection"})
 IDENTITY_SUFFIXES = ("ID", "IDs", "Reference")
 """The fields of the status that an adoption would write. Here they are copied, because no adoption takes place."""
 RESUME_TIMEOUT = 10.0
 """Seconds to wait until the new object resumes. It does not resume if the user has suspended it or its Namespace."""
+UNKNOWN_UID = "00000000-0000-0000-0000-000000000000"
+"""Stands for the UID of the new object in a dry run."""
+
+
+class RefusedError(CommandError):
+    """RBAC or an admission policy refuses a write, so repeating the command would not help."""
 
 
 async def check_replaceable(objects: ObjectClient, old: ObjectView) -> None:
-    """Checks that the old object can be removed, and that RBAC, schema and admission allow the new one."""
+    """Checks that the old object can be removed, and that RBAC, schema and admission allow the new one.
+
+    The dry run includes the records of the second step, because writing them needs the permission `adopt`.
+    """
     if finalizers := read_metadata(objects.catalog[old.key.kind], old.raw).foreign_finalizers:
         raise CommandError(f"{old.key} has finalizers of other programs: remove {', '.join(finalizers)} first")
-    await _create(objects, old, dryRun="All")
+    content = _new_object(old)
+    content["metadata"]["annotations"] |= _records_for(old, UNKNOWN_UID)
+    response = await _post(objects, old, content, dryRun="All")
+    if not _is_name_taken(response):
+        _check_dry_run(response, f"cannot create {old.key} again")
+
+
+async def check_can_relabel(objects: ObjectClient, user: ObjectView, old: ObjectView) -> None:
+    """Checks that `relabel_user` is allowed. The labels are records too, and the user may be in another Namespace."""
+    if labels := _moved_labels(user, old, UNKNOWN_UID):
+        query, patch = {"fieldManager": FIELD_MANAGER, "dryRun": "All"}, {"metadata": {"labels": labels}}
+        response = await objects.cluster.send(
+            "PATCH", objects.path(user.key), query=query, content=patch, media=MERGE_PATCH
+        )
+        if not (isinstance(response, KubeFailure) and response.code == 404):
+            _check_dry_run(response, f"cannot point {user.key} to the new {old.key}")
+
+
+def _check_dry_run(response: Response | KubeFailure, purpose: str) -> None:
+    if isinstance(response, KubeFailure) and response.code == 403:
+        raise RefusedError(f"{purpose}: {response.text}")
+    require(response, purpose)
 
 
 async def recreate_object(objects: ObjectClient, old: ObjectView) -> None:
@@ -116,8 +147,27 @@ def _without_finalizers(live: ObjectView) -> Raw:
     return {"finalizers": []}
 
 
-async def _create(objects: ObjectClient, old: ObjectView, **query: str) -> ObjectView | None:
-    """Creates the new object, suspended. Returns None if the name is taken, which the API server checks last.
+async def _create(objects: ObjectClient, old: ObjectView) -> ObjectView | None:
+    """Creates the new object. Returns None if the name is taken."""
+    response = await _post(objects, old, _new_object(old))
+    if _is_name_taken(response):
+        return None
+    created = require(response, f"cannot create {old.key} again")
+    return parse_cloud_object(objects.catalog[old.key.kind], json_body(created))
+
+
+async def _post(objects: ObjectClient, old: ObjectView, content: Raw, **query: str) -> Response | KubeFailure:
+    path, query = objects.path(old.key._replace(name="")), {"fieldManager": FIELD_MANAGER, **query}
+    return await objects.cluster.send("POST", path, query=query, content=content, media=JSON)
+
+
+def _is_name_taken(response: Response | KubeFailure) -> bool:
+    """The API server checks the name last, so RBAC and admission have accepted such a request."""
+    return isinstance(response, KubeFailure) and response.code == 409
+
+
+def _new_object(old: ObjectView) -> Raw:
+    """Returns the manifest of the new object, which starts suspended.
 
     Kubernetes' own owner references are left out: if such an owner is gone, the new object would be deleted at once.
     """
@@ -126,30 +176,15 @@ async def _create(objects: ObjectClient, old: ObjectView, **query: str) -> Objec
     metadata["annotations"] = {**old.annotations, names.SUSPEND: "true"}
     metadata["annotations"].pop(names.ALLOW_DELETE, None)  # the consent was for the deletion that is cancelled
     metadata["annotations"].pop(BACK_IN_SOURCE, None)  # it would pause the next deletion
-    content = {"apiVersion": API_VERSION, "kind": old.key.kind, "metadata": metadata, "spec": old.raw.get("spec")}
-    path, query = objects.path(old.key._replace(name="")), {"fieldManager": FIELD_MANAGER, **query}
-    response = await objects.cluster.send("POST", path, query=query, content=content, media=JSON)
-    if isinstance(response, KubeFailure) and response.code == 409:
-        return None
-    created = require(response, f"cannot create {old.key} again")
-    return parse_cloud_object(objects.catalog[old.key.kind], json_body(created))
+    return {"apiVersion": API_VERSION, "kind": old.key.kind, "metadata": metadata, "spec": old.raw.get("spec")}
 
 
 def _inherited_metadata(old: ObjectView, new: ObjectView) -> Raw:
     """Returns the metadata that makes the new object the owner of the resource; nothing if it has another one."""
-    old_meta, new_meta = (ObjectMeta.model_validate(obj.raw["metadata"]) for obj in (old, new))
+    new_meta = ObjectMeta.model_validate(new.raw["metadata"])
     if names.create_attempt(new_meta).at or names.created_id(new_meta) or new.resource_id not in ("", old.resource_id):
         return {}
-    values = {
-        key: value for key in names.OPERATOR_ANNOTATIONS if (value := names.recorded_value(old_meta, key)) is not None
-    }
-    if old.resource_id and dig(old.raw, "status", "origin") == CREATED:
-        values.setdefault(names.CREATED_ID, old.resource_id)
-    if names.CREATED_ID in values or names.create_attempt(old_meta).at:
-        values[names.OWNER_TAG] = names.tag_of(old_meta)
-    records = {name: f"{value} {new.uid}" for name, value in values.items()}
-    if old.resource_id and names.CREATED_ID not in values:
-        records[names.RESOURCE_ID] = old.resource_id
+    records = _records_for(old, new.uid)
     if names.UNDELETE not in new.annotations or new.deleting:
         return {"annotations": records}
     # With the earlier field managers, the next server-side apply has no conflict with this command.
@@ -157,12 +192,32 @@ def _inherited_metadata(old: ObjectView, new: ObjectView) -> Raw:
     return {"annotations": {**records, **annotations_before_hold(old)}, "managedFields": managers}
 
 
+def _records_for(old: ObjectView, uid: str) -> dict[str, str]:
+    """Returns the annotations that give the old object's resource to the object with this UID."""
+    old_meta = ObjectMeta.model_validate(old.raw["metadata"])
+    values = {
+        key: value for key in names.OPERATOR_ANNOTATIONS if (value := names.recorded_value(old_meta, key)) is not None
+    }
+    if old.resource_id and dig(old.raw, "status", "origin") == CREATED:
+        values.setdefault(names.CREATED_ID, old.resource_id)
+    if names.CREATED_ID in values or names.create_attempt(old_meta).at:
+        values[names.OWNER_TAG] = names.tag_of(old_meta)
+    records = {name: f"{value} {uid}" for name, value in values.items()}
+    if old.resource_id and names.CREATED_ID not in values:
+        records[names.RESOURCE_ID] = old.resource_id
+    return records
+
+
 async def relabel_user(objects: ObjectClient, user: ObjectView, old: ObjectView, new: ObjectView) -> None:
     """Points the labels of a dependent to the new object, whose next deletion finds it only by them."""
+    if labels := _moved_labels(user, old, new.uid):
+        await objects.patch_metadata(user, lambda _: {"labels": labels})
+
+
+def _moved_labels(user: ObjectView, old: ObjectView, new_uid: str) -> Raw:
     owner_key, user_key = f"{names.OWNER_LABEL}{old.key.kind.lower()}", names.user_label(old.uid)
     current = user.raw["metadata"].get("labels") or {}
-    labels: Raw = {owner_key: new.uid} if current.get(owner_key) == old.uid else {}
+    labels: Raw = {owner_key: new_uid} if current.get(owner_key) == old.uid else {}
     if user_key in current:
-        labels |= {user_key: None, names.user_label(new.uid): current[user_key]}
-    if labels:
-        await objects.patch_metadata(user, lambda _: {"labels": labels})
+        labels |= {user_key: None, names.user_label(new_uid): current[user_key]}
+    return labels

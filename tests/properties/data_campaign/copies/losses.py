@@ -66,7 +66,6 @@ async def reload_database(harness: CopiesHarness) -> None:
 
     await harness.until(find_problem)
     [new_id] = await advised_ids()
-    await cluster.annotate_namespace(git.namespace, {"allow-adoption-in": "*"})
     await cluster.annotate(git.manifest(git.source), {"resource-id": new_id})
     git.source.adopted, harness.lost = True, parts
     await harness.until_ready(git.manifest(git.source))

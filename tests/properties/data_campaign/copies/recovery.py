@@ -52,7 +52,6 @@ async def _adopt(harness: CopiesHarness, copy: Copy) -> Object:
     spec = {field: ref(name, git.namespace) for field, name in references.items()}
     annotations = {"resource-id": copy.resource.id, "adoption-policy": "always"}
     item = cloud_object(git.kind, f"found-{next(harness.numbers)}", spec, git.namespace, **annotations)
-    await harness.cluster.annotate_namespace(git.namespace, {"allow-adoption-in": "*"})
     await harness.cluster.send(Change(before=None, after=item))
     return item
 

@@ -176,7 +176,7 @@ class PreparedKube(KubePort):
     async def list_objects(self, plural, selector, deadline):
         return self._respond([raw for raw in self._of_kind(plural) if _is_selected(raw, selector)])
 
-    async def get_namespace(self, name, deadline, version=""):
+    async def get_namespace(self, name, deadline):
         found = {raw["metadata"]["name"]: raw for raw in self._objects if raw["kind"] == "Namespace"}
         return self._respond(found.get(name) or namespace(name))
 

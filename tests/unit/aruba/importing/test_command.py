@@ -4,22 +4,19 @@ from __future__ import annotations
 
 import asyncio
 import io
-import json
 from typing import NamedTuple
 
 import pytest
 import yaml
 
 from hooks.__main__ import main
-from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, REFERENCE_GRANTS  # annotations of a Namespace
 from hooks.aruba.model.annotations import owner_tag
-from hooks.cli.installation.recorded_restrictions import RESTRICTIONS
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient, clients
 from hooks.fakes.aruba_cloud import Simulator
 from hooks.fakes.loopback import Loopback
 from tests.support.foreign_project import make_foreign_project
-from tests.unit.cli.installed import ARUBA_API, InstalledCluster, api_error
+from tests.unit.cli.installed import ARUBA_API, InstalledCluster
 
 SECRET = "aruba-local-secret"
 
@@ -251,72 +248,28 @@ def printed_commands(err):
 
 @pytest.mark.sweep
 @pytest.mark.parametrize("output", ["-", "imp"])
-def test_the_printed_steps_allow_adopting_a_database_before_the_apply(cloud, capsys, monkeypatch, tmp_path, output):
+def test_the_printed_steps_create_the_namespace_before_the_apply(cloud, capsys, monkeypatch, tmp_path, output):
     monkeypatch.chdir(tmp_path)
     add_database_server(cloud)
     code, _, err = run_import(capsys, "--project", cloud.project, "-n", "shop", "--output", output)
     assert (code, "--set enableGroups.databases=true" in err) == (0, True)
-    assert printed_commands(err)[:3] == [
+    assert printed_commands(err)[:2] == [
         "kubectl create namespace shop",
-        f"kubectl annotate namespace shop {ADOPTION_GRANTS}={cloud.project}",
         f"kubectl apply -f {'imported.yaml' if output == '-' else output}",
     ]
 
 
-@pytest.mark.parametrize(
-    ("granted", "value"), [("", "{id}"), ("aaa, bbb", "aaa,bbb,{id} --overwrite"), ("*", None), ("aaa,{id}", None)]
-)
-def test_the_printed_steps_keep_the_existing_grants_of_the_namespaces(cloud, capsys, monkeypatch, granted, value):
-    """`granted` lists the projects in which the Namespace may adopt, and `value` is the advised new list, if any."""
+def test_the_printed_steps_do_not_create_a_namespace_that_exists(cloud, capsys, monkeypatch):
     add_database_server(cloud)
     cluster = InstalledCluster(("databases",))  # the only enabled group of kinds
     cluster.paths[ARUBA_API] = {"resources": [{"kind": "DBaaS"}]}  # the discovery of arubacloud.com
-    project = {"metadata": {"name": "mine", "namespace": "team", "uid": "1"}, "spec": {}}
-    cluster.paths[f"{ARUBA_API}/projects"] = {"items": [project | {"status": {"resourceID": cloud.project}}]}
-    annotations = {ADOPTION_GRANTS: granted.format(id=cloud.project)} if granted else {}
-    cluster.paths["/api/v1/namespaces/shop"] = {"metadata": {"annotations": annotations}}
-    # The Namespace of the Project lets only objects in the Namespace `blue` refer to it.
-    cluster.paths["/api/v1/namespaces/team"] = {"metadata": {"annotations": {REFERENCE_GRANTS: "blue"}}}
+    cluster.paths["/api/v1/namespaces/shop"] = {"metadata": {"name": "shop"}}
     monkeypatch.setattr(
         "hooks.cli.commands.import_.existing.open_client", lambda args: (cluster.http_client(), "default")
     )
     err = run_import(capsys, "--project", cloud.project, "-n", "shop", "--context", "c").err
-    adoption = [f"kubectl annotate namespace shop {ADOPTION_GRANTS}={value.format(id=cloud.project)}"] if value else []
-    references = f"kubectl annotate namespace team {REFERENCE_GRANTS}=blue,shop --overwrite"
-    assert printed_commands(err)[:-2] == [*adoption, references]  # the last two are apply and wait
+    assert [command.split()[1] for command in printed_commands(err)] == ["apply", "wait"]
     assert "disabled in the cluster: connectivity, containers, keys, operations" in err
-
-
-@pytest.mark.sweep
-@pytest.mark.parametrize(("scope", "needs_grant"), [("namespace", True), ("any", False), (None, True)])
-def test_a_strict_installation_gets_the_command_that_allows_adoption(cloud, capsys, monkeypatch, scope, needs_grant):
-    """`scope` is the operator's setting adoption-scope. None means that the user may not read it."""
-    cluster = InstalledCluster()
-    crd = {"metadata": {"annotations": {RESTRICTIONS: json.dumps({"settings": {"adoption-scope": scope}})}}}
-    path = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/projects.arubacloud.com"
-    cluster.paths[path] = crd if scope else api_error(403, "forbidden")
-    monkeypatch.setattr(
-        "hooks.cli.commands.import_.existing.open_client", lambda args: (cluster.http_client(), "default")
-    )
-    err = run_import(capsys, "--project", cloud.project, "-n", "shop", "--context", "c").err
-    grant = f"kubectl annotate namespace shop {ADOPTION_GRANTS}={cloud.project}"
-    assert (grant in printed_commands(err)) is needs_grant
-
-
-@pytest.mark.sweep
-@pytest.mark.parametrize("policy", ["namespace", "any"])
-def test_an_installation_that_separates_tenants_gets_the_command_that_allows_the_tenant(
-    cloud, capsys, monkeypatch, policy
-):
-    cluster = InstalledCluster()
-    crd = {"metadata": {"annotations": {RESTRICTIONS: json.dumps({"settings": {"tenant-policy": policy}})}}}
-    cluster.paths["/apis/apiextensions.k8s.io/v1/customresourcedefinitions/projects.arubacloud.com"] = crd
-    monkeypatch.setattr(
-        "hooks.cli.commands.import_.existing.open_client", lambda args: (cluster.http_client(), "default")
-    )
-    err = run_import(capsys, "--project", cloud.project, "-n", "shop", "--context", "c", "--tenant", "ARU-7").err
-    grant = "kubectl annotate namespace shop arubacloud.com/tenants=ARU-7"
-    assert (grant in printed_commands(err)) is (policy == "namespace")
 
 
 def test_an_import_that_yields_no_manifests_prints_no_kubectl_command(cloud, capsys, tmp_path):

@@ -10,7 +10,7 @@ from tests.unit.common.settings.watchers import start_watcher, write_settings
 
 API_KEY = {"client-id": "id", "client-secret": "example"}
 PROTECTIVE_SETTINGS = {
-    ArubaSettings: "api-gateway keycloak-url tenant-policy reference-policy database-consent adoption-scope mode "
+    ArubaSettings: "api-gateway keycloak-url mode "
     "adoption-policy delete-policy on-external-delete drift-policy suspend deletion-protection "
     "confirm-deletion",
     ComponentSettings: "mode remote-clusters prune cross-namespace-dependencies cross-namespace-sources http-sources "

@@ -3,8 +3,7 @@
 A cached listing counts only if it was read after the deletion's delay.
 
 An object claims a resource if it is not being deleted and has handed that resource over. Without a resource of its own,
-it claims by `moved-from`, by `resource-id`, or by the cloud name below the same parent. An object in another Namespace
-counts only if it may adopt there.
+it claims by `moved-from`, by `resource-id`, or by the cloud name below the same parent.
 """
 
 from __future__ import annotations
@@ -16,18 +15,13 @@ from typing import NamedTuple
 
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
-from hooks.aruba.engine.read.tenancy import may_adopt_from
-from hooks.aruba.model.annotations import CREATED_ID, MOVED_FROM, MOVED_TO, RESOURCE_ID, RESOURCE_NAME
+from hooks.aruba.model.annotations import CREATED_ID, MOVED_FROM, RESOURCE_ID, RESOURCE_NAME
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import ReferencedName
-from hooks.aruba.model.moves import parse_name
 from hooks.aruba.model.phases import Phase
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import raw_at
-from hooks.common.kube_types.results import KubeFailure
-from hooks.common.reconcile.ports import KubePort
 
 MIN_OBJECTS_TO_CACHE = 100
 """A listing is cached only above this number of objects. Below it, each deletion lists its kind itself."""
@@ -102,14 +96,9 @@ class CandidateCache:
             self._by_kind[str(kind)] = candidates
 
 
-async def find_claims(
-    ctx: Context,
-    targets: Sequence[OtherObject],
-    candidates: ClaimCandidates,
-    name: str,
-    kube: KubePort,
-    deadline: Deadline,
-) -> list[ResourceClaim] | KubeFailure:
+def find_claims(
+    ctx: Context, targets: Sequence[OtherObject], candidates: ClaimCandidates, name: str
+) -> list[ResourceClaim]:
     """Returns the claims to the resources of these objects of one kind. `name` is this object's name in the cloud."""
     claims = []
     for target in (target for target in targets if candidates.claimants and target.movable_id):
@@ -117,10 +106,7 @@ async def find_claims(
         for other in (other for other in candidates.claimants if other.uid != target.uid):
             has_predecessor = other.moved_from in candidates.names
             basis = _claim_basis(target, other, names, has_predecessor)
-            allowed = basis is not None and await _may_claim(ctx, target, other, kube, deadline)
-            if isinstance(allowed, KubeFailure):
-                return allowed
-            if basis is not None and allowed:
+            if basis is not None:
                 claims.append(ResourceClaim(target, other, basis, has_predecessor))
     return claims
 
@@ -188,19 +174,3 @@ def _may_have_same_parent(target: OtherObject, other: OtherObject) -> bool:
         return parent_ids == target.recorded_ids(owner)
     new_same_ref = not other.phase and other.spec.get(owner.name) == target.spec.get(owner.name)
     return new_same_ref or other.namespace == target.namespace
-
-
-async def _may_claim(
-    ctx: Context, target: OtherObject, other: OtherObject, kube: KubePort, deadline: Deadline
-) -> bool | KubeFailure:
-    """Whether the claim counts. An object in another Namespace must have the resource, a consent or a grant.
-
-    With the default scope, `moved-from` is enough for every kind. A forgotten grant must not delete a database.
-    """
-    if other.moved_from == target.key and ctx.settings.for_kind(target.kind).is_adoption_narrowed:
-        return True
-    if other.namespace == target.namespace or other.id.lower() == target.movable_id.lower():
-        return True
-    if parse_name(target.annotation(MOVED_TO), target.namespace) == other.key:
-        return True
-    return await may_adopt_from(target, other.namespace, ctx.settings, kube, deadline)

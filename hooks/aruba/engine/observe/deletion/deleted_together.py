@@ -21,6 +21,7 @@ from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.owners import Ancestor, read_ancestors
 from hooks.aruba.engine.read.policies import keeps_resource
+from hooks.aruba.engine.read.relatives import RelativeFilter
 from hooks.aruba.engine.read.remembered import BLOCKED
 from hooks.aruba.engine.read.status import ADOPTED, Origin, read_status
 from hooks.aruba.model.annotations import OWNER_LABEL
@@ -100,7 +101,7 @@ def awaited_owner(ctx: Context) -> Ancestor | None:
     inner, found = ctx.as_object, None
     for owner in reversed(ctx.ancestors):
         label = (inner.metadata.get("labels") or {}).get(f"{OWNER_LABEL}{owner.object.kind.names.singular}")
-        is_child = ctx.relatives._replace(target=owner.object, grants=owner.grants).is_child(inner)
+        is_child = RelativeFilter(owner.object).is_child(inner)
         if not (owner.verified and label == owner.object.uid and is_child):
             break  # this owner does not find the object among its descendants
         if has_passed_guards(owner.object):

@@ -148,7 +148,7 @@ def _cached_dependents(ctx: Context, related: Related) -> Dependents:
 
 async def list_dependents(ctx: Context, kube: KubePort, deadline: Deadline) -> Dependents:
     """Lists the dependents live, as a DELETE requires."""
-    search, outside_kinds = RelativeSearch(ctx.relatives, kube, deadline), ctx.catalog.outside_users(ctx.kind)
+    search, outside_kinds = RelativeSearch(kube, deadline), ctx.catalog.outside_users(ctx.kind)
     own = ctx.as_object
     children, users = await kube.gather(
         [search.children([own], ctx.catalog.children(ctx.kind)), search.users(own, outside_kinds)]
@@ -181,7 +181,7 @@ async def list_descendants(
 ) -> list[OtherObject] | KubeFailure:
     """Lists the whole subtree live, without the objects that may not block the deletion."""
     subtree: list[OtherObject] = []
-    search, level = RelativeSearch(ctx.relatives, kube, deadline), list(filter(ctx.relatives.may_block, children))
+    search, level = RelativeSearch(kube, deadline), list(filter(ctx.relatives.may_block, children))
     while level:
         subtree += level
         parents, level = level, []

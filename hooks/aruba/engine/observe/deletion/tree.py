@@ -24,6 +24,7 @@ from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.owners import read_named_source, read_source
 from hooks.aruba.engine.read.policies import Policies
 from hooks.aruba.engine.read.relative_search import RelativeSearch
+from hooks.aruba.engine.read.relatives import RelativeFilter
 from hooks.aruba.engine.read.status import read_status
 from hooks.aruba.model.annotations import INSTALLATION, create_attempt
 from hooks.aruba.model.kind import Kind
@@ -130,7 +131,7 @@ def _forecast(ctx: Context, lister: ObjectLister) -> UserForecast:
 async def _forecast_users(ctx: Context, facts: DeletionFacts, lister: ObjectLister) -> DeletionFacts | KubeFailure:
     """Adds the outside users of the object itself, and the fates of all outside users."""
     kinds = ctx.catalog.peer_users(ctx.kind) if facts.deletes_resource and facts.may_exist else ()
-    listed = await RelativeSearch(ctx.relatives, lister.kube, lister.deadline).users(ctx.as_object, kinds)
+    listed = await RelativeSearch(lister.kube, lister.deadline).users(ctx.as_object, kinds)
     if isinstance(listed, KubeFailure):
         return listed
     inside = {descendant.object.uid for descendant in facts.descendants}
@@ -195,10 +196,7 @@ async def _find_tree_claims(
         if isinstance(candidates, KubeFailure):
             return candidates
         of_kind = [target for target in targets if target.kind is kind]
-        found = await find_claims(ctx, of_kind, candidates, name, lister.kube, lister.deadline)
-        if isinstance(found, KubeFailure):
-            return found
-        claims += found
+        claims += find_claims(ctx, of_kind, candidates, name)
     return tuple(claims)
 
 
@@ -217,7 +215,7 @@ async def _describe_descendants(
     described = []
     for other in subtree:
         candidates = dict.fromkeys((*users.get(str(other), ()), *users.get(other.id.lower(), ())))
-        outside = tuple(filter(ctx.relatives.for_target(other).is_user, candidates))
+        outside = tuple(filter(RelativeFilter(other).is_user, candidates))
         described.append(_build_descendant(ctx, other, namespaces, outside))
     return tuple(described)
 
@@ -253,4 +251,4 @@ def _build_descendant(
 def _is_stuck(other: OtherObject) -> bool:
     is_paused = other.is_back_in_source and not other.allows_deletion
     has_failed = other.deleting and other.reason == "CloudFailed"
-    return is_paused or has_failed or other.reason in ("Ambiguous", "TenantNotAllowed")
+    return is_paused or has_failed or other.reason == "Ambiguous"

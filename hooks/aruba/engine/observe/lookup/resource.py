@@ -25,7 +25,6 @@ from hooks.aruba.engine.observe.ownership.adoption import (
     refuse_empty_restore,
     resolve_name_conflicts,
 )
-from hooks.aruba.engine.observe.ownership.adoption_scope import restrict_to_scope
 from hooks.aruba.engine.observe.ownership.owners import (
     Ownership,
     has_matching_name,
@@ -65,13 +64,13 @@ UNSENT_MARKS = (CreateMark.MISSING, CreateMark.INTENT)
 
 
 async def observe(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Observation:
-    """Returns what the cloud shows of the resource, as far as the object may see it."""
+    """Returns what the cloud shows of the resource."""
     if ctx.kind.invocation:
         skip = _should_skip_lookup(ctx)
         return Observation(ResourceState.NOT_CHECKED) if skip else await observe_invocation(ctx, cloud, deadline)
     if may_only_adopt(ctx) and ctx.path is not None:
-        return restrict_to_scope(ctx, await find_adoptable_by_name(ctx, ctx.path, cloud, deadline))
-    return restrict_to_scope(ctx, await _look_up(ctx, cloud, deadline))
+        return await find_adoptable_by_name(ctx, ctx.path, cloud, deadline)
+    return await _look_up(ctx, cloud, deadline)
 
 
 async def _look_up(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Observation:

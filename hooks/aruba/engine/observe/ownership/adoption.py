@@ -12,7 +12,6 @@ from collections.abc import Sequence
 
 from hooks.aruba.engine.observe.lookup.not_found import confirm_not_found
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
-from hooks.aruba.engine.observe.ownership.adoption_scope import may_adopt, refuse_adoption
 from hooks.aruba.engine.observe.ownership.owners import foreign_tag, has_other_source
 from hooks.aruba.engine.observe.shared_advice import advise_new_resource
 from hooks.aruba.engine.read.context import Context, Goal
@@ -52,12 +51,10 @@ async def find_annotated_id(
         since = ctx.now - MaxAge.TO_CONFIRM
         reading = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=True)
     if isinstance(reading, Failure):
-        is_hidden = reading.status == 403 and not may_adopt(ctx, resource_id)  # a 403 reveals that the ID exists
-        return refuse_adoption(ctx) if is_hidden else Observation(ResourceState.UNREACHABLE, failure=reading)
+        return Observation(ResourceState.UNREACHABLE, failure=reading)
     if reading.live is not None and reading.live.is_mirror:
         text = f"the annotation {RESOURCE_ID} names the mirror of a {ctx.kind}: adopt the original, in the other VPC"
-        refused = Observation(ResourceState.NOT_OURS, violation=Violation(RESOURCE_MUST_EXIST, text))
-        return refused if may_adopt(ctx, resource_id) else refuse_adoption(ctx)
+        return Observation(ResourceState.NOT_OURS, violation=Violation(RESOURCE_MUST_EXIST, text))
     if reading.live is None or state_of(ctx, reading.live) is StateClass.GONE:
         failure = await confirm_not_found(ctx, cloud, resource_id, reading.started, deadline)
         if failure is not None:
@@ -120,8 +117,6 @@ def _is_other_copy(ctx: Context, row: Live) -> bool:
 
 
 def _no_such_resource(ctx: Context, resource_id: str, path: str) -> Observation:
-    if not may_adopt(ctx, resource_id):  # the same message as for an ID that exists
-        return refuse_adoption(ctx)
     text = f"no {ctx.kind} with ID {resource_id[:64]!r} exists at {path}"
     check = remedies.advise_step(f"Check the annotation {RESOURCE_ID}")
     advice = (check, advise_new_resource(ctx, name_is_taken=False))

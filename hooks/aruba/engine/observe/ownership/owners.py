@@ -14,10 +14,10 @@ from hooks.aruba.engine.observe.replacement.immutable_edits import has_requested
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.status import CREATED, Origin
-from hooks.aruba.engine.read.tenancy import Grants
 from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import (
     CREATED_ID,
+    MAX_SKEW,
     NOTHING_PENDING,
     OVERWRITTEN_AT,
     OWNER_TAG,
@@ -120,14 +120,17 @@ def _ownership_by_name(ctx: Context, live: Live) -> Ownership:
 def is_from_lost_request(ctx: Context, live: Live) -> bool:
     """Whether an untagged resource matches a create whose response was lost. A person may have created it instead.
 
-    If names are not unique, the resource must also show its creation time, and all the values of the request.
+    If names are not unique, the resource must also show its creation time, and all the values of the request. A
+    database or user has no values to compare, so it must not be older than the request: its data or its password would
+    be somebody else's.
     """
     if ctx.previous.resource_id or live.name != ctx.name or not fits_attempt_time(ctx, live):
         return False
     lost = ctx.create_mark in (CreateMark.RECENT, CreateMark.EXPIRED)
-    if ctx.kind.collection.by_name:
-        return lost
     created = parse_time(live.meta("creationDate"))
+    if ctx.kind.collection.by_name:
+        is_older = created is not None and ctx.attempt.at is not None and created < ctx.attempt.at - MAX_SKEW
+        return lost and not is_older
     if created is None or ctx.attempt.at is None or any(map(is_owner_tag, live.tags)):
         return False
     # A gateway may have repeated the request, so that the cloud refused the second one.
@@ -302,36 +305,12 @@ async def check_no_rival(ctx: Context, live: Live, kube: KubePort, deadline: Dea
     if isinstance(others, KubeFailure):
         return others
     # Annotations in another Namespace count only while the object's status is lost.
-    owners = [other for other in others if owns(other, live) and (_has_proof(ctx, other, live) or not other.phase)]
-    rivals = await filter_credible(ctx, owners, live, kube, deadline)
-    if isinstance(rivals, KubeFailure):
-        return rivals
+    rivals = [other for other in others if owns(other, live) and (_has_proof(ctx, other, live) or not other.phase)]
     if not rivals:
         return None
     text = f"{rivals[0]} manages the same resource {live.id}. Delete one of the two objects without its resource"
     keep = remedies.KEEP_RESOURCE if ctx.parent.metadata.deleting else remedies.KEEP_WHEN_DELETED
     return Failure(Cause.CONFLICT, text, title="Two objects", sent=False, remedies=(keep.advise(ctx.subject),))
-
-
-async def filter_credible(
-    ctx: Context, claimants: list[OtherObject], live: Live, kube: KubePort, deadline: Deadline
-) -> list[OtherObject] | KubeFailure:
-    """Returns the objects whose claim counts: it is proven, or their Namespace may adopt the resource.
-
-    A missing status is no proof, because an author can keep the operator from writing one.
-    """
-    if ctx.settings.adoption == "any":
-        return claimants
-    project = ctx.kind.collection.ids(ctx.path or "").get("project", live.id).lower()
-    unproven = {other.namespace for other in claimants if not _has_proof(ctx, other, live)}
-    allowed = set()
-    for name in sorted(unproven) if ctx.settings.adoption == "namespace" else ():
-        raw = await kube.get_namespace(name, deadline)
-        if isinstance(raw, KubeFailure):
-            return raw
-        if project in Grants(raw).adoptable:
-            allowed.add(name)
-    return [other for other in claimants if other.namespace in allowed or _has_proof(ctx, other, live)]
 
 
 def _has_proof(ctx: Context, other: OtherObject, live: Live) -> bool:

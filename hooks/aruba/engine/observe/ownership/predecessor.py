@@ -2,7 +2,6 @@
 
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.observe.ownership.adoption import find_annotated_id
-from hooks.aruba.engine.observe.ownership.adoption_scope import may_adopt, refuse_adoption
 from hooks.aruba.engine.observe.shared_advice import advise_new_resource
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
@@ -24,8 +23,6 @@ async def find_predecessor_resource(ctx: Context, cloud: CloudPort, deadline: De
         return _refuse_unavailable(ctx, old)
     if path is None or _may_still_get_id(ctx, old):
         return Observation(ResourceState.NOT_CHECKED)
-    if old.namespace != ctx.parent.metadata.namespace and not may_adopt(ctx, old.movable_id):
-        return refuse_adoption(ctx)
     if ctx.installation.other_manager(old.annotation(INSTALLATION), old.uid, str(old.status.get("installation") or "")):
         return _refuse_move(f"Another installation manages {old}: see the message of that object first")
     found = await find_annotated_id(ctx, path, old.movable_id, cloud, deadline)
@@ -56,9 +53,7 @@ def refuse_empty_move(ctx: Context) -> Observation | None:
         return None
     if ctx.policies.restoring and old.raw is None and old.namespace == ctx.parent.metadata.namespace:
         return None  # the old object was pruned before the cluster was lost, and `refuse_empty_restore` applies
-    is_hidden = old.namespace != ctx.parent.metadata.namespace and ctx.settings.adoption != "any"
-    # Creating only if the old object is missing would show whether another team has it.
-    return _refuse_unavailable(ctx, old) if old.raw is not None or ctx.kind.may_contain_data or is_hidden else None
+    return _refuse_unavailable(ctx, old) if old.raw is not None or ctx.kind.may_contain_data else None
 
 
 def _refuse_unavailable(ctx: Context, old: OtherObject) -> Observation:
@@ -67,9 +62,6 @@ def _refuse_unavailable(ctx: Context, old: OtherObject) -> Observation:
     if old.namespace == meta.namespace:
         cause = "does not exist" if old.raw is None else "has no resource yet"
         step = remedies.advise_step("Correct the name" if old.raw is None else "Check that object")
-    elif ctx.settings.adoption == "none":  # the consent of the old object would not help
-        cause = "is in another Namespace, and the setting adoption-scope forbids such a move"
-        step = remedies.advise_step("Ask a cluster administrator to change that setting")
     else:
         cause = "does not exist or does not allow the move"
         step = remedies.ALLOW_MOVE.advise(Subject(old.object_name), new=meta.path)

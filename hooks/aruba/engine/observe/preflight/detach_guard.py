@@ -51,7 +51,7 @@ async def list_by_ids(
         return []
     kind = ctx.catalog[field.to.kind]
     if owner := _shared_owner(ctx, kind):
-        found = await RelativeSearch(ctx.relatives, kube, deadline).children([owner], [kind])
+        found = await RelativeSearch(kube, deadline).children([owner], [kind])
     else:
         listed = await kube.list_objects(kind.names.plural, "", deadline)
         found = listed if isinstance(listed, KubeFailure) else [wrap_object(kind, raw) for raw in listed]

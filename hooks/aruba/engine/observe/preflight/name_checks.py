@@ -8,7 +8,6 @@ Otherwise the request could reach a resource that a person has just made.
 from hooks.aruba.engine.observe.ownership.owners import list_others
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
-from hooks.aruba.engine.read.tenancy import NOT_ALLOWED, NOT_PERMITTED
 from hooks.aruba.model.annotations import CREATE_PENDING, REQUESTED
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import Cause, Failure
@@ -47,8 +46,6 @@ def _has_priority(other: OtherObject, ctx: Context, path: str, name: str) -> boo
         return False
     if (strip_id_suffix(other.id) or other.recorded_value(REQUESTED)) == name:
         return bool(other.id) or not other.annotation(CREATE_PENDING).startswith("none")
-    if other.reason in (NOT_ALLOWED, NOT_PERMITTED):
-        return False
     field = kind.collection.by_name.field
     same_name = raw_at(other.spec, field) == raw_at(long_form(kind, ctx.parent.spec, meta.namespace), field)
     own_age = format_time(meta.creationTimestamp) if meta.creationTimestamp else "", meta.uid

@@ -49,7 +49,7 @@ async def _list_rules(
     if isinstance(old, KubeFailure):
         return old
     new = [group for group in ctx.references.for_field(field.name) if group.id.lower() in pending.add]
-    search, rules = RelativeSearch(ctx.relatives, kube, deadline), []
+    search, rules = RelativeSearch(kube, deadline), []
     for group in (*new, *old):
         for found in (await search.children([group], kinds, only_blocking=True), await search.users(group, kinds)):
             if isinstance(found, KubeFailure):
@@ -78,7 +78,7 @@ async def find_switching_server(
         return None
     values = (old.collection, *actual_values(ctx.kind, live).values())
     old_ids = {part.lower() for value in values if isinstance(value, str) for part in value.split("/")}
-    search = RelativeSearch(ctx.relatives, kube, deadline)
+    search = RelativeSearch(kube, deadline)
     for group in ctx.references.objects:
         if not group.id or group.id.lower() in old_ids or ctx.kind not in ctx.catalog.children(group.kind):
             continue

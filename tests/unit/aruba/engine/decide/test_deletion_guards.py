@@ -298,7 +298,6 @@ async def test_the_rename_of_a_descendant_without_data_does_not_block_its_owner(
         obj("Subnet", {"installation": "elsewhere subnet-uid"}),
         obj("Subnet", namespace="guarded"),
         obj("Subnet", conditions={"Ready": "Ambiguous"}),
-        obj("Subnet", conditions={"Ready": "TenantNotAllowed"}),
         deleted("Subnet", conditions={"Ready": "CloudFailed"}),
     ],
 )

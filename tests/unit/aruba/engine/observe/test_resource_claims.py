@@ -1,15 +1,14 @@
 """Which resources an object may treat as its own, adopt, or take from another object.
 
-The author of an object can write every annotation, and anybody can copy a tag in the console.
+Annotations are copied with a manifest, and anybody can copy a tag in the console.
 """
 
 from dataclasses import replace
 
 import pytest
 
-from hooks.aruba.engine.observe.observation import Observation, ResourceState
+from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.observe.ownership.adoption import refuse_empty_restore, resolve_name_conflicts
-from hooks.aruba.engine.observe.ownership.adoption_scope import restrict_to_scope
 from hooks.aruba.engine.observe.ownership.owners import (
     Ownership,
     check_no_rival,
@@ -22,12 +21,10 @@ from hooks.aruba.engine.observe.ownership.owners import (
     owns,
 )
 from hooks.aruba.engine.observe.replacement.immutable_edits import shown_values_digest
-from hooks.aruba.engine.read.moves import Move, follow_rename, read_move
+from hooks.aruba.engine.read.moves import follow_rename, read_move
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.engine.read.status import Origin
-from hooks.aruba.engine.read.tenancy import NOT_PERMITTED
-from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.moves import MOVE_LABEL, move_digest
 from tests.unit.aruba.engine.builders import CATALOG, DEADLINE, time_ago
 from tests.unit.aruba.engine.deletions import (
@@ -39,7 +36,6 @@ from tests.unit.aruba.engine.deletions import (
     namespace,
     obj,
     path,
-    refer,
     row,
     tag,
     with_spec,
@@ -280,78 +276,11 @@ def test_hidden_tags_spare_the_confirmation_only_if_the_status_records_the_creat
     assert ownership_of(ctx, row("vpc")) is ownership
 
 
-# A Namespace that may adopt nothing
-
-
-def may_use(subject, live, *others, state=ResourceState.READY, **changes):
-    ctx = replace(context_of(subject, obj("Project"), *others), adoptable_projects=frozenset(), **changes)
-    found = restrict_to_scope(ctx, Observation(state, live))
-    assert found.live or live.id not in repr(found), "the refusal reveals the ID"
-    return found.live is not None
-
-
-def test_only_the_status_or_the_tag_of_the_own_uid_proves_a_tagged_resource():
-    assert may_use(obj("VPC", name="shop"), resource(OTHER_TAG))
-    assert may_use(creating("VPC", LOST_RESPONSE), resource(OWN_TAG))
-    forged = LOST_RESPONSE | {"created-id": "shop-id shop-uid", "owner-tag": f"{OTHER_TAG} shop-uid"}
-    assert not may_use(creating("VPC", forged), resource(OTHER_TAG))
-
-
-def test_an_annotation_claims_only_an_untagged_resource_that_is_new_and_has_no_data():
-    claim = LOST_RESPONSE | {"created-id": "shop-id shop-uid"}
-    assert may_use(creating("VPC", claim), resource())
-    assert not may_use(creating("VPC", NOT_SENT), resource())
-    assert not may_use(creating("VPC", claim), resource(age=9000))
-    assert not may_use(creating("VPC", claim), resource(age=None))
-    assert not may_use(creating("VPC", claim), resource(name="another"))
-    assert not may_use(creating("VPC", claim), resource(), path=path("VPC", project="another-id"))
-    assert not may_use(creating("BlockStorage", claim), resource())
-
-
-@pytest.mark.parametrize(
-    ("mark", "server_namespace", "began", "state", "is_allowed"),
-    [
-        (LOST_RESPONSE, "default", 610, ResourceState.ADOPTABLE, True),
-        (NOT_SENT, "default", 610, ResourceState.ADOPTABLE, False),
-        (LOST_RESPONSE, "default", 10, ResourceState.ADOPTABLE, False),
-        (LOST_RESPONSE, "team", 610, ResourceState.ADOPTABLE, False),
-        (LOST_RESPONSE, "team", 610, ResourceState.READY, True),
-        (LOST_RESPONSE, "team", 10, ResourceState.READY, False),
-    ],
-)
-def test_an_annotation_cannot_claim_an_older_database_or_that_of_another_team(
-    mark, server_namespace, began, state, is_allowed
-):
-    database = refer(creating("DBaaSDatabase", mark, began), "dbaasReference", "dbaas", server_namespace)
-    assert may_use(database, resource(), obj("DBaaS", namespace=server_namespace), state=state) == is_allowed
-
-
-@pytest.mark.parametrize(
-    ("old_namespace", "old_id", "is_allowed"),
-    [("default", "shop-id", True), ("default", "another-id", False), ("team", "shop-id", False)],
-)
-def test_a_rename_needs_no_grant_only_within_the_namespace(old_namespace, old_id, is_allowed):
-    old = wrap_object(CATALOG["VPC"], obj("VPC", namespace=old_namespace, resourceID=old_id))
-    assert may_use(creating("VPC", NOT_SENT), resource(OTHER_TAG), move=Move(old, consented=True)) == is_allowed
-
-
-def test_the_ids_of_foreign_namesakes_are_not_revealed():
-    ctx = replace(context_of(obj("VPC", name="shop")), adoptable_projects=frozenset())
-    namesakes = {"candidates": ("shop-id", "foreign-id"), "name_conflicts": (resource(id="foreign-id"),)}
-    assert "foreign-id" not in repr(restrict_to_scope(ctx, Observation(ResourceState.READY, resource(), **namesakes)))
-
-
-def test_a_database_is_not_used_through_a_reference_without_permission():
-    database = creating("DBaaSDatabase", LOST_RESPONSE)
-    del database["status"]["dbaasID"]
-    refused = Violation("ReferenceMustBeGranted", "no grant", NOT_PERMITTED)
-    assert may_use(database, resource(), obj("DBaaS"))
-    assert not may_use(database, resource(), obj("DBaaS"), violations=(refused,))
-
-
-def test_an_annotation_cannot_claim_a_resource_that_gives_access_to_a_server():
-    claim = LOST_RESPONSE | {"created-id": "shop-id shop-uid"}
-    assert not may_use(creating("ScheduledJob", claim), resource())
+@pytest.mark.parametrize(("age", "is_own"), [(599, True), (603, True), (None, True), (630, False)])
+def test_a_database_that_is_older_than_a_lost_request_is_not_its_result(age, is_own):
+    """The request was sent 600 seconds ago. The clocks may differ a little."""
+    ctx = context_of(creating("DBaaSDatabase", LOST_RESPONSE), obj("Project"), obj("DBaaS"))
+    assert is_from_lost_request(ctx, resource(age=age)) == is_own
 
 
 # Other objects
@@ -373,38 +302,35 @@ def test_an_object_that_has_lost_its_status_still_owns_its_resource(annotations,
     assert owns(wrap_object(CATALOG["VPC"], obj("VPC", annotations, resourceID="")), live) == is_owner
 
 
-@pytest.mark.parametrize("failing_read", [1, 2], ids=["objects", "grant"])
-async def test_a_failed_read_does_not_mean_that_a_resource_has_no_other_owner(failing_read):
-    ctx = replace(context_of(obj("VPC", name="shop")), settings=EngineSettings(adoption="namespace"))
+async def test_a_failed_read_does_not_mean_that_a_resource_has_no_other_owner():
+    ctx = context_of(obj("VPC", name="shop"))
     kube = PreparedKube([obj("VPC", {"created-id": "shop-id vpc-uid"}, namespace="team", resourceID="", phase="")])
-    kube.failing_read = failing_read
+    kube.failing_read = 1
     assert await check_no_rival(ctx, resource(), kube, DEADLINE) == KUBE_DOWN
 
 
 @pytest.mark.parametrize(
-    ("old", "scope", "consents"),
+    ("old", "consents"),
     [
-        (obj("KMS", namespace="team"), "any", False),
-        (obj("KMS", {"moved-to": "default/shop"}, namespace="team"), "any", True),
-        (obj("KMS", {"moved-to": "shop"}, namespace="team"), "any", False),
-        (deleted("KMS", namespace="team"), "namespace", True),
-        (deleted("KMS", namespace="team"), "none", False),
-        (deleted("KMS", PROTECTED, namespace="team"), "namespace", False),
+        (obj("KMS", namespace="team"), False),
+        (obj("KMS", {"moved-to": "default/shop"}, namespace="team"), True),
+        (obj("KMS", {"moved-to": "shop"}, namespace="team"), False),
+        (deleted("KMS", namespace="team"), True),
+        (deleted("KMS", PROTECTED, namespace="team"), False),
     ],
 )
-async def test_a_move_to_another_namespace_needs_the_consent_of_the_old_object(old, scope, consents):
+async def test_a_move_to_another_namespace_needs_the_consent_of_the_old_object(old, consents):
     new = context_of(creating("KMS", {"moved-from": "team/kms"}))
-    kube = PreparedKube([old, namespace(annotations={"allow-adoption-in": "*"})])
-    move = await read_move(new.kind, new.parent, EngineSettings(adoption=scope), kube, DEADLINE)
+    kube = PreparedKube([old, namespace("team")])
+    move = await read_move(new.kind, new.parent, EngineSettings(), kube, DEADLINE)
     assert move.offered_id == ("kms-id" if consents else "")
 
 
-@pytest.mark.parametrize("failing_read", [2, 3], ids=["protection", "grant"])
-async def test_a_failed_read_is_no_consent_to_a_move(failing_read):
+async def test_a_failed_read_is_no_consent_to_a_move():
     new = context_of(creating("KMS", {"moved-from": "team/kms"}))
     kube = PreparedKube([deleted("KMS", namespace="team")])
-    kube.failing_read = failing_read
-    assert await read_move(new.kind, new.parent, EngineSettings(adoption="namespace"), kube, DEADLINE) == KUBE_DOWN
+    kube.failing_read = 2  # that of the Namespace, which may protect the old object
+    assert await read_move(new.kind, new.parent, EngineSettings(), kube, DEADLINE) == KUBE_DOWN
 
 
 @pytest.mark.parametrize(
@@ -421,16 +347,9 @@ async def test_a_reference_follows_a_move_to_another_namespace_only_to_its_recor
 
 
 @pytest.mark.parametrize(
-    ("status", "grant", "is_rival"),
-    [
-        ({"resourceID": "shop-id"}, "", True),
-        ({"resourceID": ""}, "*", False),
-        ({"resourceID": "", "phase": ""}, "*", True),
-        ({"resourceID": "", "phase": ""}, "", False),
-    ],
+    ("status", "is_rival"),
+    [({"resourceID": "shop-id"}, True), ({"resourceID": ""}, False), ({"resourceID": "", "phase": ""}, True)],
 )
-async def test_an_annotation_in_another_namespace_blocks_a_resource_only_if_it_is_credible(status, grant, is_rival):
-    ctx = replace(context_of(obj("VPC", name="shop")), settings=EngineSettings(adoption="namespace"))
-    other = obj("VPC", {"created-id": "shop-id vpc-uid"}, namespace="team", **status)
-    kube = PreparedKube([other, namespace("team", {"allow-adoption-in": grant})])
-    assert bool(await check_no_rival(ctx, resource(), kube, DEADLINE)) == is_rival
+async def test_an_annotation_in_another_namespace_blocks_a_resource_only_while_the_status_is_lost(status, is_rival):
+    kube = PreparedKube([obj("VPC", {"created-id": "shop-id vpc-uid"}, namespace="team", **status)])
+    assert bool(await check_no_rival(context_of(obj("VPC", name="shop")), resource(), kube, DEADLINE)) == is_rival

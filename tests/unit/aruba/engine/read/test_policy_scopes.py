@@ -1,31 +1,13 @@
-"""Where a policy does not apply as it was written: privileged kinds, copied manifests, and inherited values."""
+"""Where a policy does not apply as it was written: copied manifests and inherited values."""
 
-import pytest
-
-from hooks.aruba.engine.read.policies import EngineSettings, Policies, inherited_policies, read_policies
+from hooks.aruba.engine.read.policies import Policies, inherited_policies, read_policies
 from hooks.aruba.model.annotations import ADOPTION_POLICY
 from hooks.common.kube_types.object_meta import ObjectMeta
-from tests.unit.aruba.engine.builders import CATALOG
 from tests.unit.aruba.engine.deletions import PROTECTED, obj
 
 
 def metadata(annotations, **changes):
     return ObjectMeta.model_validate(obj("VPC", annotations)["metadata"] | changes)
-
-
-@pytest.mark.parametrize(("setting", "scope"), [("any", "namespace"), ("namespace", "namespace"), ("none", "none")])
-def test_a_privileged_kind_needs_grants_and_never_widens_the_adoption_scope(setting, scope):
-    settings = EngineSettings(adoption=setting)
-    assert settings.for_kind(CATALOG["DBaaS"]).adoption == scope
-    assert settings.for_kind(CATALOG["DBaaS"]).requires_grants
-    assert settings.for_kind(CATALOG["VPC"]) == settings
-
-
-def test_the_settings_can_require_grants_and_restrict_tenants_for_every_kind():
-    assert EngineSettings(references="granted").requires_grants
-    assert EngineSettings(tenants="namespace").restricts_tenants
-    assert not EngineSettings().requires_grants
-    assert not EngineSettings().restricts_tenants
 
 
 def test_an_adoption_policy_that_was_copied_from_another_object_is_ignored():

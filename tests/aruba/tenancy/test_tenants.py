@@ -1,4 +1,4 @@
-"""Tests which tenants an object may use. The operator checks this before it calls Vault or the cloud.
+"""Tests which tenant an object uses. The operator checks its name before it calls Vault or the cloud.
 
 The tenant `OWN_TENANT` logs in with the client ID `one`, and the tenant `OTHER_TENANT` with `two`.
 `system.vault.reads` lists the tenants whose secret was read from Vault. `all_calls` also has the logins and renewals.
@@ -18,23 +18,19 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.tenant import is_valid_tenant
 from tests.support import kinds
 from tests.support.adoption import with_annotations
-from tests.support.checks import assert_no_leftovers, condition, whole_message
+from tests.support.checks import assert_no_leftovers, condition
 from tests.support.console import last_call_number
 from tests.support.edits import is_up_to_date, try_patch
-from tests.support.faults import inject, matching, respond_with_status
 from tests.support.kinds import delete_subject, is_subject_gone, live_subject
 from tests.support.manifests import cloud_object, ref
-from tests.support.manual_calls import kill_operator
 from tests.support.shop import resource_ids
-from tests.support.system import HOOKS, KUBE, System, running_system
+from tests.support.system import HOOKS, System, running_system
 from tests.support.tenants import (
     OTHER_TENANT,
     OWN_TENANT,
     annotate_subject,
     assert_refused,
-    in_namespace,
     last_call_or_login_number,
-    ready_reason,
     requests_since,
     store_without_validation,
     two_tenants,
@@ -46,152 +42,11 @@ from tests.support.vault import ENVIRON, FakeVault
 pytestmark = pytest.mark.every_kind("SecurityRule")
 
 INVALID_TENANTS = ["t-200/../t-300", "../sys/mounts", "t-100%2f..", "T-100 ", "x" * 300]  # unsafe in a path in Vault
-BY_NAMESPACE = {"ARUBA_TENANT_POLICY": "namespace"}  # a Namespace's annotation lists the tenants that it may use
-NOT_ALLOWED, MISMATCH = "TenantNotAllowed", "TenantMismatch"  # a mismatch: the tenant differs from the parent's
+MISMATCH = "TenantMismatch"  # the tenant differs from the parent's
 
 
 async def client_ids(system: System, since: int = 0) -> set[str]:
     return {str(row["clientId"]) for row in await system.calls(since)}
-
-
-@pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.field_case(3)
-async def test_a_namespace_may_use_only_its_tenants(kind: str) -> None:
-    """The object fails with `TenantNotAllowed` and without any call. It continues when the tenant is allowed."""
-    async with two_tenants(**BY_NAMESPACE) as system:
-        await system.annotate("Namespace", "default", tenants="t-100, t-300")
-        await system.apply(*kinds.prerequisites(kind), kinds.subject(kind))
-        item = await until_subject_has_reason(system, kind, NOT_ALLOWED)
-        await asyncio.sleep(300)
-        assert_refused(await live_subject(system, kind), NOT_ALLOWED)  # not Ready, and Stalled
-        assert f"'{OWN_TENANT}' is not allowed in Namespace default" in item["status"]["message"]
-        assert "arubacloud.com/tenants" in item["status"]["message"]
-        assert system.vault.all_calls == []
-        assert await requests_since(system, n=0) == []  # since the start, no call to the cloud and no token request
-        await system.annotate("Namespace", "default", tenants=f"t-100, {OWN_TENANT}")
-        await system.until(system.all_active, within=60)
-        assert set(system.vault.reads) == {OWN_TENANT}
-
-
-@pytest.mark.sample(3)
-@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
-@pytest.mark.parametrize("tenant", [OWN_TENANT, ""])
-@pytest.mark.not_for_privileged_kinds
-@pytest.mark.field_case(3)
-async def test_a_child_cannot_use_another_tenant_through_its_parent(kind: str, tenant: str) -> None:
-    """The child refers to a Project in another Namespace, with that Project's tenant or without any."""
-    async with two_tenants(**BY_NAMESPACE) as system:
-        await system.annotate("Namespace", "default", tenants=OWN_TENANT)
-        await system.annotate("Namespace", "team-blue", tenants=OTHER_TENANT)
-        await kinds.create_prerequisites(system, kind)
-        since, reads = await last_call_or_login_number(system), len(system.vault.all_calls)
-        await system.apply(in_namespace(kinds.subject(kind, tenant=tenant), "team-blue"))
-        assert_refused(await until_subject_has_reason(system, kind, NOT_ALLOWED, namespace="team-blue"), NOT_ALLOWED)
-        await asyncio.sleep(60)
-        assert [row["path"] for row in await system.writes(since)] == []
-        assert len(system.vault.all_calls) == reads
-        assert await kinds.resources_ever_created(system, kind) == []
-
-
-@pytest.mark.field_case(3)
-async def test_a_namespace_without_the_annotation_may_use_no_tenant() -> None:
-    """A missing or empty annotation allows nothing, not even an object without a tenant."""
-    async with two_tenants(**BY_NAMESPACE) as system:
-        for text in (None, "", " , ,", "*", f"{OWN_TENANT}x"):
-            await system.annotate("Namespace", "default", tenants=text)
-            await system.apply(kinds.subject("Project"))
-            assert_refused(await until_subject_has_reason(system, "Project", NOT_ALLOWED), NOT_ALLOWED)
-            await system.delete("Project", "shop")
-            await system.until(system.all_gone)
-        await system.apply(kinds.subject("Project", tenant=""))
-        item = await until_subject_has_reason(system, "Project", NOT_ALLOWED)
-        assert "an object without a tenant is not allowed" in item["status"]["message"]
-        assert system.vault.all_calls == []
-
-
-@pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.field_case(3)
-async def test_a_forged_tenant_annotation_gives_no_access(kind: str) -> None:
-    """A user writes another tenant into the annotations of an Active object. The operator sends nothing as this tenant.
-
-    The deletion waits, and the message names `delete-policy: orphan`, which works without a call.
-    """
-    async with two_tenants(**BY_NAMESPACE) as system:
-        await system.annotate("Namespace", "default", tenants=OWN_TENANT)
-        resource_id = await kinds.create_subject(system, kind)
-        uid = (await live_subject(system, kind))["metadata"]["uid"]
-        await asyncio.sleep(2)  # until volumes and addresses have read which server uses them
-        since, reads = await last_call_or_login_number(system), len(system.vault.all_calls)
-        # `resource-tenant` records the tenant that created the resource. Both annotations end with the object's UID.
-        await annotate_subject(
-            system, kind, resource_tenant=f"{OTHER_TENANT} {uid}", create_pending=f"2020-01-01T00:00:00Z {uid}"
-        )
-        assert_refused(await until_subject_has_reason(system, kind, NOT_ALLOWED), NOT_ALLOWED)
-        await system.delete(kind, kinds.name(kind))
-        item = await until_subject_has_reason(system, kind, "DeletionBlocked")
-        assert f"'{OTHER_TENANT}' is not allowed" in whole_message(item["status"])
-        assert "delete-policy=orphan" in whole_message(item["status"])
-        await asyncio.sleep(60)
-        later = await requests_since(system, since)  # the subject's prerequisites are still read periodically
-        assert {(call["method"], call["clientId"]) for call in later} <= {("GET", "one")}
-        assert [call for call in later if kinds.KINDS[kind].collection.name in call["path"]] == []
-        assert system.vault.all_calls[reads:] == []
-        await annotate_subject(system, kind, delete_policy="orphan")
-        await system.until(lambda: is_subject_gone(system, kind))
-        assert "two" not in await client_ids(system, since)  # other objects may still read as "one"
-        assert await system.writes(since) == []
-        assert resource_id in await resource_ids(system)
-
-
-@pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.field_case(3)
-async def test_forged_annotations_on_a_new_object_give_no_access(kind: str) -> None:
-    """The annotations claim an earlier create and an ID to adopt, under a tenant that is not allowed."""
-    async with two_tenants(**BY_NAMESPACE) as system:
-        await system.annotate("Namespace", "default", tenants=OWN_TENANT)
-        item = await kinds.create_prerequisites(system, kind)
-        kill_operator(system)
-        await system.apply(item)
-        uid = (await live_subject(system, kind))["metadata"]["uid"]
-        since, reads = await last_call_or_login_number(system), len(system.vault.all_calls)
-        annotations = {"resource_tenant": f"{OTHER_TENANT} {uid}", "create_pending": f"2020-01-01T00:00:00Z {uid}"}
-        await annotate_subject(
-            system, kind, **annotations, resource_id="0123456789abcdef01234567", adoption_policy="always"
-        )
-        system.operator = system.start_hooks()
-        assert_refused(await until_subject_has_reason(system, kind, NOT_ALLOWED), NOT_ALLOWED)
-        await asyncio.sleep(60)
-        assert await client_ids(system, since) <= {"one"}
-        assert OTHER_TENANT not in system.vault.all_calls[reads:]
-        assert await kinds.resources_ever_created(system, kind) == []
-
-
-@pytest.mark.sample(3)
-@pytest.mark.parametrize("status", [403, 503])
-@pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.field_case(3)
-async def test_a_namespace_that_cannot_be_read_allows_no_tenant(kind: str, status: int) -> None:
-    """The operator reports a 403 and retries after a 503. In the meantime it sends nothing.
-
-    `delete-policy: orphan` still releases the object.
-    """
-    async with two_tenants(**BY_NAMESPACE) as system:
-        await system.annotate("Namespace", "default", tenants=OWN_TENANT)
-        resource_id = await kinds.create_subject(system, kind)
-        inject(system.net, KUBE, respond_with_status(status, "Failure"), matching("GET", "/namespaces/default$"))
-        await system.annotate(kind, kinds.name(kind), reconcile_at="now")  # triggers a read of the cloud
-        if status == 403:
-            item = await until_subject_has_reason(system, kind, NOT_ALLOWED)
-            assert "it cannot be read: " in item["status"]["message"]
-        since = await last_call_or_login_number(system)
-        await system.delete(kind, kinds.name(kind))
-        await asyncio.sleep(60)
-        assert not await is_subject_gone(system, kind)
-        await annotate_subject(system, kind, delete_policy="orphan")
-        await system.until(lambda: is_subject_gone(system, kind))
-        assert await system.writes(since) == []
-        assert resource_id in await resource_ids(system)
 
 
 @pytest.mark.sample(5)
@@ -264,25 +119,18 @@ async def create_and_change_tenant(system: System, kind: str) -> tuple[str, int,
     return resource_id, since, reads
 
 
-TENANT_EDIT_CASES = {MISMATCH: ({}, (OTHER_TENANT, OWN_TENANT)), NOT_ALLOWED: (BY_NAMESPACE, (OTHER_TENANT,))}
-"""For each reason after an edit of the tenant: the operator's settings, and the tenants that the message names."""
-
-
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
-@pytest.mark.parametrize("reason", TENANT_EDIT_CASES)
 @pytest.mark.field_case(3, 81)
-async def test_a_changed_tenant_stops_all_changes(kind: str, reason: str) -> None:
+async def test_a_changed_tenant_stops_all_changes(kind: str) -> None:
     """The API server accepts the edit, since a wrong tenant must be correctable.
 
     The resource is kept and only read, as the tenant that created it, until the tenant matches the parent's again.
     """
-    environ, named_tenants = TENANT_EDIT_CASES[reason]
-    async with two_tenants(**environ, ARUBA_LISTING_AGE="1m") as system:  # reads the cloud every minute
-        await system.annotate("Namespace", "default", tenants=OWN_TENANT)
+    async with two_tenants(ARUBA_LISTING_AGE="1m") as system:  # reads the cloud every minute
         resource_id, since, reads = await create_and_change_tenant(system, kind)
-        item = await until_subject_has_reason(system, kind, reason)
-        assert_refused(item, reason)
-        assert all(tenant in item["status"]["message"] for tenant in named_tenants)
+        item = await until_subject_has_reason(system, kind, MISMATCH)
+        assert_refused(item, MISMATCH)
+        assert all(tenant in item["status"]["message"] for tenant in (OTHER_TENANT, OWN_TENANT))
         rows = await system.resources()
         await asyncio.sleep(200)
         assert await system.writes(since) == []
@@ -300,8 +148,7 @@ async def test_a_changed_tenant_stops_all_changes(kind: str, reason: str) -> Non
 @pytest.mark.parametrize("how", ["left out", "empty"])
 @pytest.mark.field_case(81)
 async def test_a_child_without_a_tenant_uses_its_projects_tenant(kind: str, how: str) -> None:
-    async with two_tenants(**BY_NAMESPACE) as system:
-        await system.annotate("Namespace", "default", tenants=OWN_TENANT)
+    async with two_tenants() as system:
         item = await kinds.create_prerequisites(system, kind)
         item["spec"]["tenant"] = ""
         if how == "left out":
@@ -398,19 +245,15 @@ async def test_a_resource_of_another_tenant_cannot_be_adopted(policy: str) -> No
         assert found["status"].get("resourceID") is None
         assert condition(found, "Ready")["status"] == "False"
         assert {row["clientId"] for row in await system.calls(since, path=foreign_id)} == {"one"}
-        assert await ready_reason(system, "Project") != NOT_ALLOWED
 
 
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
-@pytest.mark.parametrize("reason", TENANT_EDIT_CASES)
 @pytest.mark.field_case(3, 81)
-async def test_a_deletion_uses_the_tenant_of_the_creation(kind: str, reason: str) -> None:
-    """An edit to another tenant, even to one that is not allowed, stops the object but not its deletion."""
-    environ, _ = TENANT_EDIT_CASES[reason]
-    async with two_tenants(**environ) as system:
-        await system.annotate("Namespace", "default", tenants=OWN_TENANT)
+async def test_a_deletion_uses_the_tenant_of_the_creation(kind: str) -> None:
+    """An edit to another tenant stops the object but not its deletion."""
+    async with two_tenants() as system:
         resource_id, _, _ = await create_and_change_tenant(system, kind)
-        await until_subject_has_reason(system, kind, reason)
+        await until_subject_has_reason(system, kind, MISMATCH)
         await delete_subject(system, kind, within=60)
         assert resource_id not in await resource_ids(system)
         assert await client_ids(system) == {"one"}
@@ -435,22 +278,6 @@ async def test_objects_survive_the_change_from_direct_mode_to_vault_mode() -> No
         assert set(system.vault.reads) == {OWN_TENANT}
 
 
-async def test_a_new_tenant_policy_stops_existing_objects_and_keeps_their_resources() -> None:
-    async with two_tenants() as system:
-        await system.annotate("Namespace", "default", tenants=None)
-        await system.apply(cloud_object("Project", "shop", {"tenant": OWN_TENANT}))
-        await system.apply_until_active(cloud_object("VPC", "shop-net", {"projectReference": ref("shop")}))
-        since = await last_call_number(system)
-        system.environ.update(BY_NAMESPACE)
-        system.net.cut(HOOKS)
-        system.operator = system.start_hooks()
-        await system.annotate("Project", "shop", reconcile_at="1")
-        await until_subject_has_reason(system, "Project", NOT_ALLOWED)
-        await system.annotate("Namespace", "default", tenants=OWN_TENANT)
-        await system.until(system.all_active, within=120)
-        assert await system.writes(since) == []
-
-
 async def is_change_applied(system: System, since: int) -> bool:
     return bool(await system.writes(since)) and await system.all_active()
 
@@ -470,36 +297,3 @@ async def test_a_tenant_that_was_added_to_an_existing_project_can_be_removed_aga
 
         assert "tenantAdded" not in (await live_subject(system, "Project"))["status"]
         assert await system.writes(since) == []
-
-
-@pytest.mark.quick
-async def test_a_copied_project_with_a_foreign_tenant_can_be_deleted_with_its_children() -> None:
-    """The tenant is immutable, so a deletion is the only way to correct it. Nothing advises a grant first."""
-    async with two_tenants(**BY_NAMESPACE) as system:
-        await system.annotate("Namespace", "default", tenants=OWN_TENANT)
-        await system.apply(
-            cloud_object("Project", "site", {"tenant": OTHER_TENANT}),
-            cloud_object("VPC", "site", {"projectReference": ref("site")}),
-        )
-        for kind in ("Project", "VPC"):
-            await system.until_reason(kind, "site", NOT_ALLOWED)
-            message = (await system.status(kind, "site"))["message"]
-            assert f"lists only {OWN_TENANT}" in message
-            assert "correct spec.tenant" in message
-            assert "kubectl annotate" not in message
-        await system.delete("Project", "site")
-        await asyncio.sleep(900)
-        assert [await system.get(kind, "site") for kind in ("Project", "VPC")] == [None, None]
-
-
-@pytest.mark.quick
-async def test_nobody_is_advised_to_delete_an_object_with_a_resource_whose_tenant_is_no_longer_allowed() -> None:
-    async with two_tenants(**BY_NAMESPACE) as system:
-        await system.annotate("Namespace", "default", tenants=OWN_TENANT)
-        await system.apply(cloud_object("Project", "site", {"tenant": OWN_TENANT}))
-        await system.until(system.all_active)
-        await system.annotate("Namespace", "default", tenants=OTHER_TENANT)
-        await system.until_reason("Project", "site", NOT_ALLOWED)
-        message = (await system.status("Project", "site"))["message"]
-        assert "delete this object" not in message
-        assert f"arubacloud.com/tenants={OTHER_TENANT},{OWN_TENANT}" in message
