@@ -35,6 +35,9 @@ async def check_admission(
         if response is None:
             notes.append(f"{name} does not exist")
             continue
+        if isinstance(response, str):
+            unchecked.setdefault(response, []).append(name)
+            continue
         for warning in re.findall(_QUOTED, response.headers.get("Warning", "")):
             notes.append(f"{name}: " + re.sub(r"\\(.)", r"\1", warning))
         if reason := _unchecked_reason(response):
@@ -49,10 +52,10 @@ async def check_admission(
 
 async def _run_dry_runs(
     cluster: ApiClient, objects: ShadowObjects, manifests: Sequence[Raw], namespaces: Collection[str], delete: bool
-) -> AsyncIterator[tuple[Raw, Response | None]]:
-    """Yields each manifest with the response, or with None if there is nothing to delete."""
+) -> AsyncIterator[tuple[Raw, Response | str | None]]:
+    """Yields each manifest with the response, with the reason why it has none, or with None if there is nothing to delete."""
 
-    async def try_manifest(item: Raw) -> Response | KubeFailure | None:
+    async def try_manifest(item: Raw) -> Response | str | KubeFailure | None:
         key = objects.key(item)
         live = objects.get(key)
         if delete and live is None:
@@ -62,7 +65,9 @@ async def _run_dry_runs(
         if dig(refusal, "details", "kind") == "namespaces" and key[1] in namespaces:
             # The rules of a schema are the same in all Namespaces, and a name clash is found after them.
             moved = {**item, "metadata": {**item["metadata"], "namespace": "default"}}
-            return await _dry_run(cluster, key[0], moved, None, delete)
+            response = await _dry_run(cluster, key[0], moved, None, delete)
+            if isinstance(response, Response) and response.status_code == 403:  # permissions differ by Namespace
+                return "the permissions in a new Namespace are not known"
         return response
 
     for start in range(0, len(manifests), MAX_CONCURRENCY):

@@ -130,6 +130,19 @@ async def test_the_admission_check_notes_a_missing_permission_and_does_not_print
         assert refusals[0].message == "why"
 
 
+async def test_a_refusal_by_a_policy_counts_unless_it_is_about_the_stand_in_for_a_new_namespace(httpx2_mock):
+    denial = {"message": "ValidatingAdmissionPolicy 'access.arubacloud.com' denied request: ann may not adopt"}
+    httpx2_mock.add_response(403, json=denial)
+    httpx2_mock.add_response(404, json={"details": {"kind": "namespaces", "name": "a"}})
+    httpx2_mock.add_response(403, json=denial)
+    async with AsyncClient(base_url="http://kube.test") as client:
+        arguments = ApiClient(client, LoopClock()), ShadowObjects(discover(), [], {}), [project(namespace="a")], ["a"]
+        _, (refusal,) = await check_admission(*arguments, delete=False)
+        assert refusal.message == denial["message"]
+        (note,), refusals = await check_admission(*arguments, delete=False)
+        assert ("did not check Project a/shop" in note, refusals) == (True, [])
+
+
 def test_user_data_is_hidden():
     assert [value.new for value in created_values({"userData": "password: sesame"})] == ["(hidden)"]
 

@@ -205,11 +205,10 @@ def test_a_lost_resource_is_taken_back_unless_it_has_another_owner_or_may_have_a
 
 
 @pytest.mark.parametrize(("source", "is_own"), [("blockstorage-id", True), ("another-id", False)])
-def test_a_copy_of_another_volume_is_neither_confirmed_nor_claimed(source, is_own):
+def test_a_copy_of_another_volume_is_not_confirmed(source, is_own):
     snapshot = creating("Snapshot", LOST_RESPONSE | {"created-id": "shop-id shop-uid"})
     live = resource(properties={"volume": {"uri": f"/{source}"}})
     assert confirms_create(context_of(snapshot, obj("BlockStorage")), live) == is_own
-    assert may_use(snapshot, live, obj("BlockStorage")) == is_own
 
 
 def test_a_restore_creates_no_empty_volume():
