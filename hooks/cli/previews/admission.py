@@ -53,7 +53,7 @@ async def check_admission(
 async def _run_dry_runs(
     cluster: ApiClient, objects: ShadowObjects, manifests: Sequence[Raw], namespaces: Collection[str], delete: bool
 ) -> AsyncIterator[tuple[Raw, Response | str | None]]:
-    """Yields each manifest with the response, with the reason why it has none, or with None if there is nothing to delete."""
+    """Yields each manifest with the response, the reason why it is unchecked, or None if nothing is to be deleted."""
 
     async def try_manifest(item: Raw) -> Response | str | KubeFailure | None:
         key = objects.key(item)
