@@ -65,11 +65,6 @@ async def _follow_page(cluster: ControlPlane, folder: Path, page: str) -> None:
     await asyncio.to_thread(GuideReader(folder, KUBECONFIG=str(cluster.admin)).follow_page, page)
 
 
-async def test_the_page_on_teams_works(cluster: ControlPlane, tmp_path: Path) -> None:
-    async with real_components(cluster, tmp_path):
-        await _follow_page(cluster, tmp_path, "docs/operate/teams-components.md")
-
-
 async def test_the_page_on_other_operators_works(cluster: ControlPlane, tmp_path: Path) -> None:
     async with real_components(cluster, tmp_path):
         await asyncio.to_thread(cloudnative_pg.follow_guide, GuideReader(tmp_path, KUBECONFIG=str(cluster.admin)))

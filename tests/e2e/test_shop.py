@@ -40,9 +40,16 @@ async def assert_dev_cannot_reach_prod(env: InstallEnvironment, project: str) ->
     adoption = {"name": "adopt", "annotations": {"arubacloud.com/resource-id": project}}
     config_map = "apiVersion: v1\nkind: ConfigMap\n"
     lookup = '{{ lookup "v1" "Secret" "shop-prod" "shop-password" | toJson | quote }}'
+    refused = {
+        "may not use": cloud | {"kind": "VPC", "metadata": {"name": "refer"}, "spec": reference},
+        "may not adopt": cloud | {"kind": "Project", "metadata": adoption, "spec": prod["spec"]},
+    }
+    as_deployer = "kubectl --as=system:serviceaccount:shop-dev:deployer -n shop-dev"
+    for refusal, attempt in refused.items():
+        env.write("attempt.yaml", attempt)
+        assert refusal in await env.sh(f"{as_deployer} create -f attempt.yaml", fails=True)
+
     attempts = [
-        cloud | {"kind": "VPC", "metadata": {"name": "refer"}, "spec": reference},
-        cloud | {"kind": "Project", "metadata": adoption, "spec": prod["spec"]},
         blueprint("write", config_map + "metadata: {name: stray, namespace: shop-prod}"),
         component("write"),
         blueprint("read", config_map + "metadata: {name: copy}\ndata:\n  secret: " + lookup),
@@ -51,15 +58,10 @@ async def assert_dev_cannot_reach_prod(env: InstallEnvironment, project: str) ->
     for attempt in attempts:
         attempt["metadata"]["namespace"] = "shop-dev"
     env.write("attempts.yaml", yaml.safe_dump_all(attempts))
-    await env.sh("kubectl --as=system:serviceaccount:shop-dev:deployer create -f attempts.yaml")
-    refusals = {
-        "vpc/refer": "allow-references-from",
-        "project/adopt": "allow-adoption-in",
-        "component/write": "forbidden",
-        "component/read": "forbidden",
-    }
-    for name, text in refusals.items():
-        await env.until_prints(f"kubectl -n shop-dev get {name} -o jsonpath='{{.status.conditions}}'", text)
+    await env.sh(f"{as_deployer} create -f attempts.yaml")
+    for name in ("write", "read"):
+        conditions = f"kubectl -n shop-dev get component/{name} -o jsonpath='{{.status.conditions}}'"
+        await env.until_prints(conditions, "forbidden")
     await env.sh("kubectl delete -f attempts.yaml --timeout=3m")
 
 

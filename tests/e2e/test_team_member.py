@@ -122,10 +122,13 @@ async def check_advice(env: InstallEnvironment) -> None:
     await env.sh("kubectl -n blue get project site")
 
 
-async def check_a_preview_is_removed_with_its_source(env: InstallEnvironment) -> None:
+async def check_a_preview_is_removed_before_its_source(env: InstallEnvironment) -> None:
     await env.sh("kubectl component deploy pr-1 https://git.example/shop.git --branch pr-1 -n blue --timeout 0s")
     assert "pr-1" in await env.sh("kubectl -n blue get gitrepositories")
-    await env.sh("kubectl component remove pr-1 -n blue")
+    removal = await env.sh("kubectl component remove pr-1 -n blue")
+    assert "cannot check whether other Namespaces use it" in removal
+    (delete,) = re.findall(r"kubectl delete .*", removal)
+    await env.sh(delete)
     assert "pr-1" not in await env.sh("kubectl -n blue get gitrepositories")
 
 
@@ -137,4 +140,4 @@ async def test_a_member_previews_correctly_and_can_follow_the_advice(tmp_path: P
         await check_previews(env)
         await check_plan_finds_the_users_of_a_source(env)
         await check_advice(env)
-        await check_a_preview_is_removed_with_its_source(env)
+        await check_a_preview_is_removed_before_its_source(env)

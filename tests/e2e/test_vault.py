@@ -1,6 +1,6 @@
 """Credentials of each tenant in a real OpenBao, with login through the webhooks' service account.
 
-Follows docs/operate/vault.md, and step 4 of docs/operate/teams-cloud.md.
+Follows docs/operate/vault.md, and the section on tenants of docs/operate/teams.md.
 """
 
 from __future__ import annotations
@@ -18,12 +18,12 @@ from tests.process.vault.bao import running_dev_server
 pytestmark = pytest.mark.real_time
 
 VAULT = "docs/operate/vault.md"
-TEAMS = "docs/operate/teams-cloud.md"
-OTHER_PROJECT = "apiVersion: arubacloud.com/v1alpha1\nkind: Project\nmetadata: {name: other, namespace: default}\n"
+TEAMS = "docs/operate/teams.md"
+OTHER_PROJECT = "apiVersion: arubacloud.com/v1alpha1\nkind: Project\nmetadata: {name: other, namespace: blue}\n"
 
 
 async def test_the_webhooks_log_in_to_vault_with_their_service_account(tmp_path: Path) -> None:
-    """The cluster stores no Vault credential. The API server rejects a tenant that the Namespace does not allow."""
+    """The cluster stores no Vault credential. The API server rejects a tenant that the writer may not use."""
     (tmp_path / "bao").mkdir()
     with running_dev_server(tmp_path / "bao") as server:
         async with install_environment(tmp_path) as env:
@@ -33,13 +33,15 @@ async def test_the_webhooks_log_in_to_vault_with_their_service_account(tmp_path:
             await follow_page(
                 env, VAULT, ["4. Configure the operator"], edit=lambda _, text: _local_values(env, server.url, text)
             )
-            await env.sh("kubectl annotate namespace default arubacloud.com/tenants=ARU-000001")
-            await env.sh("kubectl create namespace team-blue && kubectl create namespace team-green")
-            await follow_page(env, TEAMS, ["Separate the teams"])
+            await env.sh("kubectl create namespace blue")
+            await follow_page(env, TEAMS, ["Let a team write cloud objects", "Give a team a tenant"])
             await env.sh("kubectl -n aruba-system rollout status deployment/aruba-cloud-operator-hooks --timeout=90s")
             await create_project_tree(env)  # the Project `shop`, a VPC and an ElasticIP
+            apply_as_member = "kubectl apply -f other.yaml --dry-run=server --as=member --as-group=team-blue"
             env.write("other.yaml", f"{OTHER_PROJECT}spec: {{tenant: ARU-000002}}\n")
-            assert "ARU-000002" in await env.sh("kubectl apply -f other.yaml", fails=True)
+            assert "ARU-000002" in await env.sh(apply_as_member, fails=True)
+            env.write("other.yaml", f"{OTHER_PROJECT}spec: {{tenant: ARU-000001}}\n")
+            await env.sh(apply_as_member)
             report = await env.sh("aruba-hooks doctor")
             assert "fail" not in report
             await env.sh("kubectl delete project shop --timeout=90s")

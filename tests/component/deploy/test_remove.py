@@ -95,10 +95,11 @@ async def test_the_operator_keeps_a_blueprint_for_a_component_that_the_user_cann
     await user.apply(other | {"metadata": {"name": "other", "namespace": "kube-system"}})
     kubectl = Commands(user)
     kubectl.forbidden = ("v1alpha1/components",)  # a 403 for the list of all Namespaces' Components
-    with pytest.raises(CommandError, match="kube-system/other"):
+    with pytest.raises(CommandError, match="kept while a Component uses it"):
         await kubectl("component remove app")
     await user.delete("ConfigMap", "a", namespace="kube-system")
-    await user.until_live("ConfigMap", "a", namespace="kube-system", within=700)
+    await user.clock.sleep(700)
+    assert await user.get("ConfigMap", "a", "kube-system")
 
 
 @pytest.mark.parametrize(

@@ -32,7 +32,7 @@ from hooks.component.engine.decide.other_components.dependencies import dependen
 from hooks.component.engine.decide.pruning.keep_or_delete import has_hooks_to_run
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.remedies import DELETE_OBJECT
-from hooks.component.model.resources import COMPONENT
+from hooks.component.model.resources import BLUEPRINT, COMPONENT
 from hooks.component.model.status import Reason
 from hooks.kube.transport import JSON
 
@@ -190,6 +190,8 @@ async def _wait_until_gone(cluster: ApiClient, item: LiveObject, args: Namespace
             progress.print(for_cluster(message_of(live), args))
         if is_late:
             cause = f"{item.key} is still being deleted. Run this command again to finish"
+            if item.resource == BLUEPRINT:
+                raise CommandError(f"{cause}. It is kept while a Component uses it, also one in another Namespace")
             if item.resource != COMPONENT:
                 raise CommandError(f"{cause}. Check that its controller runs")
             raise CommandError(cause, component_key(item.key.namespace, item.key.name).advise(EXPLAIN))
