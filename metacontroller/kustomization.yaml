@@ -3,6 +3,7 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - ../crds
+  - access.yaml
   - compositecontrollers.yaml
   - rbac-hooks.yaml
   - rbac-metacontroller.yaml

@@ -30,8 +30,8 @@ BANNER = "# Written by `python -m tools.overlays --write` from the chart: do not
 _HELM_LABELS = re.compile(r"^ *(app\.kubernetes\.io/managed-by|helm\.sh/chart): .*\n", re.MULTILINE)
 _BLANK = re.compile(r"^[ \t]*\n", re.MULTILINE)
 TEMPLATE_ORDER = (
-    "serviceaccount", "rbac", "configmap", "admission", "service", "networkpolicy", "deployment", "poddisruptionbudget",
-    "monitoring", "compositecontrollers",
+    "serviceaccount", "rbac", "configmap", "access", "admission", "service", "networkpolicy", "deployment",
+    "poddisruptionbudget", "monitoring", "compositecontrollers",
 )  # fmt: skip
 """The templates in an order that is easy to read. No object comes before one that it needs."""
 

@@ -166,6 +166,281 @@ rules:
     - list
     - watch
 ---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: hooks
+    app.kubernetes.io/instance: component-operator
+    app.kubernetes.io/name: component-operator
+    app.kubernetes.io/part-of: component-operator
+    app.kubernetes.io/version: 0.1.0
+  name: access.core.cs.sap.com
+spec:
+  failurePolicy: Fail
+  matchConditions:
+  - expression: |-
+      request.?dryRun.orValue(false) && object.metadata.name == 'probe.access.core.cs.sap.com' ||
+      ((oldObject == null || object.metadata.generation != oldObject.metadata.generation
+      || object.metadata.?annotations != oldObject.metadata.?annotations
+      || object.metadata.?labels[?'component-operator.cs.sap.com/dropped'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/dropped']
+      || object.metadata.?labels[?'component-operator.cs.sap.com/parent-rollback'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/parent-rollback'])
+      && !authorizer.group('*').resource('*').check('*').allowed())
+    name: needs-a-check
+  matchConstraints:
+    resourceRules:
+    - apiGroups:
+      - core.cs.sap.com
+      apiVersions:
+      - '*'
+      operations:
+      - CREATE
+      - UPDATE
+      resources:
+      - components
+  validations:
+  - expression: '!(request.?dryRun.orValue(false) && object.metadata.name == ''probe.access.core.cs.sap.com'')'
+    message: the policy access.core.cs.sap.com takes effect
+    reason: Forbidden
+  - expression: size(variables.needs) <= 23
+    message: 'this object needs more than 23 permissions, which only a cluster administrator
+      can write: refer to fewer objects'
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 0 || [variables.needs[0]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[0]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 1 || [variables.needs[1]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[1]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 2 || [variables.needs[2]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[2]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 3 || [variables.needs[3]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[3]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 4 || [variables.needs[4]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[4]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 5 || [variables.needs[5]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[5]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 6 || [variables.needs[6]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[6]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 7 || [variables.needs[7]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[7]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 8 || [variables.needs[8]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[8]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 9 || [variables.needs[9]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[9]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 10 || [variables.needs[10]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[10]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 11 || [variables.needs[11]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[11]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 12 || [variables.needs[12]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[12]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 13 || [variables.needs[13]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[13]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 14 || [variables.needs[14]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[14]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 15 || [variables.needs[15]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[15]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 16 || [variables.needs[16]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[16]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 17 || [variables.needs[17]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[17]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 18 || [variables.needs[18]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[18]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 19 || [variables.needs[19]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[19]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 20 || [variables.needs[20]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[20]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 21 || [variables.needs[21]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[21]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 22 || [variables.needs[22]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[22]
+    reason: Forbidden
+  variables:
+  - expression: request.userInfo.username
+    name: writer
+  - expression: variables.writer.findAll('[A-Za-z0-9]+').join('-')
+    name: writerInName
+  - expression: |-
+      variables.writer.matches('^[A-Za-z0-9_.:@-]+$') ? variables.writer
+      : "'" + variables.writer.replace("'", "'\"'\"'") + "'"
+    name: writerInShell
+  - expression: '"deployer"'
+    name: defaultAccount
+  - expression: '["any"]'
+    name: httpSources
+  - expression: oldObject == null || object.metadata.generation != oldObject.metadata.generation
+    name: changesSpec
+  - expression: 'object.?spec.?serviceAccountName.orValue('''') != '''' ? object.?spec.?serviceAccountName.orValue('''')
+      : variables.defaultAccount'
+    name: account
+  - expression: |-
+      oldObject == null ? variables.account :
+      oldObject.?spec.?serviceAccountName.orValue('') != '' ? oldObject.?spec.?serviceAccountName.orValue('') : variables.defaultAccount
+    name: oldAccount
+  - expression: |-
+      (variables.oldAccount == variables.account ? [variables.account]
+      : [variables.oldAccount, variables.account])
+      .filter(account, variables.writer != 'system:serviceaccount:' + request.namespace + ':' + account)
+      .map(account, account == '' ? {
+        'verb': string('*'),
+        'group': string('*'),
+        'resource': string('*'),
+        'namespace': string(''),
+        'name': string(''),
+        'refusal': string("may not write a Component without a ServiceAccount, because it has all permissions in the cluster. " + (oldObject != null && variables.oldAccount == '' ? 'Ask a cluster administrator to make this change' : 'Set spec.serviceAccountName'))
+      }
+      : {
+        'verb': string('impersonate'),
+        'group': string(''),
+        'resource': string('serviceaccounts'),
+        'namespace': string(request.namespace),
+        'name': string(account),
+        'refusal': string("may not act as the ServiceAccount " + request.namespace + "/" + account + ", which this Component uses. To allow that, the owner of the Namespace can run: kubectl -n " + request.namespace + " create role impersonate-" + 'serviceaccounts' + "-" + account + "-by-" + variables.writerInName + " --verb=impersonate --resource=" + 'serviceaccounts' + " --resource-name=" + account + " && kubectl -n " + request.namespace + " create rolebinding impersonate-" + 'serviceaccounts' + "-" + account + "-by-" + variables.writerInName + " --role=impersonate-" + 'serviceaccounts' + "-" + account + "-by-" + variables.writerInName + " --user=" + variables.writerInShell)
+      })
+    name: identityNeeds
+  - expression: |-
+      ([?object.?spec.?sourceRef.?blueprint].map(ref, {'group': dyn('core.cs.sap.com'), 'resource': dyn('blueprints'), 'ref': ref}) +
+      [?object.?spec.?sourceRef.?fluxGitRepository].map(ref, {'group': dyn('source.toolkit.fluxcd.io'), 'resource': dyn('gitrepositories'), 'ref': ref}) +
+      [?object.?spec.?sourceRef.?fluxOciRepository].map(ref, {'group': dyn('source.toolkit.fluxcd.io'), 'resource': dyn('ocirepositories'), 'ref': ref}) +
+      [?object.?spec.?sourceRef.?fluxBucket].map(ref, {'group': dyn('source.toolkit.fluxcd.io'), 'resource': dyn('buckets'), 'ref': ref}) +
+      [?object.?spec.?sourceRef.?fluxHelmChart].map(ref, {'group': dyn('source.toolkit.fluxcd.io'), 'resource': dyn('helmcharts'), 'ref': ref}))
+      .filter(source, !(source.ref.?namespace.orValue('') in ['', request.namespace]))
+      .map(source, {
+        'verb': string('get'),
+        'group': string(source.group),
+        'resource': string(source.resource),
+        'namespace': string(source.ref.namespace),
+        'name': string(source.ref.name),
+        'refusal': string("may not read the source " + source.resource + "/" + source.ref.name + " of the Namespace " + source.ref.namespace + ". To share all its files, its owner can run: kubectl -n " + source.ref.namespace + " create role get-" + source.resource + "-" + source.ref.name + "-by-" + variables.writerInName + " --verb=get --resource=" + source.resource + "." + source.group + " --resource-name=" + source.ref.name + " && kubectl -n " + source.ref.namespace + " create rolebinding get-" + source.resource + "-" + source.ref.name + "-by-" + variables.writerInName + " --role=get-" + source.resource + "-" + source.ref.name + "-by-" + variables.writerInName + " --user=" + variables.writerInShell)
+      })
+    name: sourceNeeds
+  - expression: |-
+      [?object.?spec.?sourceRef.?httpRepository].map(source, source.?url.orValue('') + '/')
+      .filter(url, !variables.httpSources.exists(base,
+        base.contains('://') && url.startsWith(base.endsWith('/') ? base : base + '/')))
+      .map(url, {
+        'verb': string('*'),
+        'group': string('*'),
+        'resource': string('*'),
+        'namespace': string(''),
+        'name': string(''),
+        'refusal': string("may not use this URL, because the operator also reaches servers with the files of other teams. Use a Flux source, or ask a cluster administrator to list the URL in the chart value options.httpSources")
+      })
+    name: urlNeeds
+  - expression: |-
+      (object.?spec.?valuesFrom.orValue([]) + object.?spec.?postBuild.?substituteFrom.orValue([])
+      + [?object.?spec.?decryption.?secretRef, ?object.?spec.?kubeConfig.?secretRef])
+      .filter(ref, ref.?kind.orValue('Secret') == 'Secret')
+    name: secrets
+  - expression: |-
+      size(variables.secrets) > 20 ? [{
+        'verb': string('get'),
+        'group': string(''),
+        'resource': string('secrets'),
+        'namespace': string(request.namespace),
+        'name': string(''),
+        'refusal': string("may not read all Secrets of the Namespace, which a Component with more than 20 references to Secrets needs. To allow that, its owner can run: kubectl -n " + request.namespace + " create rolebinding get-by-" + variables.writerInName + " --clusterrole=edit --user=" + variables.writerInShell)
+      }]
+      : variables.secrets.map(ref, {
+        'verb': string('get'),
+        'group': string(''),
+        'resource': string('secrets'),
+        'namespace': string(request.namespace),
+        'name': string(ref.name),
+        'refusal': string("may not read the Secret " + request.namespace + "/" + ref.name + ", which this Component uses. To allow that, its owner can run: kubectl -n " + request.namespace + " create role get-" + 'secrets' + "-" + ref.name + "-by-" + variables.writerInName + " --verb=get --resource=" + 'secrets' + " --resource-name=" + ref.name + " && kubectl -n " + request.namespace + " create rolebinding get-" + 'secrets' + "-" + ref.name + "-by-" + variables.writerInName + " --role=get-" + 'secrets' + "-" + ref.name + "-by-" + variables.writerInName + " --user=" + variables.writerInShell)
+      })
+    name: secretNeeds
+  - expression: |-
+      variables.identityNeeds
+      + (variables.changesSpec ? variables.sourceNeeds + variables.urlNeeds + variables.secretNeeds : [])
+    name: needs
+  - expression: |-
+      variables.needs.map(need, need.namespace.matches('^([A-Za-z0-9_][A-Za-z0-9_.-]*)?$') && need.name.matches('^([A-Za-z0-9_][A-Za-z0-9_.-]*)?$')
+        ? variables.writer + ' ' + need.refusal
+        : 'this object names one of the ' + need.resource + ' with an invalid name or Namespace: correct it')
+    name: refusals
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: hooks
+    app.kubernetes.io/instance: component-operator
+    app.kubernetes.io/name: component-operator
+    app.kubernetes.io/part-of: component-operator
+    app.kubernetes.io/version: 0.1.0
+  name: access.core.cs.sap.com
+spec:
+  policyName: access.core.cs.sap.com
+  validationActions:
+  - Deny
+---
 apiVersion: v1
 kind: Service
 metadata:

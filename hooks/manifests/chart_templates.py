@@ -63,6 +63,7 @@ def role_rules(names: OperatorNames, webhooks: list[Raw], metacontroller: list[R
         "hooks": _rules(webhooks),
         "metacontroller": _rules(metacontroller),
         "metacontrollerSecrets": metacontroller_secrets(names)["rules"],
+        "editAggregatesTo": ["edit", "admin"],
         "view": [view],
         "edit": [view, rule(names.group, plurals, ["create", "update", "patch", "delete", "deletecollection"])],
     }

@@ -28,6 +28,8 @@ class OperatorManifests(NamedTuple):
     kinds: Sequence[ServedKind]
     webhooks_rbac: list[Raw]
     metacontroller_rbac: list[Raw]
+    access: list[Raw]
+    """The admission policies that decide who may write what, with their ClusterRoles."""
     pages: Mapping[str, str]
     """Text of the reference pages by file name."""
     title: str
@@ -38,7 +40,9 @@ def operator_files(banner: str, folders: OutputFolders, operator: OperatorManife
     name = f"the {operator.title} (`{operator.names.group}`)"
     return {
         f"{folders.crds}/README.md": _readme(banner, f"The CRDs of {name}."),
-        f"{folders.metacontroller}/README.md": _readme(banner, f"The controllers and RBAC objects of {name}."),
+        f"{folders.metacontroller}/README.md": _readme(
+            banner, f"The controllers, admission policies and RBAC objects of {name}."
+        ),
         **_in_folder(folders.crds, _crd_files(banner, operator)),
         **_in_folder(
             folders.metacontroller,
@@ -77,6 +81,7 @@ def _metacontroller_files(banner: str, operator: OperatorManifests, crds: str) -
             all_controllers(names),
             "Install Metacontroller first. Do not change the names: finalizers contain them.",
         ),
+        "access.yaml": render_manifest(banner, operator.access, "See docs/operate/teams.md."),
         "rbac-metacontroller.yaml": render_manifest(banner, operator.metacontroller_rbac, *notes),
         "rbac-hooks.yaml": render_manifest(
             banner, operator.webhooks_rbac, f"Create the Namespace {names.namespace} first."

@@ -7,6 +7,8 @@ from hooks.manifests.names import OperatorNames
 
 _RBAC = "rbac.authorization.k8s.io"
 _READ = ["get", "list", "watch"]
+TENANTS = "tenants"
+"""The resource in RBAC rules whose names are the tenants in Vault. The API server has no such objects."""
 
 
 def metacontroller_rbac(names: OperatorNames, watched: Iterable[tuple[str, list[str]]] = ()) -> list[Raw]:
@@ -37,11 +39,13 @@ def webhooks_rbac(names: OperatorNames) -> list[Raw]:
     """Returns the webhooks' ServiceAccount, its ClusterRole and the binding.
 
     The webhooks read, patch and delete objects, read Namespaces, detect that a CRD is being deleted, and write Events.
+    The admission policies require `adopt` and the use of tenants for their records.
     """
     group, plurals = names.group, list(names.plurals)
     crds = rule("apiextensions.k8s.io", ["customresourcedefinitions"], ["get"])
     rules = [
-        rule(group, plurals, ["get", "list", "patch", "delete"]),
+        rule(group, plurals, ["get", "list", "patch", "delete", "adopt"]),
+        rule(group, [TENANTS], ["use"]),
         rule("", ["namespaces"], ["get"]),
         crds | {"resourceNames": [f"{plural}.{group}" for plural in plurals]},
         rule("", ["events"], ["create", "patch"]),

@@ -14,6 +14,13 @@ rules:
       - list
       - patch
       - delete
+      - adopt
+  - apiGroups:
+      - arubacloud.com
+    resources:
+      - tenants
+    verbs:
+      - use
   - apiGroups:
       - ''
     resources:

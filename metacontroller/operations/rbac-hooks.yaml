@@ -15,6 +15,13 @@ rules:
       - list
       - patch
       - delete
+      - adopt
+  - apiGroups:
+      - arubacloud.com
+    resources:
+      - tenants
+    verbs:
+      - use
   - apiGroups:
       - ''
     resources:

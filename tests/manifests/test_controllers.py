@@ -39,7 +39,8 @@ def test_the_rbac_permissions_of_the_webhooks(catalog):
     account, role, binding = webhooks_rbac(operator_names(catalog))
     assert account["metadata"] == {"name": "aruba-cloud-operator-hooks", "namespace": "aruba-system"}
     assert role["rules"] == [
-        {"apiGroups": ["arubacloud.com"], "resources": PLURALS, "verbs": ["get", "list", "patch", "delete"]},
+        {"apiGroups": ["arubacloud.com"], "resources": PLURALS, "verbs": ["get", "list", "patch", "delete", "adopt"]},
+        {"apiGroups": ["arubacloud.com"], "resources": ["tenants"], "verbs": ["use"]},
         {"apiGroups": [""], "resources": ["namespaces"], "verbs": ["get"]},
         {
             "apiGroups": ["apiextensions.k8s.io"],

@@ -152,7 +152,7 @@ def test_no_role_grants_secrets_or_wildcards():
         assert not (core and granted & forbidden), f"{role} reaches Secrets: {rule}"
         assert "*" not in rule["verbs"], f"{role} grants every verb: {rule}"
         assert "*" not in rule.get("apiGroups", ()), f"{role} grants every group: {rule}"
-    assert seen == {"rbac-hooks.yaml", "rbac-metacontroller.yaml", "rbac.yaml"}
+    assert seen == {"access.yaml", "rbac-hooks.yaml", "rbac-metacontroller.yaml", "rbac.yaml"}
 
 
 def test_role_bindings_refer_to_the_operators_own_roles():

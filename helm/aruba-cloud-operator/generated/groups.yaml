@@ -22,6 +22,7 @@ groups:
               - list
               - patch
               - delete
+              - adopt
           - apiGroups:
               - apiextensions.k8s.io
             resources:
@@ -663,6 +664,7 @@ groups:
               - list
               - patch
               - delete
+              - adopt
           - apiGroups:
               - apiextensions.k8s.io
             resources:
@@ -1018,6 +1020,7 @@ groups:
               - list
               - patch
               - delete
+              - adopt
           - apiGroups:
               - apiextensions.k8s.io
             resources:
@@ -1786,6 +1789,7 @@ groups:
               - list
               - patch
               - delete
+              - adopt
           - apiGroups:
               - apiextensions.k8s.io
             resources:
@@ -2209,6 +2213,7 @@ groups:
               - list
               - patch
               - delete
+              - adopt
           - apiGroups:
               - apiextensions.k8s.io
             resources:

@@ -20,6 +20,13 @@ hooks:
       - list
       - patch
       - delete
+      - adopt
+  - apiGroups:
+      - arubacloud.com
+    resources:
+      - tenants
+    verbs:
+      - use
   - apiGroups:
       - ''
     resources:
@@ -129,6 +136,7 @@ metacontrollerSecrets:
       - get
       - list
       - watch
+editAggregatesTo: []
 view:
   - apiGroups:
       - arubacloud.com
@@ -209,3 +217,36 @@ edit:
       - patch
       - delete
       - deletecollection
+  - apiGroups:
+      - arubacloud.com
+    resources:
+      - backups
+      - blockstorages
+      - cloudservers
+      - containerregistries
+      - dbaasbackups
+      - dbaasdatabases
+      - dbaases
+      - dbaasgrants
+      - dbaasrestores
+      - dbaasusers
+      - elasticips
+      - kaases
+      - keypairs
+      - kmips
+      - kmses
+      - kmskeys
+      - projects
+      - scheduledjobs
+      - securitygroups
+      - securityrules
+      - snapshots
+      - subnets
+      - volumerestores
+      - vpcpeeringroutes
+      - vpcpeerings
+      - vpcs
+      - vpnroutes
+      - vpntunnels
+    verbs:
+      - use

@@ -104,6 +104,9 @@ metacontrollerSecrets:
       - get
       - list
       - watch
+editAggregatesTo:
+  - edit
+  - admin
 view:
   - apiGroups:
       - core.cs.sap.com

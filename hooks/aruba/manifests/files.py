@@ -3,6 +3,7 @@
 from collections.abc import Collection
 
 from hooks.aruba.kinds import discover
+from hooks.aruba.manifests.access import access_objects
 from hooks.aruba.manifests.chart import FOLDER, TEMPLATES, chart_files
 from hooks.aruba.manifests.crd import crds, describe_kind
 from hooks.aruba.manifests.descriptions import copy_for_older_crds
@@ -42,6 +43,7 @@ def generate_files() -> dict[str, str]:
         [describe_kind(kind)._replace(samples={}) for kind in catalog.only(())],
         webhooks_rbac(installed),
         metacontroller_rbac(installed),
+        access_objects(),
         kind_pages(catalog),
         "Aruba Cloud operator",
     )

@@ -3,10 +3,10 @@
 from hooks.aruba.model.marks import CONNECTION, SECRETS_ROLE
 from hooks.aruba.model.phases import GROUP
 from hooks.common.kube_types.objects import Raw
+from hooks.manifests.access import policy_with_binding
 from hooks.manifests.rbac import cluster_role, rule
 
 POLICY = f"connection-secrets.{GROUP}"
-_ADMISSION = "admissionregistration.k8s.io/v1"
 
 
 def secrets_role() -> Raw:
@@ -32,8 +32,4 @@ def secrets_policy(is_operator: str) -> list[Raw]:
             for secret in ("object", "oldObject")
         ],
     }
-    binding = {"policyName": POLICY, "validationActions": ["Deny"]}
-    return [
-        {"apiVersion": _ADMISSION, "kind": kind, "metadata": {"name": POLICY}, "spec": content}
-        for kind, content in (("ValidatingAdmissionPolicy", spec), ("ValidatingAdmissionPolicyBinding", binding))
-    ]
+    return policy_with_binding(POLICY, spec)

@@ -1,5 +1,6 @@
 """Generates the parts of the Helm chart that are not written by hand."""
 
+from hooks.component.manifests.access import access_objects
 from hooks.component.manifests.kinds import crds
 from hooks.component.manifests.rbac import metacontroller_watch_rbac, narrow_rules, operator_rbac
 from hooks.component.manifests.values import VALUES
@@ -47,6 +48,7 @@ def generate_files() -> dict[str, str]:
         for kind in flux.KINDS
     }
     return {
+        f"{CHART}/generated/access.yaml": render_manifest(_BANNER, [{"items": access_objects()}]),
         f"{CHART}/generated/flux.yaml": render_manifest(_BANNER, [sources], "Each is installed if its kind is served."),
         **shared_chart_files(_BANNER, CHART, "component", names, crds(), rules, VALUES),
         f"{CHART}/values.yaml": render_values(_BANNER, VALUES),

@@ -1,6 +1,7 @@
 """Generates all files that depend on the models of the API. Called by `hooks.cli.commands.generate`."""
 
 from hooks.component.manifests import chart, flux_policy
+from hooks.component.manifests.access import access_objects
 from hooks.component.manifests.kinds import served_kinds
 from hooks.component.manifests.pages import generate_pages
 from hooks.component.manifests.rbac import metacontroller_watch_rbac, operator_rbac
@@ -24,5 +25,5 @@ def generate_files() -> dict[str, str]:
     rbac = operator_rbac(names)
     watch_rbac = metacontroller_watch_rbac(names)
     pages = generate_pages(BANNER, kinds)
-    operator = OperatorManifests(names, kinds, rbac, watch_rbac, pages, "Component operator")
+    operator = OperatorManifests(names, kinds, rbac, watch_rbac, access_objects(), pages, "Component operator")
     return operator_files(BANNER, _FOLDERS, operator) | chart.generate_files() | flux_policy.generate_files()

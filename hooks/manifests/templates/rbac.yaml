@@ -62,8 +62,7 @@ subjects:
 {{- end }}
 {{- end }}
 {{- if .Values.rbac.aggregate }}
-{{- $editors := ternary list (list "edit" "admin") (eq (toString .Values.rbac.aggregateToEdit) "false") }}
-{{- range $role, $into := dict "view" (list "view") "edit" $editors }}
+{{- range $role, $into := dict "view" (list "view") "edit" $rules.editAggregatesTo }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

@@ -23,6 +23,7 @@ patches:
             - list
             - patch
             - delete
+            - adopt
       - op: add
         path: /rules/-
         value:

@@ -21,6 +21,7 @@ patches:
             - list
             - patch
             - delete
+            - adopt
       - op: add
         path: /rules/-
         value:

@@ -25,6 +25,7 @@ patches:
             - list
             - patch
             - delete
+            - adopt
       - op: add
         path: /rules/-
         value:

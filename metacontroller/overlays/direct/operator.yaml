@@ -42,6 +42,13 @@ rules:
     - list
     - patch
     - delete
+    - adopt
+  - apiGroups:
+    - arubacloud.com
+    resources:
+    - tenants
+    verbs:
+    - use
   - apiGroups:
     - ""
     resources:
@@ -201,8 +208,6 @@ metadata:
     app.kubernetes.io/component: hooks
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/part-of: aruba-cloud-operator
-    rbac.authorization.k8s.io/aggregate-to-edit: "true"
-    rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
   - apiGroups:
     - arubacloud.com
@@ -253,6 +258,39 @@ rules:
     - patch
     - delete
     - deletecollection
+  - apiGroups:
+    - arubacloud.com
+    resources:
+    - backups
+    - blockstorages
+    - cloudservers
+    - containerregistries
+    - dbaasbackups
+    - dbaasdatabases
+    - dbaases
+    - dbaasgrants
+    - dbaasrestores
+    - dbaasusers
+    - elasticips
+    - kaases
+    - keypairs
+    - kmips
+    - kmses
+    - kmskeys
+    - projects
+    - scheduledjobs
+    - securitygroups
+    - securityrules
+    - snapshots
+    - subnets
+    - volumerestores
+    - vpcpeeringroutes
+    - vpcpeerings
+    - vpcs
+    - vpnroutes
+    - vpntunnels
+    verbs:
+    - use
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -312,6 +350,477 @@ data:
   api-gateway: "https://api.arubacloud.com"
   keycloak-url: "https://mylogin.aruba.it/auth"
   realm-api: "cmp-new-apikey"
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/component: hooks
+    app.kubernetes.io/instance: aruba
+    app.kubernetes.io/name: aruba-cloud-operator
+    app.kubernetes.io/part-of: aruba-cloud-operator
+    app.kubernetes.io/version: 0.1.0
+  name: aruba-cloud-operator-use
+rules:
+- apiGroups:
+  - arubacloud.com
+  resources:
+  - backups
+  - blockstorages
+  - cloudservers
+  - containerregistries
+  - dbaasbackups
+  - dbaases
+  - dbaasgrants
+  - dbaasrestores
+  - elasticips
+  - kaases
+  - keypairs
+  - kmips
+  - kmses
+  - kmskeys
+  - projects
+  - scheduledjobs
+  - securitygroups
+  - securityrules
+  - snapshots
+  - subnets
+  - volumerestores
+  - vpcpeeringroutes
+  - vpcpeerings
+  - vpcs
+  - vpnroutes
+  - vpntunnels
+  verbs:
+  - use
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/component: hooks
+    app.kubernetes.io/instance: aruba
+    app.kubernetes.io/name: aruba-cloud-operator
+    app.kubernetes.io/part-of: aruba-cloud-operator
+    app.kubernetes.io/version: 0.1.0
+  name: aruba-cloud-operator-adopt
+rules:
+- apiGroups:
+  - arubacloud.com
+  resources:
+  - backups
+  - blockstorages
+  - cloudservers
+  - containerregistries
+  - dbaasbackups
+  - dbaasdatabases
+  - dbaases
+  - dbaasgrants
+  - dbaasrestores
+  - dbaasusers
+  - elasticips
+  - kaases
+  - keypairs
+  - kmips
+  - kmses
+  - kmskeys
+  - projects
+  - scheduledjobs
+  - securitygroups
+  - securityrules
+  - snapshots
+  - subnets
+  - volumerestores
+  - vpcpeeringroutes
+  - vpcpeerings
+  - vpcs
+  - vpnroutes
+  - vpntunnels
+  - backupschedules
+  verbs:
+  - adopt
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: hooks
+    app.kubernetes.io/instance: aruba
+    app.kubernetes.io/name: aruba-cloud-operator
+    app.kubernetes.io/part-of: aruba-cloud-operator
+    app.kubernetes.io/version: 0.1.0
+  name: access.arubacloud.com
+spec:
+  failurePolicy: Fail
+  matchConditions:
+  - expression: |-
+      request.?dryRun.orValue(false) && object.metadata.name == 'probe.access.arubacloud.com' ||
+      (object.kind == 'Namespace' ? object.metadata.?annotations[?'arubacloud.com/adoption-policy'].hasValue()
+      : oldObject == null || object.metadata.generation != oldObject.metadata.generation
+      ? !(authorizer.group('arubacloud.com').resource(request.resource.resource).check('adopt').allowed()
+        && authorizer.group('arubacloud.com').resource('*').check('use').allowed())
+      : (object.metadata.?annotations != oldObject.metadata.?annotations || object.metadata.?labels != oldObject.metadata.?labels)
+        && !authorizer.group('arubacloud.com').resource(request.resource.resource).check('adopt').allowed())
+    name: needs-a-check
+  matchConstraints:
+    resourceRules:
+    - apiGroups:
+      - arubacloud.com
+      apiVersions:
+      - '*'
+      operations:
+      - CREATE
+      - UPDATE
+      resources:
+      - '*'
+    - apiGroups:
+      - ""
+      apiVersions:
+      - '*'
+      operations:
+      - CREATE
+      - UPDATE
+      resources:
+      - namespaces
+  validations:
+  - expression: '!(request.?dryRun.orValue(false) && object.metadata.name == ''probe.access.arubacloud.com'')'
+    message: the policy access.arubacloud.com takes effect
+    reason: Forbidden
+  - expression: size(variables.needs) <= 24
+    message: 'this object needs more than 24 permissions, which only a cluster administrator
+      can write: refer to fewer objects'
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 0 || [variables.needs[0]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[0]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 1 || [variables.needs[1]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[1]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 2 || [variables.needs[2]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[2]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 3 || [variables.needs[3]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[3]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 4 || [variables.needs[4]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[4]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 5 || [variables.needs[5]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[5]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 6 || [variables.needs[6]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[6]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 7 || [variables.needs[7]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[7]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 8 || [variables.needs[8]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[8]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 9 || [variables.needs[9]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[9]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 10 || [variables.needs[10]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[10]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 11 || [variables.needs[11]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[11]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 12 || [variables.needs[12]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[12]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 13 || [variables.needs[13]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[13]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 14 || [variables.needs[14]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[14]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 15 || [variables.needs[15]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[15]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 16 || [variables.needs[16]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[16]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 17 || [variables.needs[17]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[17]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 18 || [variables.needs[18]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[18]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 19 || [variables.needs[19]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[19]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 20 || [variables.needs[20]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[20]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 21 || [variables.needs[21]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[21]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 22 || [variables.needs[22]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[22]
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 23 || [variables.needs[23]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[23]
+    reason: Forbidden
+  variables:
+  - expression: request.userInfo.username
+    name: writer
+  - expression: variables.writer.findAll('[A-Za-z0-9]+').join('-')
+    name: writerInName
+  - expression: |-
+      variables.writer.matches('^[A-Za-z0-9_.:@-]+$') ? variables.writer
+      : "'" + variables.writer.replace("'", "'\"'\"'") + "'"
+    name: writerInShell
+  - expression: '''never'''
+    name: defaultAdoption
+  - expression: object.kind == 'Namespace'
+    name: isNamespace
+  - expression: '!variables.isNamespace && (oldObject == null || object.metadata.generation
+      != oldObject.metadata.generation)'
+    name: changesSpec
+  - expression: |-
+      object.metadata.?annotations.orValue({}).filter(key,
+        oldObject == null || oldObject.metadata.?annotations[?key] != optional.of(object.metadata.annotations[key]))
+    name: changedAnnotations
+  - expression: |-
+      object.metadata.?labels.orValue({}).filter(key,
+        oldObject == null || oldObject.metadata.?labels[?key] != optional.of(object.metadata.labels[key]))
+    name: changedLabels
+  - expression: |-
+      !variables.changesSpec ? []
+      : object.kind == 'Backup' ?
+        [?object.?spec.?projectReference].map(ref, {'to': dyn('projects'), 'ref': ref}) +
+        [?object.?spec.?volumeReference].map(ref, {'to': dyn('blockstorages'), 'ref': ref})
+      : object.kind == 'BlockStorage' ?
+        [?object.?spec.?projectReference].map(ref, {'to': dyn('projects'), 'ref': ref}) +
+        [?object.?spec.?snapshotReference].map(ref, {'to': dyn('snapshots'), 'ref': ref}) +
+        [?object.?spec.?backupReference].map(ref, {'to': dyn('backups'), 'ref': ref})
+      : object.kind == 'CloudServer' ?
+        [?object.?spec.?projectReference].map(ref, {'to': dyn('projects'), 'ref': ref}) +
+        [?object.?spec.?vpcReference].map(ref, {'to': dyn('vpcs'), 'ref': ref}) +
+        object.?spec.?subnetReferences.orValue([]).map(ref, {'to': dyn('subnets'), 'ref': ref}) +
+        object.?spec.?securityGroupReferences.orValue([]).map(ref, {'to': dyn('securitygroups'), 'ref': ref}) +
+        [?object.?spec.?keyPairReference].map(ref, {'to': dyn('keypairs'), 'ref': ref}) +
+        [?object.?spec.?bootVolumeReference].map(ref, {'to': dyn('blockstorages'), 'ref': ref}) +
+        object.?spec.?dataVolumeReferences.orValue([]).map(ref, {'to': dyn('blockstorages'), 'ref': ref}) +
+        [?object.?spec.?elasticIPReference].map(ref, {'to': dyn('elasticips'), 'ref': ref})
+      : object.kind == 'ContainerRegistry' ?
+        [?object.?spec.?projectReference].map(ref, {'to': dyn('projects'), 'ref': ref}) +
+        [?object.?spec.?vpcReference].map(ref, {'to': dyn('vpcs'), 'ref': ref}) +
+        [?object.?spec.?subnetReference].map(ref, {'to': dyn('subnets'), 'ref': ref}) +
+        [?object.?spec.?securityGroupReference].map(ref, {'to': dyn('securitygroups'), 'ref': ref}) +
+        [?object.?spec.?elasticIPReference].map(ref, {'to': dyn('elasticips'), 'ref': ref}) +
+        [?object.?spec.?volumeReference].map(ref, {'to': dyn('blockstorages'), 'ref': ref})
+      : object.kind == 'DBaaSBackup' ?
+        [?object.?spec.?projectReference].map(ref, {'to': dyn('projects'), 'ref': ref}) +
+        [?object.?spec.?databaseReference].map(ref, {'to': dyn('dbaasdatabases'), 'ref': ref}) +
+        [?object.?spec.?dbaasReference].map(ref, {'to': dyn('dbaases'), 'ref': ref})
+      : object.kind == 'DBaaSDatabase' ?
+        [?object.?spec.?projectReference].map(ref, {'to': dyn('projects'), 'ref': ref}) +
+        [?object.?spec.?dbaasReference].map(ref, {'to': dyn('dbaases'), 'ref': ref})
+      : object.kind == 'DBaaS' ?
+        [?object.?spec.?projectReference].map(ref, {'to': dyn('projects'), 'ref': ref}) +
+        [?object.?spec.?vpcReference].map(ref, {'to': dyn('vpcs'), 'ref': ref}) +
+        [?object.?spec.?subnetReference].map(ref, {'to': dyn('subnets'), 'ref': ref}) +
+        [?object.?spec.?securityGroupReference].map(ref, {'to': dyn('securitygroups'), 'ref': ref}) +
+        [?object.?spec.?elasticIPReference].map(ref, {'to': dyn('elasticips'), 'ref': ref})
+      : object.kind == 'DBaaSGrant' ?
+        [?object.?spec.?projectReference].map(ref, {'to': dyn('projects'), 'ref': ref}) +
+        [?object.?spec.?dbaasReference].map(ref, {'to': dyn('dbaases'), 'ref': ref}) +
+        [?object.?spec.?databaseReference].map(ref, {'to': dyn('dbaasdatabases'), 'ref': ref}) +
+        [?object.?spec.?userReference].map(ref, {'to': dyn('dbaasusers'), 'ref': ref})
+      : object.kind == 'DBaaSRestore' ?
+        [?object.?spec.?projectReference].map(ref, {'to': dyn('projects'), 'ref': ref}) +
+        [?object.?spec.?backupReference].map(ref, {'to': dyn('dbaasbackups'), 'ref': ref}) +
+        [?object.?spec.?databaseReference].map(ref, {'to': dyn('dbaasdatabases'), 'ref': ref}) +
+        [?object.?spec.?dbaasReference].map(ref, {'to': dyn('dbaases'), 'ref': ref})
+      : object.kind == 'DBaaSUser' ?
+        [?object.?spec.?projectReference].map(ref, {'to': dyn('projects'), 'ref': ref}) +
+        [?object.?spec.?dbaasReference].map(ref, {'to': dyn('dbaases'), 'ref': ref})
+      : object.kind == 'ElasticIP' ?
+        [?object.?spec.?projectReference].map(ref, {'to': dyn('projects'), 'ref': ref})
+      : object.kind == 'KaaS' ?
+        [?object.?spec.?projectReference].map(ref, {'to': dyn('projects'), 'ref': ref}) +
+        [?object.?spec.?vpcReference].map(ref, {'to': dyn('vpcs'), 'ref': ref}) +
+        [?object.?spec.?subnetReference].map(ref, {'to': dyn('subnets'), 'ref': ref})
+      : object.kind == 'KeyPair' ?
+        [?object.?spec.?projectReference].map(ref, {'to': dyn('projects'), 'ref': ref})
+      : object.kind == 'KMIP' ?
+        [?object.?spec.?projectReference].map(ref, {'to': dyn('projects'), 'ref': ref}) +
+        [?object.?spec.?kmsReference].map(ref, {'to': dyn('kmses'), 'ref': ref})
+      : object.kind == 'KMS' ?
+        [?object.?spec.?projectReference].map(ref, {'to': dyn('projects'), 'ref': ref})
+      : object.kind == 'KMSKey' ?
+        [?object.?spec.?projectReference].map(ref, {'to': dyn('projects'), 'ref': ref}) +
+        [?object.?spec.?kmsReference].map(ref, {'to': dyn('kmses'), 'ref': ref})
+      : object.kind == 'ScheduledJob' ?
+        [?object.?spec.?projectReference].map(ref, {'to': dyn('projects'), 'ref': ref}) +
+        [?object.?spec.?serverReference].map(ref, {'to': dyn('cloudservers'), 'ref': ref})
+      : object.kind == 'SecurityGroup' ?
+        [?object.?spec.?projectReference].map(ref, {'to': dyn('projects'), 'ref': ref}) +
+        [?object.?spec.?vpcReference].map(ref, {'to': dyn('vpcs'), 'ref': ref})
+      : object.kind == 'SecurityRule' ?
+        [?object.?spec.?projectReference].map(ref, {'to': dyn('projects'), 'ref': ref}) +
+        [?object.?spec.?target.?securityGroupReference].map(ref, {'to': dyn('securitygroups'), 'ref': ref}) +
+        [?object.?spec.?target.?elasticIPReference].map(ref, {'to': dyn('elasticips'), 'ref': ref}) +
+        [?object.?spec.?securityGroupReference].map(ref, {'to': dyn('securitygroups'), 'ref': ref}) +
+        [?object.?spec.?vpcReference].map(ref, {'to': dyn('vpcs'), 'ref': ref})
+      : object.kind == 'Snapshot' ?
+        [?object.?spec.?projectReference].map(ref, {'to': dyn('projects'), 'ref': ref}) +
+        [?object.?spec.?volumeReference].map(ref, {'to': dyn('blockstorages'), 'ref': ref})
+      : object.kind == 'Subnet' ?
+        [?object.?spec.?projectReference].map(ref, {'to': dyn('projects'), 'ref': ref}) +
+        [?object.?spec.?vpcReference].map(ref, {'to': dyn('vpcs'), 'ref': ref})
+      : object.kind == 'VolumeRestore' ?
+        [?object.?spec.?projectReference].map(ref, {'to': dyn('projects'), 'ref': ref}) +
+        [?object.?spec.?backupReference].map(ref, {'to': dyn('backups'), 'ref': ref}) +
+        [?object.?spec.?volumeReference].map(ref, {'to': dyn('blockstorages'), 'ref': ref})
+      : object.kind == 'VPCPeeringRoute' ?
+        [?object.?spec.?projectReference].map(ref, {'to': dyn('projects'), 'ref': ref}) +
+        [?object.?spec.?peeringReference].map(ref, {'to': dyn('vpcpeerings'), 'ref': ref}) +
+        [?object.?spec.?vpcReference].map(ref, {'to': dyn('vpcs'), 'ref': ref}) +
+        [?object.?spec.?localSubnetReference].map(ref, {'to': dyn('subnets'), 'ref': ref}) +
+        [?object.?spec.?remoteSubnetReference].map(ref, {'to': dyn('subnets'), 'ref': ref})
+      : object.kind == 'VPCPeering' ?
+        [?object.?spec.?projectReference].map(ref, {'to': dyn('projects'), 'ref': ref}) +
+        [?object.?spec.?vpcReference].map(ref, {'to': dyn('vpcs'), 'ref': ref}) +
+        [?object.?spec.?remoteVpcReference].map(ref, {'to': dyn('vpcs'), 'ref': ref})
+      : object.kind == 'VPC' ?
+        [?object.?spec.?projectReference].map(ref, {'to': dyn('projects'), 'ref': ref})
+      : object.kind == 'VPNRoute' ?
+        [?object.?spec.?projectReference].map(ref, {'to': dyn('projects'), 'ref': ref}) +
+        [?object.?spec.?tunnelReference].map(ref, {'to': dyn('vpntunnels'), 'ref': ref}) +
+        [?object.?spec.?subnetReference].map(ref, {'to': dyn('subnets'), 'ref': ref})
+      : object.kind == 'VPNTunnel' ?
+        [?object.?spec.?projectReference].map(ref, {'to': dyn('projects'), 'ref': ref}) +
+        [?object.?spec.?vpcReference].map(ref, {'to': dyn('vpcs'), 'ref': ref}) +
+        [?object.?spec.?elasticIPReference].map(ref, {'to': dyn('elasticips'), 'ref': ref})
+      : []
+    name: references
+  - expression: |-
+      variables.isNamespace ? object.metadata.?annotations[?'arubacloud.com/adoption-policy'].value()
+      : object.metadata.?annotations[?'arubacloud.com/adoption-policy']
+        .or(namespaceObject.metadata.?annotations[?'arubacloud.com/adoption-policy']).orValue(variables.defaultAdoption)
+    name: adoption
+  - expression: |-
+      oldObject == null || object.metadata.?annotations[?'arubacloud.com/adoption-policy'] != oldObject.metadata.?annotations[?'arubacloud.com/adoption-policy']
+      || object.metadata.?annotations[?'arubacloud.com/resource-name'] != oldObject.metadata.?annotations[?'arubacloud.com/resource-name']
+      || variables.changesSpec && oldObject.?status.?resourceID.orValue('') == ''
+    name: looksByName
+  - expression: |-
+      (!(variables.adoption in ['', 'never']) && variables.looksByName ? ['arubacloud.com/adoption-policy'] : [])
+      + variables.changedAnnotations.filter(key, key == 'arubacloud.com/resource-id' || key == 'arubacloud.com/moved-from'
+        && object.metadata.annotations['arubacloud.com/moved-from'].trim().contains('/')
+        && !object.metadata.annotations['arubacloud.com/moved-from'].trim().startsWith(request.namespace + '/'))
+    name: adoptingKeys
+  - expression: |-
+      variables.changedAnnotations.filter(key, key in ['arubacloud.com/owner-references', 'arubacloud.com/create-pending', 'arubacloud.com/created-id', 'arubacloud.com/requested', 'arubacloud.com/replaced', 'arubacloud.com/resizing', 'arubacloud.com/owner-tag', 'arubacloud.com/resource-tenant', 'arubacloud.com/resource-path', 'arubacloud.com/resource-account', 'arubacloud.com/installation', 'arubacloud.com/adopting', 'arubacloud.com/used-by', 'arubacloud.com/attachments', 'arubacloud.com/items-requested', 'arubacloud.com/secret-replaced', 'arubacloud.com/overwritten-by', 'arubacloud.com/overwritten-at', 'arubacloud.com/handed-over', 'arubacloud.com/restored'])
+      + variables.changedLabels.filter(key, key == 'arubacloud.com/moved-from'
+        || key.startsWith('arubacloud.com/uses-') || key.startsWith('arubacloud.com/owner-'))
+    name: recordKeys
+  - expression: |-
+      variables.references.filter(item, !(item.ref.?namespace.orValue('') in ['', request.namespace]))
+      .map(item, item.to in ['dbaasdatabases', 'dbaasusers'] ? {
+        'verb': string('use'),
+        'group': string('arubacloud.com'),
+        'resource': string(item.to),
+        'namespace': string(item.ref.namespace),
+        'name': string(item.ref.?name.orValue('')),
+        'refusal': string("may not use " + item.to + "/" + item.ref.?name.orValue('') + " of the Namespace " + item.ref.namespace + ". To share this object, its owner can run: echo '{\"apiVersion\":\"rbac.authorization.k8s.io/v1\",\"kind\":\"Role\",\"metadata\":{\"name\":\"use-" + item.to + "-" + item.ref.?name.orValue('') + "-by-" + variables.writerInName + "\"},\"rules\":[{\"apiGroups\":[\"" + 'arubacloud.com' + "\"],\"resources\":[\"" + item.to + "\"],\"resourceNames\":[\"" + item.ref.?name.orValue('') + "\"],\"verbs\":[\"use\"]}]}' | kubectl -n " + item.ref.namespace + " apply -f - && kubectl -n " + item.ref.namespace + " create rolebinding use-" + item.to + "-" + item.ref.?name.orValue('') + "-by-" + variables.writerInName + " --role=use-" + item.to + "-" + item.ref.?name.orValue('') + "-by-" + variables.writerInName + " --user=" + variables.writerInShell)
+      }
+      : {
+        'verb': string('use'),
+        'group': string('arubacloud.com'),
+        'resource': string(item.to),
+        'namespace': string(item.ref.namespace),
+        'name': string(item.ref.?name.orValue('')),
+        'refusal': string("may not use " + item.to + "/" + item.ref.?name.orValue('') + " of the Namespace " + item.ref.namespace + ". To share the cloud objects of that Namespace, its owner can run: kubectl -n " + item.ref.namespace + " create rolebinding use-by-" + variables.writerInName + " --clusterrole=aruba-cloud-operator-use --user=" + variables.writerInShell)
+      })
+      + (size(variables.recordKeys) > 0 ? [{
+        'verb': string('adopt'),
+        'group': string('arubacloud.com'),
+        'resource': string((variables.isNamespace ? 'projects' : request.resource.resource)),
+        'namespace': string((variables.isNamespace ? object.metadata.name : request.namespace)),
+        'name': string(''),
+        'refusal': string("may not write the operator's records " + variables.recordKeys.join(', ') + ". Remove them if the manifest is a copy. To restore the object with its resource, a cluster administrator can run: kubectl -n " + (variables.isNamespace ? object.metadata.name : request.namespace) + " create rolebinding adopt-by-" + variables.writerInName + " --clusterrole=aruba-cloud-operator-adopt --user=" + variables.writerInShell)
+      }]
+      : size(variables.adoptingKeys) > 0 ? [{
+        'verb': string('adopt'),
+        'group': string('arubacloud.com'),
+        'resource': string((variables.isNamespace ? 'projects' : request.resource.resource)),
+        'namespace': string((variables.isNamespace ? object.metadata.name : request.namespace)),
+        'name': string(''),
+        'refusal': string("may not adopt existing cloud resources, which " + variables.adoptingKeys[0] + " asks for. To allow that for the whole cloud account, a cluster administrator can run: kubectl -n " + (variables.isNamespace ? object.metadata.name : request.namespace) + " create rolebinding adopt-by-" + variables.writerInName + " --clusterrole=aruba-cloud-operator-adopt --user=" + variables.writerInShell)
+      }] : [])
+    name: needs
+  - expression: |-
+      variables.needs.map(need, need.namespace.matches('^([A-Za-z0-9_][A-Za-z0-9_.-]*)?$') && need.name.matches('^([A-Za-z0-9_][A-Za-z0-9_.-]*)?$')
+        ? variables.writer + ' ' + need.refusal
+        : 'this object names one of the ' + need.resource + ' with an invalid name or Namespace: correct it')
+    name: refusals
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: hooks
+    app.kubernetes.io/instance: aruba
+    app.kubernetes.io/name: aruba-cloud-operator
+    app.kubernetes.io/part-of: aruba-cloud-operator
+    app.kubernetes.io/version: 0.1.0
+  name: access.arubacloud.com
+spec:
+  policyName: access.arubacloud.com
+  validationActions:
+  - Deny
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

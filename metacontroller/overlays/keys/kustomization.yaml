@@ -22,6 +22,7 @@ patches:
             - list
             - patch
             - delete
+            - adopt
       - op: add
         path: /rules/-
         value:

@@ -233,4 +233,4 @@ def test_each_policy_is_bound_and_covers_the_core_kinds(catalog):
         }
         binding = only("ValidatingAdmissionPolicyBinding", found, name)["spec"]
         assert binding == {"policyName": name, "validationActions": ["Warn" if name == NAMES else "Deny"]}
-    assert len(of_kind("ValidatingAdmissionPolicy", found)) == len(operations_of) + 1  # the warning about confirmations
+    assert len(of_kind("ValidatingAdmissionPolicy", found)) == len(operations_of) + 2  # confirmations, and access

@@ -83,15 +83,17 @@ def test_templates_use_no_random_values_and_no_lookups():
         assert found == allowed.get(template["name"], []), template["name"]
 
 
-def test_with_all_optional_parts_disabled_only_the_webhook_server_is_rendered():
+def test_with_all_optional_parts_disabled_only_the_webhook_server_and_the_access_policy_are_rendered():
     kinds = sorted(item["kind"] for item in render(merged(MINIMAL_VALUES, OPTIONS_OFF)))
-    assert kinds == ["ConfigMap", "Deployment", "Service", "Service"]
+    server, policy = ["ConfigMap", "Deployment", "Service", "Service"], "ValidatingAdmissionPolicy"
+    assert kinds == ["ClusterRole", "ClusterRole", *server, policy, f"{policy}Binding"]
 
 
 def test_the_default_values_render_the_policies_and_controllers_but_no_secret_or_monitor():
     kinds = {item["kind"] for item in render(MINIMAL_VALUES)}
     assert not {"ServiceMonitor", "Secret"} & kinds
     assert [p["metadata"]["name"] for p in of_kind("ValidatingAdmissionPolicy", render(MINIMAL_VALUES))] == [
+        "access.arubacloud.com",
         "deletion-protection.arubacloud.com",
         "in-use.arubacloud.com",
         "cascade-orphan.arubacloud.com",

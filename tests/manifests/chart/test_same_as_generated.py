@@ -97,10 +97,10 @@ def test_no_role_has_wildcards_and_the_webhooks_cannot_read_secrets(installation
             assert not words & {"secrets", "configmaps"}, item["metadata"]["name"]
 
 
-def test_the_roles_view_and_edit_include_the_operators_kinds(catalog):
+def test_only_the_role_view_includes_the_operators_kinds(catalog):
     found = {item["metadata"]["name"]: item for item in of_kind("ClusterRole", render(MINIMAL_VALUES))}
     plurals = {kind.names.plural for kind in catalog}
-    for role, labels in (("view", {"view"}), ("edit", {"edit", "admin"})):
+    for role, labels in (("view", {"view"}), ("edit", set())):
         item = found[f"aruba-cloud-operator-{role}"]
         aggregated = {key.rpartition("-to-")[2] for key in item["metadata"]["labels"] if "aggregate-to" in key}
         assert aggregated == labels

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 
+from hooks.aruba.manifests.access import access_objects, owner_rule
 from hooks.aruba.manifests.admission import kinds_named_in_spec, warning_rules
 from hooks.aruba.manifests.chart.readme import README_HEAD, README_TAIL
 from hooks.aruba.manifests.chart.values import VALUES
@@ -35,6 +36,7 @@ def chart_files(catalog: Catalog) -> dict[str, str]:
     names = operator_names(core_kinds)
     return {
         **shared_chart_files(KINDS_BANNER, CHART, "aruba", names, crds(catalog), _rbac_rules(names), VALUES),
+        f"{FOLDER}/access.yaml": manifest([{"items": access_objects(default_adoption="@adoptionPolicy@")}]),
         f"{FOLDER}/kinds.yaml": manifest([_kinds_data(core_kinds)]),
         f"{FOLDER}/kube-state-metrics.yaml": manifest([kube_state_metrics(core_kinds)]),
         f"{FOLDER}/groups.yaml": manifest([_groups_data(catalog)]),
@@ -45,7 +47,9 @@ def chart_files(catalog: Catalog) -> dict[str, str]:
 
 
 def _rbac_rules(names: OperatorNames) -> Raw:
-    return role_rules(names, webhooks_rbac(names), metacontroller_rbac(names))
+    """Cloud objects cost money, so Kubernetes' role `edit` does not include them."""
+    rules = role_rules(names, webhooks_rbac(names), metacontroller_rbac(names))
+    return rules | {"edit": [*rules["edit"], owner_rule()], "editAggregatesTo": []}
 
 
 def _groups_data(catalog: Catalog) -> Raw:

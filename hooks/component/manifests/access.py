@@ -1,0 +1,123 @@
+"""Who may write a Component: a user who has all that it will use. See `hooks.manifests.access`."""
+
+import json
+from collections.abc import Sequence
+
+from hooks.common.kube_types.objects import Raw
+from hooks.component.model.names import DROPPED, GROUP, PARENT_ROLLBACK
+from hooks.component.model.resources import COMPONENT
+from hooks.component.sources.registry import SOURCE_TYPES
+from hooks.manifests.access import ALL_PERMISSIONS, GENERATION_CHANGES, Need, access_policy, differs, writes_of
+
+ACCESS_POLICY = f"access.{GROUP}"
+_MAX_SECRETS = 20
+"""This many are checked by name, which leaves three checks for the old and the new identity and the source."""
+_SECRETS = (
+    "(object.?spec.?valuesFrom.orValue([]) + object.?spec.?postBuild.?substituteFrom.orValue([])\n"
+    "+ [?object.?spec.?decryption.?secretRef, ?object.?spec.?kubeConfig.?secretRef])\n"
+    ".filter(ref, ref.?kind.orValue('Secret') == 'Secret')"
+)
+
+
+def access_objects(*, default_account: str = "", http_sources: Sequence[str] = ("any",)) -> list[Raw]:
+    """Returns the policy and its binding for these values of the settings with the same names.
+
+    Each annotation starts a revision, and so may run Helm hooks. The two labels let others take the Component's objects
+    or keep it from pruning.
+    """
+    labels = "\n|| ".join(differs(f"?labels[?'{label}']") for label in (DROPPED, PARENT_ROLLBACK))
+    applies = f"({GENERATION_CHANGES}\n|| {differs('?annotations')}\n|| {labels})\n&& !{ALL_PERMISSIONS.is_held()}"
+    variables = {
+        "defaultAccount": json.dumps(default_account),
+        "httpSources": json.dumps(list(http_sources), separators=(",", ":")),
+        "changesSpec": GENERATION_CHANGES,
+        "account": _account_of("object"),
+        "oldAccount": f"oldObject == null ? variables.account :\n{_account_of('oldObject')}",
+        "identityNeeds": _identity_needs(),
+        "sourceNeeds": _source_needs(),
+        "urlNeeds": _url_needs(),
+        "secrets": _SECRETS,
+        "secretNeeds": _secret_needs(),
+        "needs": (
+            "variables.identityNeeds\n"
+            "+ (variables.changesSpec ? variables.sourceNeeds + variables.urlNeeds + variables.secretNeeds : [])"
+        ),
+    }
+    return access_policy(ACCESS_POLICY, [writes_of(GROUP, COMPONENT.plural)], applies, variables, _MAX_SECRETS + 3)
+
+
+def _account_of(component: str) -> str:
+    name = f"{component}.?spec.?serviceAccountName.orValue('')"
+    return f"{name} != '' ? {name} : variables.defaultAccount"
+
+
+def _identity_needs() -> str:
+    """The old identity counts too, because the Component keeps the passwords and revisions that it has stored."""
+    need = Need("impersonate", "''", "'serviceaccounts'", "request.namespace", "account")
+    impersonate = need.refused_with(
+        "may not act as the ServiceAccount <request.namespace>/<account>, which this Component uses. To allow that, "
+        f"the owner of the Namespace can run: {need.command_for_object()}"
+    )
+    step = (
+        "(oldObject != null && variables.oldAccount == '' ? 'Ask a cluster administrator to make this change' "
+        ": 'Set spec.serviceAccountName')"
+    )
+    administer = ALL_PERMISSIONS.refused_with(
+        f"may not write a Component without a ServiceAccount, because it has all permissions in the cluster. <{step}>"
+    )
+    return (
+        "(variables.oldAccount == variables.account ? [variables.account]\n"
+        ": [variables.oldAccount, variables.account])\n"
+        ".filter(account, variables.writer != 'system:serviceaccount:' + request.namespace + ':' + account)\n"
+        f".map(account, account == '' ? {administer}\n: {impersonate})"
+    )
+
+
+def _source_needs() -> str:
+    sources = " +\n".join(
+        f"[?object.?spec.?sourceRef.?{source.field}].map(ref, "
+        f"{{'group': dyn('{source.group}'), 'resource': dyn('{source.plural}'), 'ref': ref}})"
+        for source in SOURCE_TYPES
+        if source.plural
+    )
+    need = Need("get", "source.group", "source.resource", "source.ref.namespace", "source.ref.name")
+    refusal = (
+        f"may not read the source <{need.resource}>/<{need.name}> of the Namespace <{need.namespace}>. To share all "
+        f"its files, its owner can run: {need.command_for_object()}"
+    )
+    return (
+        f"({sources})\n.filter(source, !(source.ref.?namespace.orValue('') in ['', request.namespace]))\n"
+        f".map(source, {need.refused_with(refusal)})"
+    )
+
+
+def _url_needs() -> str:
+    """The operator checks a listed URL again, and more exactly, together with its redirects."""
+    refusal = (
+        "may not use this URL, because the operator also reaches servers with the files of other teams. Use a Flux "
+        "source, or ask a cluster administrator to list the URL in the chart value options.httpSources"
+    )
+    return (
+        "[?object.?spec.?sourceRef.?httpRepository].map(source, source.?url.orValue('') + '/')\n"
+        ".filter(url, !variables.httpSources.exists(base,\n"
+        "  base.contains('://') && url.startsWith(base.endsWith('/') ? base : base + '/')))\n"
+        f".map(url, {ALL_PERMISSIONS.refused_with(refusal)})"
+    )
+
+
+def _secret_needs() -> str:
+    """The operator reads these Secrets with its own identity, and a template can show them."""
+    need = Need("get", "''", "'secrets'", "request.namespace", "ref.name")
+    refusal = (
+        "may not read the Secret <request.namespace>/<ref.name>, which this Component uses. To allow that, its owner "
+        f"can run: {need.command_for_object()}"
+    )
+    all_secrets = need._replace(name="''")
+    too_many = (
+        f"may not read all Secrets of the Namespace, which a Component with more than {_MAX_SECRETS} references to "
+        f"Secrets needs. To allow that, its owner can run: {all_secrets.command_for_cluster_role('edit')}"
+    )
+    return (
+        f"size(variables.secrets) > {_MAX_SECRETS} ? [{all_secrets.refused_with(too_many)}]\n"
+        f": variables.secrets.map(ref, {need.refused_with(refusal)})"
+    )

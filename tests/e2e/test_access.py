@@ -1,0 +1,167 @@
+"""The table of `access_table` for what the charts and the kustomizations install. No operator runs here."""
+
+from __future__ import annotations
+
+import copy
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+import yaml
+
+from hooks.aruba.manifests import access as cloud_access
+from hooks.aruba.model.groups import GROUPS
+from hooks.common.http import AsyncClient
+from hooks.manifests.access import probe_message, probe_name
+from tests.e2e.access_table import DRY_RUN, HOME, Row, Table, all_rows, check_table, cloud, component
+from tests.e2e.controlplane.cluster import ControlPlane, apply, documents
+from tests.e2e.install_environment import AdminShell
+from tests.manifests.chart.rendering import MINIMAL_VALUES
+from tests.support.types import Object
+from tests.support.waiting import until
+from tools.charts import COMPONENT_RELEASE, merge_values, render_chart
+from tools.overlays import COMPONENT_VALUES
+
+pytestmark = pytest.mark.real_time
+
+POLICIES = "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies"
+URL = "https://files.example/shared"
+VAULT = {"config": {"existingConfigMap": "settings"}}
+"""The chart cannot see whether this ConfigMap turns Vault on."""
+
+
+async def install(shell: AdminShell, cloud_values: Object, options: Object) -> list[Object]:
+    """Applies the CRDs, roles and policies of both charts. Returns the access policies when they take effect."""
+    cloud_values = merge_values(MINIMAL_VALUES | {"kindGroups": list(GROUPS)}, cloud_values)
+    component_values = COMPONENT_VALUES | {"options": options, "crds": {"install": True}}
+    files = render_chart(cloud_values) | render_chart(component_values, *COMPONENT_RELEASE)
+    objects = documents(
+        "\n---\n".join(text for name, text in files.items() if Path(name).stem in ("crds", "rbac", "access"))
+    )
+    shell.write("objects.yaml", yaml.safe_dump_all(objects))
+    await shell.sh("kubectl apply --server-side -f objects.yaml && kubectl wait crd --all --for=condition=Established")
+    policies = [item for item in objects if item["kind"] == "ValidatingAdmissionPolicy"]
+    async with shell.cluster.client() as kube:
+        for policy in policies:
+            await until_probe_says(kube, policy["metadata"]["name"], probe_message(policy["metadata"]["name"]))
+    return policies
+
+
+async def until_probe_says(kube: AsyncClient, policy: str, message: str) -> None:
+    item, plural = (component(), "components") if policy.endswith("sap.com") else (cloud("Project", {}), "projects")
+    item["metadata"] = {"name": probe_name(policy)}
+    path, texts = f"/apis/{item['apiVersion']}/namespaces/default/{plural}", []
+
+    async def has_message() -> bool:
+        texts.append((await kube.post(path, json=item, params=DRY_RUN)).text)
+        return message in texts[-1]
+
+    await until(has_message, describe=lambda: texts[-1])
+
+
+@pytest.mark.core
+async def test_the_table_holds_without_options(empty_cluster: ControlPlane, tmp_path: Path) -> None:
+    shell = AdminShell(empty_cluster, tmp_path)
+    await install(shell, {}, {})
+    rows, refusals = await check_table(empty_cluster, shell)
+    assert rows > refusals > 150
+    await shell.sh(f"kubectl -n {HOME} create rolebinding editor --clusterrole=admin --user=editor")
+    assert await shell.sh(f"kubectl -n {HOME} auth can-i list vpcs.arubacloud.com --as=editor") == "yes\n"
+    assert await shell.sh(f"kubectl -n {HOME} auth can-i create vpcs.arubacloud.com --as=editor", fails=True) == "no\n"
+
+
+async def test_the_table_holds_with_vault_and_a_default_account(empty_cluster: ControlPlane, tmp_path: Path) -> None:
+    shell = AdminShell(empty_cluster, tmp_path)
+    await install(shell, VAULT, {"defaultServiceAccount": "deployer", "httpSources": [URL]})
+    await check_table(empty_cluster, shell, has_tenants=True, default_account="deployer", listed_url=URL)
+
+
+async def test_unusual_writers_and_the_setting_for_adoption(empty_cluster: ControlPlane, tmp_path: Path) -> None:
+    shell = AdminShell(empty_cluster, tmp_path)
+    await install(shell, {"settings": {"adoption-policy": "restore"}}, {})
+    async with empty_cluster.client() as kube:
+        table = Table(shell, kube)
+        await table.set_up()
+        strong = await table.store(Row("", component(serviceAccountName="strong"), ""))
+        assert (await table.send(strong, f"system:serviceaccount:{HOME}:strong")).is_success
+
+        user = "https://login.example#o'neil $(touch interpreted)"
+        project = await table.store(Row("", cloud("Project", {}), ""))
+        refusal = (await table.send(project, user)).json()["message"]
+        assert "may not adopt" in refusal
+        await shell.sh(refusal.partition("can run: ")[2])
+        assert not (tmp_path / "interpreted").exists()
+
+        async def is_accepted() -> bool:
+            return (await table.send(project, user)).is_success
+
+        await until(is_accepted)
+
+
+def without_one_rule(policy: Object) -> Iterator[tuple[str, Object]]:
+    """Yields the policy without each check, and with each variable that is a list or a condition turned off."""
+    spec = policy["spec"]
+    # The first check is the probe. The second limits the number of needs, which only references can exceed.
+    checks = spec["validations"]
+    for index in range(1 if policy["metadata"]["name"] == cloud_access.ACCESS_POLICY else 2, len(checks)):
+        changed = copy.deepcopy(policy)
+        del changed["spec"]["validations"][index]
+        yield checks[index]["expression"][:40], changed
+    for index, variable in enumerate(spec["variables"]):
+        name = variable["name"]
+        is_list = name.endswith(("Needs", "Keys", "Annotations", "Labels")) or name in (
+            "references",
+            "inSpec",
+            "inRecord",
+        )
+        if is_list or name in ("changesSpec", "looksByName"):
+            changed = copy.deepcopy(policy)
+            changed["spec"]["variables"][index]["expression"] = "dyn([])" if is_list else "false"
+            yield name, changed
+    for index, rule in enumerate(spec["matchConstraints"]["resourceRules"]):
+        for operation in ("UPDATE",) if rule["resources"] == ["namespaces"] else rule["operations"]:
+            changed = copy.deepcopy(policy)
+            changed["spec"]["matchConstraints"]["resourceRules"][index]["operations"].remove(operation)
+            yield f"{operation} {rule['resources']}", changed
+
+
+async def test_the_table_fails_without_any_one_rule(empty_cluster: ControlPlane, tmp_path: Path) -> None:
+    shell = AdminShell(empty_cluster, tmp_path)
+    policies = await install(shell, VAULT, {})
+    async with empty_cluster.client() as kube:
+        table = Table(shell, kube)
+        await table.set_up()
+        rows = [await table.store(row) for row in all_rows(has_tenants=True, default_account="") if row.refusal]
+        unnoticed = []
+        for policy in policies:
+            name = policy["metadata"]["name"]
+            own_rows = [row for row in rows if f"'{name}'" in (await table.send(row, "member")).text]
+            for title, changed in without_one_rule(policy):
+                await replace_policy(kube, changed, title)
+                if not await has_problem(table, own_rows):
+                    unnoticed.append(f"{name}: {title}")
+            await replace_policy(kube, policy, "original")
+    assert unnoticed == []
+
+
+async def replace_policy(kube: AsyncClient, policy: Object, title: str) -> None:
+    """Returns when the policy takes effect, which a copy of its probe for ConfigMaps shows."""
+    policy = copy.deepcopy(policy)
+    spec, mark = policy["spec"], f"version {abs(hash(title))}"
+    rule = {"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["configmaps"]}
+    spec["matchConstraints"]["resourceRules"].append(rule)
+    spec["validations"][0]["message"] = mark
+    await apply(kube, POLICIES, policy)
+    probe = {"metadata": {"name": probe_name(policy["metadata"]["name"])}}
+
+    async def has_mark() -> bool:
+        return mark in (await kube.post("/api/v1/namespaces/default/configmaps", json=probe, params=DRY_RUN)).text
+
+    await until(has_mark)
+
+
+async def has_problem(table: Table, rows: list[Row]) -> bool:
+    for row in rows:
+        if await table.find_problem(row):
+            return True
+    return False
