@@ -18,6 +18,7 @@ from benchmarks.lookups import lookups
 from benchmarks.neighbours import neighbours
 from benchmarks.plans import plan_checkout
 from benchmarks.platform import platform
+from benchmarks.policies import cloud_policies, component_policies
 from benchmarks.random_calls import random_calls
 from benchmarks.realistic import realistic_stack
 from benchmarks.rendering import kustomizing, rendering
@@ -80,5 +81,7 @@ SCENARIOS = {
     "long_run": Scenario(long_run, (60,), needs=REAL, default=False),
     "cost_at_rest": Scenario(cost_at_rest, (11,), needs=(*REAL, *FLUX)),
     "replicas": Scenario(comparisons.replicas, (50,), needs=REAL),
+    "cloud_policies": Scenario(cloud_policies, (20,), needs=REAL),
+    "component_policies": Scenario(component_policies, (200,), needs=REAL),
     "go_operator": Scenario(go_operator.compare, (20,), needs=(*REAL, "GO_OPERATOR", "GO_OPERATOR_CRDS")),
 }

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import time
 
-from benchmarks.environment import bench_environment
+from benchmarks.environment import BenchEnvironment, bench_environment
 from benchmarks.figures import Figure, limited
 from benchmarks.objects import for_each
 from benchmarks.shipped import REPLICAS
@@ -12,9 +12,13 @@ from tests.support.stacks import stack_of
 
 
 async def stacks(count: int, real: bool = False) -> list[Figure]:
+    async with bench_environment(real) as env:
+        return await live_stacks(env, count)
+
+
+async def live_stacks(env: BenchEnvironment, count: int) -> list[Figure]:
     items = [item for number in range(count) for item in stack_of("full", f"shop-{number}")]
     async with (
-        bench_environment(real) as env,
         env.hooks(REPLICAS) as hooks,
         env.plane.metacontroller(hooks.port) as report,
         env.objects.watching(),

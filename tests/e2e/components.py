@@ -17,6 +17,7 @@ from hooks.common.telemetry import Telemetry
 from hooks.common.telemetry.log import create_logger
 from hooks.common.telemetry.metrics import Metrics
 from hooks.component.manifests import crds
+from hooks.component.manifests.access import access_objects
 from hooks.component.manifests.rbac import metacontroller_watch_rbac, operator_rbac
 from hooks.component.model.names import API_VERSION
 from hooks.component.names import ACCOUNT, NAMESPACE, operator_names
@@ -121,7 +122,8 @@ async def audited_components(cluster: ControlPlane, folder: Path) -> AsyncIterat
 async def install_components(kube: AsyncClient) -> None:
     """Installs what `kubectl apply -k component-operator/metacontroller` does."""
     names = operator_names()
-    await install_operator(kube, names, crds(), [*metacontroller_watch_rbac(names), *operator_rbac(names)])
+    access = [*metacontroller_watch_rbac(names), *operator_rbac(names), *access_objects()]
+    await install_operator(kube, names, crds(), access)
 
 
 async def _clean_up(kube: AsyncClient) -> None:

@@ -31,12 +31,15 @@ METACONTROLLER_BINARY, METACONTROLLER_CRDS = (
     os.environ.get("METACONTROLLER_CRDS", ""),
 )
 RBAC = "/apis/rbac.authorization.k8s.io/v1"
+ADMISSION = "/apis/admissionregistration.k8s.io/v1"
 COLLECTION_PATHS = {
     "Namespace": "/api/v1/namespaces",
     "ServiceAccount": "/api/v1/namespaces/{}/serviceaccounts",
     "CustomResourceDefinition": "/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
     "ClusterRole": f"{RBAC}/clusterroles",
     "ClusterRoleBinding": f"{RBAC}/clusterrolebindings",
+    "ValidatingAdmissionPolicy": f"{ADMISSION}/validatingadmissionpolicies",
+    "ValidatingAdmissionPolicyBinding": f"{ADMISSION}/validatingadmissionpolicybindings",
     "CompositeController": "/apis/metacontroller.k8s.io/v1alpha1/compositecontrollers",
     "DecoratorController": "/apis/metacontroller.k8s.io/v1alpha1/decoratorcontrollers",
 }
@@ -45,7 +48,7 @@ FLAGS = ("--metrics-address=0", "--health-probe-bind-address=0", "--client-go-qp
 
 
 async def install_operator(
-    kube: AsyncClient, names: OperatorNames, crds: list[Object], rbac_objects: list[Object]
+    kube: AsyncClient, names: OperatorNames, crds: list[Object], access_objects: list[Object]
 ) -> None:
     """Installs what `kubectl apply -k` does with the generated files. Metacontroller gets only the generated role."""
     await apply(kube, COLLECTION_PATHS["Namespace"], bare_object("Namespace", names.namespace))
@@ -56,7 +59,7 @@ async def install_operator(
         "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": names.metacontroller_role},
         "subjects": [{"kind": "ServiceAccount", "name": MC_ACCOUNT, "namespace": MC_NAMESPACE}],
     }
-    for item in [*crds, *rbac_objects, account, binding]:
+    for item in [*crds, *access_objects, account, binding]:
         await apply(kube, COLLECTION_PATHS[item["kind"]].format(item["metadata"].get("namespace", "")), item)
     await _until_established(kube, crds)
     for item in crds:  # after a change of its schema, an established kind responds with 429 for a short time

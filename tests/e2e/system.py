@@ -13,6 +13,7 @@ from typing import Any
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
+from hooks.aruba.manifests.access import access_objects
 from hooks.aruba.names import ACCOUNT, NAMESPACE, operator_names
 from hooks.aruba.operator import assemble
 from hooks.aruba.settings import Settings
@@ -97,7 +98,8 @@ async def install(kube: AsyncClient) -> None:
     """Installs what `kubectl apply -k metacontroller` does."""
     kinds = list(discover())
     names = operator_names(kinds)
-    await install_operator(kube, names, crds(kinds), [*metacontroller_rbac(names), *webhooks_rbac(names)])
+    access = [*metacontroller_rbac(names), *webhooks_rbac(names), *access_objects()]
+    await install_operator(kube, names, crds(kinds), access)
 
 
 async def _start_webhooks(stack: AsyncExitStack, system: RealSystem) -> str:

@@ -16,6 +16,7 @@ from hooks.manifests.access import probe_message, probe_name
 from tests.e2e.access_table import DRY_RUN, HOME, Row, Table, all_rows, check_table, cloud, component
 from tests.e2e.controlplane.cluster import ControlPlane, apply, documents
 from tests.e2e.install_environment import AdminShell
+from tests.e2e.metacontroller import COLLECTION_PATHS
 from tests.manifests.chart.rendering import MINIMAL_VALUES
 from tests.support.types import Object
 from tests.support.waiting import until
@@ -24,7 +25,7 @@ from tools.overlays import COMPONENT_VALUES
 
 pytestmark = pytest.mark.real_time
 
-POLICIES = "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies"
+POLICIES = COLLECTION_PATHS["ValidatingAdmissionPolicy"]
 URL = "https://files.example/shared"
 VAULT = {"config": {"existingConfigMap": "settings"}}
 """The chart cannot see whether this ConfigMap turns Vault on."""

@@ -18,6 +18,7 @@ from hooks.common.clock import SystemClock, seeded_random
 from hooks.common.http import AsyncClient, Response
 from tests.aruba.operations.job_specs import ACCEPTED, REFUSED  # patches of a ScheduledJob's schedule
 from tests.e2e.controlplane.cluster import ControlPlane, apply, merge_patch
+from tests.e2e.metacontroller import COLLECTION_PATHS
 from tests.e2e.system import install, real_system
 from tests.manifests.chart.rendering import MINIMAL_VALUES, only, render
 from tests.support import kinds
@@ -33,10 +34,7 @@ pytestmark = pytest.mark.real_time
 
 PROJECTS = f"{API}/namespaces/default/projects"
 POLICY = "names.arubacloud.com"  # the name of the chart's ValidatingAdmissionPolicy and of its binding
-ADMISSION = {
-    "ValidatingAdmissionPolicy": "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies",
-    "ValidatingAdmissionPolicyBinding": "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicybindings",
-}
+ADMISSION = {kind: path for kind, path in COLLECTION_PATHS.items() if kind.startswith("ValidatingAdmission")}
 DRY_RUN = {"dryRun": "All"}
 
 

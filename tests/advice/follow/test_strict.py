@@ -6,9 +6,9 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
 import pytest
+from hooks.cli.commands.install.stopped_cloud_access import find_components_without_cloud_role
 
 from hooks.cli.commands.install.remedies import BIND_CLOUD_ROLE
-from hooks.cli.commands.install.stopped_cloud_access import find_components_without_cloud_role
 from hooks.cli.connection.cluster import ApiClient
 from hooks.common.advice import Message, Tool
 from tests.advice.harness import Case, follow, parameters

@@ -6,10 +6,10 @@ from typing import Any
 
 import cel
 import pytest
+from hooks.aruba.engine.read.tenancy import ALLOWED_TENANTS
 
 from hooks.aruba.engine.read.policies import keeps_resource, read_policies
 from hooks.aruba.engine.read.status import ADOPTED, CREATED, Origin
-from hooks.aruba.engine.read.tenancy import ALLOWED_TENANTS
 from hooks.aruba.model.annotations import DELETE_POLICY, PROTECTION, USED_BY
 from hooks.common.kube_types.object_meta import ObjectMeta
 from tests.manifests.chart.rendering import HOOKS_NAME, INSTALLATIONS, merged, of_kind, only, render
