@@ -50,7 +50,7 @@ async def test_a_foreign_key_with_the_same_name_is_never_adopted_after_a_lost_re
         await kinds.apply_with_create_fault(system, "KMSKey", {"drop": drop}, times=1)
         await system.until(lambda: kinds.was_create_sent(system, "KMSKey"), every=0.01)
         foreign = await create_in_console(system, "KMSKey")
-        await until_reason_message(system, "KMSKey", "Available" if drop == "after" else "AlreadyExists")
+        await until_reason_message(system, "KMSKey", "Available" if drop == "after" else "Ambiguous")
         assert len(await kinds.create_requests(system, "KMSKey")) == 1
         assert (await system.status("KMSKey", "shop")).get("resourceID") != foreign["id"]
         await system.annotate("KMSKey", "shop", delete_policy="delete")

@@ -36,7 +36,8 @@ async def test_an_object_with_a_removed_reason_becomes_ready(reason, phase):
         if phase == "Active":
             await system.apply_until_active(item)
         kill_operator(system)
-        await system.apply(item)
+        if phase != "Active":
+            await system.apply(item)
         await store_refusal(system, reason, phase)
         system.operator = system.start_hooks()
         ready = await system.until_reason("VPC", kinds.name("VPC"), "Available", within=700)
