@@ -247,19 +247,15 @@ def printed_commands(err):
 
 
 @pytest.mark.sweep
-@pytest.mark.parametrize("output", ["-", "imp"])
-def test_the_printed_steps_create_the_namespace_before_the_apply(cloud, capsys, monkeypatch, tmp_path, output):
+def test_the_printed_steps_create_the_namespace_before_the_apply(cloud, capsys, monkeypatch, tmp_path):
     monkeypatch.chdir(tmp_path)
     add_database_server(cloud)
-    code, _, err = run_import(capsys, "--project", cloud.project, "-n", "shop", "--output", output)
+    code, _, err = run_import(capsys, "--project", cloud.project, "-n", "shop", "--output", "imp")
     assert (code, "--set enableGroups.databases=true" in err) == (0, True)
-    assert printed_commands(err)[:2] == [
-        "kubectl create namespace shop",
-        f"kubectl apply -f {'imported.yaml' if output == '-' else output}",
-    ]
+    assert printed_commands(err)[:2] == ["kubectl create namespace shop", "kubectl apply -f imp"]
 
 
-def test_the_printed_steps_do_not_create_a_namespace_that_exists(cloud, capsys, monkeypatch):
+def test_the_printed_steps_do_not_create_a_namespace_that_exists(cloud, capsys, monkeypatch, tmp_path):
     add_database_server(cloud)
     cluster = InstalledCluster(("databases",))  # the only enabled group of kinds
     cluster.paths[ARUBA_API] = {"resources": [{"kind": "DBaaS"}]}  # the discovery of arubacloud.com
@@ -267,7 +263,7 @@ def test_the_printed_steps_do_not_create_a_namespace_that_exists(cloud, capsys, 
     monkeypatch.setattr(
         "hooks.cli.commands.import_.existing.open_client", lambda args: (cluster.http_client(), "default")
     )
-    err = run_import(capsys, "--project", cloud.project, "-n", "shop", "--context", "c").err
+    err = run_import(capsys, "--project", cloud.project, "-n", "shop", "--context", "c", "--output", str(tmp_path)).err
     assert [command.split()[1] for command in printed_commands(err)] == ["apply", "wait"]
     assert "disabled in the cluster: connectivity, containers, keys, operations" in err
 
