@@ -23,8 +23,8 @@ SECTIONS = [
     "Let a team deploy",
     "Limit the number of objects",
 ]
-AS_MEMBER = "--as=member --as-group=team-blue"
-DEPLOY = f"kubectl component deploy web app -n blue {AS_MEMBER}"
+AS_MEMBER = "KUBECONFIG=member"
+DEPLOY = f"{AS_MEMBER} kubectl component deploy web app -n blue"
 SHARED_PROJECT = "{apiVersion: arubacloud.com/v1alpha1, kind: Project, metadata: {name: shared}, spec: {}}"
 VPC = """
 apiVersion: arubacloud.com/v1alpha1
@@ -62,7 +62,7 @@ async def check_refusal_ends_with_its_command(env: InstallEnvironment, manifest:
     deploy = f"{DEPLOY} --service-account deployer"
     planned = await env.sh(f"{deploy} --diff", fails=True)
     deployed = await env.sh(deploy, fails=True)
-    explained = await env.until_prints(f"kubectl component why web -n blue {AS_MEMBER}", "can run")
+    explained = await env.until_prints(f"{AS_MEMBER} kubectl component why web -n blue", "can run")
     status = await env.sh("kubectl -n blue get component web -o jsonpath='{.status.conditions[0].message}'")
     print(planned, deployed, explained, status, sep="\n=====\n")
     assert cause in status
@@ -92,6 +92,7 @@ async def test_the_page_works_and_each_refusal_ends_with_its_command(tmp_path: P
         write_settings_file(env, metacontroller={"args": FAST_METACONTROLLER_FLAGS})
         await env.sh(f"{INSTALL} && kubectl create namespace blue && kubectl create namespace network")
         await follow_page(env, PAGE, SECTIONS)
+        env.write("member", env.cluster.user_kubeconfig("member", "team-blue"))
 
         env.write("shared.yaml", f"{SHARED_PROJECT}\n---{SHARED_BLUEPRINT}")
         await env.sh("kubectl -n network apply -f shared.yaml")

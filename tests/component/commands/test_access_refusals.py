@@ -10,6 +10,7 @@ import asyncio
 import pytest
 from starlette.responses import JSONResponse
 
+from hooks.component.manifests.access import ACCESS_POLICY
 from tests.support.component.commands import Commands
 from tests.support.component.faults import refuse
 from tests.support.component.rollbacks import claim
@@ -18,7 +19,7 @@ from tests.support.faults import KUBE, inject, matching, respond_with
 
 pytestmark = pytest.mark.quick
 
-ACCESS_POLICY = "access.core.cs.sap.com"
+
 GRANT = f'echo \'{{"name":"{"a" * 1000}"}}\' | kubectl -n net apply -f - && kubectl create rolebinding b --user=ci'
 REFUSAL = (
     f"\"a\" is forbidden: ValidatingAdmissionPolicy '{ACCESS_POLICY}' with binding '{ACCESS_POLICY}' denied request: "
