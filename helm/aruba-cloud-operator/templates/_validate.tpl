@@ -78,7 +78,8 @@
 {{- $once := include "aruba.atStart" . | fromJsonArray -}}
 {{- if .Values.config.existingConfigMap -}}
 {{- range $key, $said := .Values.settings -}}
-{{- if not (has $key $once) -}}
+{{- /* The access policy repeats adoption-policy, and cannot read it from that ConfigMap. */ -}}
+{{- if not (or (has $key $once) (eq $key "adoption-policy") (hasKey (include "aruba.removed" $ | fromYaml) (print "settings." $key))) -}}
 {{- $wrong = append $wrong (printf "settings.%s has no effect together with config.existingConfigMap: put the setting into that ConfigMap" $key) -}}
 {{- end -}}
 {{- end -}}

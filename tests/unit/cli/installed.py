@@ -10,6 +10,8 @@ from typing import Any
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
+from hooks.aruba.manifests.access import access_objects
+from hooks.manifests.access import probe_message
 from hooks.aruba.names import operator_names
 from hooks.cli.commands.doctor.aruba import check_operator
 from hooks.cli.connection.cluster import ApiClient
@@ -30,8 +32,9 @@ CONFIG = f"/api/v1/namespaces/{NAMESPACE}/configmaps/operator-config"
 SECRET = f"/api/v1/namespaces/{NAMESPACE}/secrets/operator-config"
 ACCESS_REVIEWS = "/apis/authorization.k8s.io/v1/subjectaccessreviews"
 ARUBA_API = "/apis/arubacloud.com/v1alpha1"
+POLICIES = "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies"
+POLICY_BINDINGS = "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicybindings"
 ISSUER = "https://login.test/auth/realms/cmp/.well-known/openid-configuration"
-CONSENT_SETTINGS = {"reference-policy": "granted", "adoption-scope": "namespace", "database-consent": "true"}
 GATEWAY = "https://api.test"
 
 
@@ -57,6 +60,9 @@ class InstalledCluster(AsyncBaseTransport):
         if request.url.path == ACCESS_REVIEWS and body is True:
             review = json.loads(await request.aread())
             body = (201, {**review, "status": {"allowed": self.is_allowed(review["spec"])}})
+        if request.url.params.get("dryRun") and request.url.path not in self.paths:
+            policy = json.loads(await request.aread())["metadata"]["name"].removeprefix("probe.")
+            body = api_error(403, f"denied request: {probe_message(policy)}")
         code, content = body if isinstance(body, tuple) else (200, body)
         return Response(code, json=content, request=request)
 
@@ -79,6 +85,17 @@ def _crds_as_json(groups: tuple[str, ...]) -> str:
     return json.dumps(crds(discover(groups)))
 
 
+@cache
+def _policies_as_json() -> str:
+    return json.dumps(policy_paths(access_objects()))
+
+
+def policy_paths(objects: list[Object]) -> dict[str, Object]:
+    collections = {"ValidatingAdmissionPolicy": POLICIES, "ValidatingAdmissionPolicyBinding": POLICY_BINDINGS}
+    found = (item for item in objects if item["kind"] in collections)
+    return {f"{collections[item['kind']]}/{item['metadata']['name']}": item for item in found}
+
+
 def _paths(groups: tuple[str, ...]) -> dict[str, Any]:
     kinds = discover(groups)
     return {
@@ -93,10 +110,10 @@ def _paths(groups: tuple[str, ...]) -> dict[str, Any]:
         READYZ: readiness(),
         CONFIG: {
             "kind": "ConfigMap",
-            "data": {"api-gateway": GATEWAY, "keycloak-url": "https://login.test/auth", "realm-api": "cmp"}
-            | CONSENT_SETTINGS,
+            "data": {"api-gateway": GATEWAY, "keycloak-url": "https://login.test/auth", "realm-api": "cmp"},
         },
         SECRET: secret(**{"client-id": "me", "client-secret": "hush"}),
+        **json.loads(_policies_as_json()),
         ACCESS_REVIEWS: True,  # True: `is_allowed` decides
         **{f"{ARUBA_API}/{kind.names.plural}": {"items": []} for kind in kinds},
     }

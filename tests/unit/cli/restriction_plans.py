@@ -6,7 +6,9 @@ from hooks.cli.commands.install.installer import Installer, Request
 from hooks.cli.commands.install.stopped import StopsObjectsError
 from hooks.cli.installation.operators import ARUBA, COMPONENT
 from hooks.cli.installation.releases.values import Choices
-from tests.unit.cli.install_fakes import NO_WORKLOADS, FakeCluster, FakeHelm
+from tests.unit.cli.install_fakes import HELM_RELEASE, NO_WORKLOADS, FakeCluster, FakeHelm
+
+ACCESS_POLICIES = [{"kind": "ValidatingAdmissionPolicy", "metadata": {"name": f"access.{group}"}} for group in ("arubacloud.com", "core.cs.sap.com")]
 
 
 class Cluster(FakeCluster):
@@ -16,6 +18,21 @@ class Cluster(FakeCluster):
 
     async def list_kinds(self, kinds, slim=False):
         return {str(kind): [item for item in self.cloud if item["kind"] == str(kind)] for kind in kinds}
+
+
+class Releases:
+    """Helm with a release for each operator that has values. `objects` are those of both."""
+
+    def __init__(self, aruba, components, objects=()):
+        self.values = {ARUBA: aruba, COMPONENT: components}
+        self.objects = [*HELM_RELEASE.objects, *objects]
+
+    async def read(self, name, _namespace):
+        (chart,) = (chart for chart in self.values if chart.release == name)
+        if self.values[chart] is None:
+            return None
+        values = {"hookAuth": {"mode": "none"}, **self.values[chart]}
+        return HELM_RELEASE._replace(chart=chart.name, values=values, objects=self.objects)
 
 
 async def plan(cluster, charts=(ARUBA, COMPONENT), helm=None, values=None, **choices):
@@ -40,3 +57,20 @@ def component(namespace="blog", *inventory, spec=None, **metadata):
 def namespace(name, **annotations):
     keys = {f"arubacloud.com/{key.replace('_', '-')}": value for key, value in annotations.items()}
     return {"metadata": {"name": name, "annotations": keys}}
+
+
+def role(name, group, resource, verbs=("create", "patch"), namespace=None, **rule):
+    rules = [{"apiGroups": [group], "resources": [resource], "verbs": list(verbs), **rule}]
+    metadata = {"name": name, "namespace": namespace}
+    return {"kind": "Role" if namespace else "ClusterRole", "metadata": metadata, "rules": rules}
+
+
+def binding(namespace, role_name, user, role_kind="ClusterRole"):
+    """Without a Namespace, it is a ClusterRoleBinding. A name that begins with `group:` is that of a group."""
+    subject = {"kind": "Group" if user.startswith("group:") else "User", "name": user.removeprefix("group:")}
+    return {
+        "kind": "RoleBinding" if namespace else "ClusterRoleBinding",
+        "metadata": {"name": role_name, "namespace": namespace},
+        "roleRef": {"kind": role_kind, "name": role_name},
+        "subjects": [subject],
+    }

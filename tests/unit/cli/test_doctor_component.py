@@ -18,6 +18,7 @@ from hooks.cli.installation.setup import OperatorSetup
 from hooks.cli.installation.workloads import Workload
 from hooks.common.times import parse_time
 from hooks.component.manifests import crds
+from hooks.component.manifests.access import access_objects
 from hooks.component.model.names import API_VERSION, SAP_OPERATOR_NAME
 from hooks.component.names import ACCOUNT, FLUX_API_VERSION, KEY_SECRET, NAMESPACE, operator_names
 from hooks.manifests import all_controllers, composite_controllers
@@ -42,7 +43,7 @@ DECORATORS = installed.COMPOSITE_CONTROLLERS.replace("compositecontrollers", "de
 
 
 class ComponentInstallation(installed.InstalledCluster):
-    """A cluster with the Component operator, whose teams are separated unless `settings` say otherwise.
+    """A cluster with the Component operator, which has a default ServiceAccount unless `settings` say otherwise.
 
     `paths` has the API server's response for each path, and `is_allowed` answers access reviews.
     ACCOUNT names the operator's ServiceAccount, and also its Deployment and Service.
@@ -50,8 +51,7 @@ class ComponentInstallation(installed.InstalledCluster):
 
     def __init__(self, **settings: str) -> None:
         super().__init__()
-        denied = dict.fromkeys(("cross_namespace_sources", "cross_namespace_dependencies", "remote_clusters"), "false")
-        settings = {"default_service_account": "deployer", "http_sources": "none", **denied, **settings}
+        settings = {"default_service_account": "deployer", **settings}
         env = [{"name": f"COMPONENT_{name.upper()}", "value": value} for name, value in settings.items() if value]
         hooks = installed.workload(
             ACCOUNT, NAMESPACE, "a/component-operator:1", {"app": "hooks"}, env=env, args=["--operator=component"]
@@ -71,6 +71,7 @@ class ComponentInstallation(installed.InstalledCluster):
             KEY_PATH: installed.secret(key="k" * 32),
             DEPLOYER_PATH: {},
         }
+        self.paths |= installed.policy_paths(access_objects(default_account=settings["default_service_account"]))
         self.client = self.http_client()
         self.cluster = ApiClient(self.client, LoopClock())
 

@@ -1,71 +1,104 @@
-"""`doctor` and `install` say how far teams are separated, from what the cluster has."""
+"""`doctor` and `install` name who shares the identity of a Component, and who can use the API key."""
 
+import pytest
+
+from hooks.cli.inspection.key_users import describe_key_users
+from hooks.cli.inspection.rbac import Grantee, Rbac
 from hooks.cli.inspection.teams import TeamSetup, describe_teams
-from hooks.cli.installation.operators import COMPONENT
-from hooks.cli.installation.setup import InstallMethod, OperatorSetup
-from hooks.component.settings import Settings
+from tests.unit.cli.restriction_plans import binding, component, role
 
-OPERATOR = ("component-system", "hooks")  # the Namespace and name of the operator's ServiceAccount
-RENDERED_SETUP = OperatorSetup(COMPONENT, InstallMethod.RENDERED)  # from the chart, so the advice names its values
-SEPARATING_SETTINGS = {
-    "cross_namespace_sources": False,
-    "cross_namespace_dependencies": False,
-    "remote_clusters": False,
+OPERATOR = Grantee.account("component-system", "hooks")
+FROM_GIT = {"sourceRef": {"fluxGitRepository": {"name": "all", "namespace": "git"}}}
+INPUTS = {
+    "sourceRef": {"blueprint": {"name": "web"}},
+    "valuesFrom": [{"name": "values"}],
+    "postBuild": {"substituteFrom": [{"name": "variables", "kind": "ConfigMap"}]},
 }
 
 
-def binding(namespace, role, kind, name, /, **subject):  # without a Namespace, it is a ClusterRoleBinding
-    metadata = {"name": role, "namespace": namespace}
-    return {"metadata": metadata, "roleRef": {"name": role}, "subjects": [{"kind": kind, "name": name, **subject}]}
+def findings(objects, account="deployer", components=(), quotas=()):
+    return [str(item) for item in describe_teams(TeamSetup(account, OPERATOR, Rbac(objects), components, quotas))]
 
 
-def team_bindings(namespace, role="admin"):  # for the operator, and for the ServiceAccount that it impersonates
-    operator = binding(namespace, "hooks-components", "ServiceAccount", "hooks", namespace=OPERATOR[0])
-    return [operator, binding(namespace, role, "ServiceAccount", "deployer")]
+def team(namespace):
+    return binding(namespace, "hooks-components", "system:serviceaccount:component-system:hooks")
 
 
-def team_findings(objects, cluster_wide=False, **settings):  # `cluster_wide`: it may impersonate in any Namespace
-    chosen = Settings(**{"default_service_account": "deployer", "http_sources": (), **SEPARATING_SETTINGS, **settings})
-    setup = TeamSetup(chosen, OPERATOR, cluster_wide, objects, installation=RENDERED_SETUP)
-    return [str(finding) for finding in describe_teams(setup)]
+@pytest.mark.parametrize(
+    ("spec", "writer", "namespace", "named"),
+    [
+        (INPUTS, role("writer", "", "secrets"), "blog", "secrets blog/values"),
+        (INPUTS, role("writer", "", "configmaps", ["update"]), "blog", "configmaps blog/variables"),
+        (INPUTS, role("writer", "core.cs.sap.com", "*"), "blog", "blueprints blog/web"),
+        (FROM_GIT, role("writer", "source.toolkit.fluxcd.io", "gitrepositories"), "git", "gitrepositories git/all"),
+        (INPUTS, role("writer", "", "secrets", resourceNames=["values"]), "blog", "secrets blog/values"),
+        (INPUTS, role("writer", "", "secrets", resourceNames=["other"]), "blog", ""),
+        (INPUTS, role("writer", "", "secrets", ["get"]), "blog", ""),
+        (INPUTS, role("writer", "", "secrets"), "shop", ""),
+        (INPUTS, role("writer", "", "secrets"), None, ""),
+        (INPUTS | {"serviceAccountName": "web"}, role("writer", "", "secrets"), "blog", ""),
+    ],
+)
+def test_an_administrators_component_is_named_if_others_can_edit_an_input(spec, writer, namespace, named):
+    objects, components = [writer, binding(namespace, "writer", "ann")], [component(spec=spec)]
+    found = findings(objects, "", components)
+    cause = f"warn  Component blog/web has the operator's permissions, and User ann (RoleBinding {namespace}/writer)"
+    assert [line.partition("  —")[0] for line in found] == ([f"{cause} can edit its inputs: {named}"] if named else [])
+    assert not [line for line in findings(objects, "deployer", components) if line.startswith("warn")]
 
 
-def test_the_summary_has_the_namespaces_and_roles_that_are_bound():
-    key_binding = binding(OPERATOR[0], "hooks-key", "ServiceAccount", "hooks")  # the operator's own, so no team
-    objects = [key_binding, *team_bindings("a"), *team_bindings("b", "edit"), team_bindings("c")[0]]
-    assert team_findings(objects)[0].endswith(
-        "they run only in a, b, c, by default as the ServiceAccount deployer, "
-        "which has the role admin in a; the role edit in b; no role in c"
-    )
-    assert "they run in any Namespace" in team_findings(objects, cluster_wide=True)[0]
-    assert not [line for line in team_findings(objects) if line.startswith("warn")]
+@pytest.mark.parametrize(
+    ("user", "is_named"),
+    [
+        ("root", False),
+        ("group:system:masters", False),
+        ("system:serviceaccount:kube-system:cleaner", False),
+        ("system:serviceaccount:flux-system:source-controller", False),
+        ("system:serviceaccount:ops:aruba", False),
+        ("system:serviceaccount:blog:source-controller", True),
+        ("group:system:authenticated", True),
+        ("group:system:serviceaccounts:blog", True),
+    ],
+)
+def test_administrators_and_controllers_may_edit_the_inputs(user, is_named):
+    own = [binding(None, "own", name) for name in ("system:serviceaccount:ops:aruba", "group:system:authenticated")]
+    for item in own:
+        item["metadata"]["labels"] = {"app.kubernetes.io/part-of": "aruba-cloud-operator"}
+    objects = [*own, role("all", "*", "*", ["*"]), binding(None, "all", "root")]
+    objects += [role("writer", "", "secrets", namespace="blog"), binding("blog", "writer", user, "Role")]
+    assert bool(findings(objects, "", [component(spec=INPUTS)])) == is_named
 
 
-def test_a_setting_that_does_not_separate_teams_gives_a_warning_with_the_value_that_does():
-    _, restrictions, warning, *_ = team_findings(team_bindings("a"), http_sources=("any",), remote_clusters=True)
-    assert restrictions.endswith("cannot read sources in other Namespaces or depend on Components in other Namespaces")
-    assert warning.startswith("warn  Teams are not separated")
-    assert "set options.httpSources={none} and options.remoteClusters=false for" in warning
+def test_the_summary_has_the_namespaces_that_are_allowed():
+    key = binding("component-system", "hooks-key", "system:serviceaccount:component-system:hooks")
+    assert "they run only in a, b, by default as the ServiceAccount deployer" in findings([key, team("a"), team("b")])[0]
+    assert "they run in any Namespace" in findings([key])[0]
 
 
-def test_every_binding_of_a_teams_service_account_outside_its_namespace_is_named():
+def test_a_teams_service_account_with_permissions_that_no_team_has_granted_is_named():
     others = [
-        binding("b", "edit", "ServiceAccount", "ci", namespace="a"),
-        binding("kube-system", "edit", "ServiceAccount", "ci", namespace="a"),
-        binding(None, "view", "User", "system:serviceaccount:a:bot"),
-        binding("b", "view", "Group", "system:serviceaccounts:a"),
-        binding("b", "admin", "User", "somebody"),
-        binding("b", "admin", "Group", "system:serviceaccounts"),
-        binding(None, "system:discovery", "Group", "system:authenticated"),
+        binding("b", "edit", "system:serviceaccount:a:ci"),
+        binding("kube-system", "edit", "system:serviceaccount:a:ci"),
+        binding(None, "view", "group:system:serviceaccounts:a"),
+        binding("b", "admin", "somebody"),
+        binding("b", "admin", "group:system:serviceaccounts"),
+        binding(None, "system:discovery", "group:system:authenticated"),
     ]
-    findings = team_findings([*team_bindings("a"), *others])
-    [granted] = (line for line in findings if line.startswith("ok    Other Namespaces have granted"))
-    assert ": a/* (RoleBinding b/view), a/ci (RoleBinding b/edit). Everybody" in granted
-    [warning] = (line for line in findings if line.startswith("warn"))
-    listed = "a/bot (ClusterRoleBinding view), a/ci (RoleBinding kube-system/edit), all (RoleBinding b/admin)"
-    assert f": {listed}  —" in warning  # the dash ends the list, and begins the advice
+    [warning] = (line for line in findings([team("a"), *others]) if line.startswith("warn"))
+    assert warning.partition("elsewhere: ")[2].partition("  —")[0].split(", ") == [
+        "Group system:serviceaccounts (RoleBinding b/admin)",
+        "ServiceAccount a/* (ClusterRoleBinding view)",
+        "ServiceAccount a/ci (RoleBinding kube-system/edit)",
+    ]
 
 
 def test_namespaces_without_a_quota_are_named():
     quota = {"metadata": {"namespace": "a"}, "spec": {"hard": {"count/components.core.cs.sap.com": "9"}}}
-    assert "number of Components in b  —" in team_findings([*team_bindings("a"), *team_bindings("b"), quota])[-1]
+    assert "number of Components in b  —" in findings([team("a"), team("b")], quotas=[quota])[-1]
+
+
+@pytest.mark.parametrize(("name", "into", "level"), [("own", "edit", "warn"), ("admin", "", "warn"), ("own", "", "ok")])
+def test_it_is_a_warning_if_the_role_edit_has_the_cloud_account(name, into, level):
+    writer = role(name, "arubacloud.com", "vpcs")
+    writer["metadata"]["labels"] = {f"rbac.authorization.k8s.io/aggregate-to-{into}": "true"}
+    assert [item.level for item in describe_key_users(Rbac([writer]), "aruba-system")] == [level]

@@ -6,8 +6,8 @@ from hooks.cli.commands.install.restrictions import ValueChange, find_cloud_acco
 from hooks.cli.installation.operators import ARUBA, COMPONENT
 from tests.unit.cli.stored_cluster import StoredCluster
 
-OPEN = {"rbac": {"aggregateToEdit": True}}
-STRICT = {"rbac": {"aggregateToEdit": False}}
+WITH_ROLES = {"rbac": {"aggregate": True}}
+WITHOUT_ROLES = {"rbac": {"aggregate": False}}
 WITH_TEAM = {"options": {"defaultServiceAccount": "deployer"}, "rbac": {"namespaces": ["team"]}}
 
 
@@ -15,18 +15,20 @@ def upgrade(before, after):
     return ValueChange(before, after, is_planned=True, was_installed=True, has_crds=True)
 
 
-ADDED = upgrade(OPEN, STRICT)._replace(was_installed=False, has_crds=False)
+FROM_EDIT = upgrade(WITH_ROLES, WITH_ROLES)
+UNCHANGED = FROM_EDIT._replace(had_cloud_role=True)
+ADDED = FROM_EDIT._replace(was_installed=False, has_crds=False)
 
 
 @pytest.mark.parametrize(
     ("aruba", "restrict_to", "role", "is_bound"),
     [
-        pytest.param(upgrade(OPEN, STRICT), [], "admin", True, id="admin-loses-the-kinds"),
-        pytest.param(upgrade(OPEN, STRICT), [], "view", False, id="no-longer-admin"),
-        pytest.param(upgrade(OPEN, OPEN), ["team"], "admin", False, id="not-needed"),
-        pytest.param(upgrade(STRICT, STRICT), ["team"], "admin", False, id="binding-removed"),
-        pytest.param(upgrade(STRICT, STRICT), [], None, False, id="account-removed"),
-        pytest.param(upgrade(STRICT, STRICT), ["team"], None, True, id="account-created-again"),
+        pytest.param(FROM_EDIT, [], "admin", True, id="admin-loses-the-kinds"),
+        pytest.param(FROM_EDIT, [], "view", False, id="no-longer-admin"),
+        pytest.param(upgrade(WITHOUT_ROLES, WITHOUT_ROLES), ["team"], "admin", False, id="not-needed"),
+        pytest.param(UNCHANGED, ["team"], "admin", False, id="binding-removed"),
+        pytest.param(UNCHANGED, [], None, False, id="account-removed"),
+        pytest.param(UNCHANGED, ["team"], None, True, id="account-created-again"),
         pytest.param(ADDED, [], "admin", False, id="operator-added"),
         pytest.param(ADDED, ["team"], "admin", True, id="operator-added-for-the-team"),
     ],

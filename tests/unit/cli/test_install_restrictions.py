@@ -19,12 +19,10 @@ from hooks.cli.installation.releases.values import Choices, choose_values
 from hooks.cli.objects.object_client import CommandError
 from tests.support.manifests import cloud_object
 from tests.unit.cli.install_fakes import EXPORT, HELM_RELEASE, OWNED_BY_HELM, FakeHelm
-from tests.unit.cli.restriction_plans import Cluster, component, namespace, plan, refusal
+from tests.unit.cli.restriction_plans import ACCESS_POLICIES, Cluster, Releases, component, namespace, plan, refusal
 from tests.unit.cli.stored_cluster import CRD, StoredCluster
 
 STRICT = {"strict": True}
-ONE_KEY = {"config": {"auth": {"mode": "single"}}}
-VAULT = {"config": {"auth": {"mode": "multi"}}}
 ADMIN_BINDING = {"roleRef": {"name": "admin"}}
 
 
@@ -43,26 +41,10 @@ def test_strict_keeps_earlier_restrictions_and_yields_to_the_values_of_this_run(
 
 
 @pytest.mark.parametrize(
-    ("previous", "chosen", "policy"),
-    [
-        ({}, ONE_KEY, None),
-        ({}, VAULT, "namespace"),
-        (VAULT, {}, "namespace"),
-        (ONE_KEY, VAULT, "namespace"),
-        (VAULT, ONE_KEY, None),
-    ],
-)
-def test_strict_restricts_tenants_only_if_they_have_keys_of_their_own(previous, chosen, policy):
-    values = choose_values(ARUBA, previous, Choices(chosen, strict=True), installed=True)
-    assert values["settings"].get("tenant-policy") == policy
-
-
-@pytest.mark.parametrize(
     ("chart", "section", "key", "before", "after"),
     [
-        (ARUBA, "settings", "adoption-scope", "any", "namespace"),
-        (ARUBA, "settings", "adoption-scope", "none", "none"),
-        (COMPONENT, "options", "httpSources", ["any"], ["none"]),
+        (COMPONENT, "options", "artifactServers", ["none"], ["none"]),
+        (COMPONENT, "options", "crossNamespaceDependencies", True, False),
         (COMPONENT, "options", "defaultServiceAccount", "", "deployer"),
     ],
 )
@@ -79,16 +61,16 @@ async def test_a_damaged_record_of_restrictions_stops_the_reinstallation(text):
         await plan(Cluster({f"/customresourcedefinitions/{ARUBA.main_kind}": crd}), (ARUBA,))
 
 
-@pytest.mark.parametrize(("policy", "is_kept"), [("granted", True), ("any", False)])
-async def test_the_record_of_restrictions_is_removed_only_if_the_user_changes_one(policy, is_kept):
+@pytest.mark.parametrize("is_kept", [True, False])
+async def test_the_record_of_restrictions_is_removed_only_if_the_user_changes_one(is_kept):
     cluster = StoredCluster()
-    cluster.add(CRD, ARUBA.main_kind, {"annotations": {RESTRICTIONS: '{"settings": {"reference-policy": "granted"}}'}})
-    await forget_changed_restrictions(cluster.api, ARUBA, {"settings": {"reference-policy": policy}})
+    cluster.add(CRD, ARUBA.main_kind, {"annotations": {RESTRICTIONS: '{"settings": {"confirm-deletion": true}}'}})
+    await forget_changed_restrictions(cluster.api, ARUBA, {"settings": {"confirm-deletion": is_kept}})
     assert (RESTRICTIONS in cluster.get(CRD, ARUBA.main_kind)["metadata"]["annotations"]) == is_kept
 
 
-def test_the_strict_export_gives_the_cloud_kinds_only_to_the_listed_teams(capsys):
-    assert main([*EXPORT, "--strict", "--restrict-to", "blue"]) == 0
+def test_the_export_gives_the_cloud_kinds_only_to_the_listed_teams(capsys):
+    assert main([*EXPORT, "--restrict-to", "blue"]) == 0
     printed = capsys.readouterr()
     objects = {(item["kind"], item["metadata"]["name"]): item for item in yaml.safe_load_all(printed.out)}
     assert not [
@@ -96,7 +78,6 @@ def test_the_strict_export_gives_the_cloud_kinds_only_to_the_listed_teams(capsys
     ]
     assert objects["RoleBinding", "deployer-cloud"]["metadata"]["namespace"] == "blue"
     assert "everybody with the role edit in blue, as the ServiceAccount deployer (RoleBinding blue/" in printed.err
-    assert "without its consent" in printed.err
 
 
 @pytest.mark.parametrize(
@@ -133,57 +114,14 @@ async def test_a_kind_counts_as_writable_if_the_role_admin_has_it_or_the_same_ru
 
 
 async def test_a_dry_run_lists_all_objects_that_strict_would_stop():
-    shared = {"name": "shared", "namespace": "blue"}
-    cloud = [
-        *(cloud_object("VPC", f"vpc-{number}", {"projectReference": shared}, "green") for number in range(9)),
-        cloud_object("VPC", "invited", {"projectReference": shared}, "red"),
-        cloud_object("DBaaSDatabase", "shared", {}, "blue"),
-        cloud_object("DBaaSBackup", "copy", {"databaseReference": shared}, "red"),
-        cloud_object("Project", "old", {}, "green", resource_id="0" * 24),
-        cloud_object("VPC", "old", {"projectReference": {"name": "old"}}, "green", resource_id="1" * 24),
-        cloud_object("VPC", "guest", {"projectReference": shared}, "yellow"),
-    ]
     elsewhere = component("blog", spec={"sourceRef": {"fluxBucket": {"name": "files"}}})
     elsewhere["status"]["sourceRef"] = {"artifact": {"url": "http://flux.example:9090/bucket/blog/files/1.tgz"}}
-    objects = {"/namespaces": [namespace("blue", allow_references_from="red")], "/components": [elsewhere]}
-    text = await refusal(Cluster(objects, cloud), restrict_to=("blog",), **STRICT)
-    lines = [line.strip() for line in text.splitlines()]
-    assert {"- Because they refer to Namespace blue:", "VPC green/vpc-8", "DBaaSBackup red/copy"} <= set(lines)
-    assert {line.removeprefix("kubectl annotate ") for line in lines if line.startswith("kubectl")} == {
-        "namespace/blue --overwrite arubacloud.com/allow-references-from=red,green,yellow",
-        "dbaasdatabase.arubacloud.com/shared -n blue --overwrite arubacloud.com/allow-references-from=red",
-        f"namespace/green --overwrite arubacloud.com/allow-adoption-in={'0' * 24}",
-    }
+    cluster = Cluster({"/components": [elsewhere, *(component(f"team-{number}") for number in range(9))]})
+    text = await refusal(cluster, restrict_to=("blog",), **STRICT)
+    assert "Component team-8/web" in text
     assert "'component.options.artifactServers={http://flux.example:9090}'" in text
-    brief = await refusal(Cluster(objects, cloud), lists_all=False, restrict_to=("blog",), **STRICT)
-    assert "and 5 more, which --dry-run lists" in brief
-    assert "invited" not in text
-
-
-@pytest.mark.parametrize("listed", ["blog", "shop"])
-async def test_strict_accepts_a_source_in_another_namespace_only_if_it_is_shared(listed):
-    web = component(spec={"sourceRef": {"fluxGitRepository": {"name": "all", "namespace": "git"}}})
-    annotations = {"component-operator.cs.sap.com/allow-references-from": listed}
-    source = {"kind": "GitRepository", "metadata": {"name": "all", "namespace": "git", "annotations": annotations}}
-    group = {"versions": [{"groupVersion": "source.toolkit.fluxcd.io/v1"}]}
-    cluster = Cluster({"/components": [web], "/source.toolkit.fluxcd.io": group, "/gitrepositories/all": source})
-    if listed == "blog":
-        await plan(cluster, restrict_to=("blog",), **STRICT)
-    else:
-        text = await refusal(cluster, restrict_to=("blog",), **STRICT)
-        assert "kubectl annotate gitrepository.source.toolkit.fluxcd.io/all -n git --overwrite" in text
-        assert text.endswith("allow-references-from=shop,blog")
-
-
-class Releases:
-    def __init__(self, aruba, components):
-        self.values = {ARUBA: aruba, COMPONENT: components}
-
-    async def read(self, name, _namespace):
-        (chart,) = (chart for chart in self.values if chart.release == name)
-        if self.values[chart] is None:
-            return None
-        return HELM_RELEASE._replace(chart=chart.name, values={"hookAuth": {"mode": "none"}, **self.values[chart]})
+    brief = await refusal(cluster, lists_all=False, restrict_to=("blog",), **STRICT)
+    assert "and 4 more, which --dry-run lists" in brief
 
 
 KEY = {"config": {"existingSecret": "key"}}
@@ -196,9 +134,9 @@ TEAM_OBJECTS = {
 
 
 async def test_a_team_gets_the_cloud_role_once_and_only_if_it_is_still_the_administrator():
-    installer, values = await plan(Cluster(TEAM_OBJECTS), helm=Releases(KEY, TWO_TEAMS), **STRICT)
+    installer, values = await plan(Cluster(TEAM_OBJECTS), helm=Releases(KEY, TWO_TEAMS))
     assert installer._cloud_accounts == [("blog", "deployer")]
-    again = Releases(values[ARUBA], values[COMPONENT])
+    again = Releases(values[ARUBA], values[COMPONENT], ACCESS_POLICIES)
     installer, _ = await plan(Cluster(TEAM_OBJECTS), helm=again, restrict_to=("blog", "new"), **STRICT)
     assert installer._cloud_accounts == [("new", "deployer")]
 
@@ -209,15 +147,17 @@ async def test_a_new_aruba_operator_gives_the_cloud_role_only_to_the_named_teams
     assert installer._cloud_accounts == [(team, "deployer") for team in named]
 
 
-async def test_strict_names_the_binding_for_an_account_that_would_lose_the_cloud_kinds():
+async def test_an_upgrade_names_the_binding_for_an_account_that_would_lose_the_cloud_kinds():
     web = component("narrow", entry("arubacloud.com", "Project", "narrow"))
-    text = await refusal(Cluster({**TEAM_OBJECTS, "/components": [web]}), helm=Releases(KEY, TWO_TEAMS), **STRICT)
+    text = await refusal(Cluster({**TEAM_OBJECTS, "/components": [web]}), helm=Releases(KEY, TWO_TEAMS))
     assert "kubectl -n narrow create rolebinding deployer-cloud --clusterrole=" in text
+    bound_by_install = component("blog", entry("arubacloud.com", "Project"))
+    await plan(Cluster({**TEAM_OBJECTS, "/components": [bound_by_install]}), helm=Releases(KEY, TWO_TEAMS))
 
 
 @pytest.mark.parametrize("chart", [ARUBA, COMPONENT], ids=["aruba", "component"])
 async def test_every_strict_value_outlasts_helm_uninstall(chart):
-    _, first = await plan(Cluster(), (chart,), **STRICT)
+    _, first = await plan(Cluster(), (chart,), confirm_deletion=True, **STRICT)
     rendered = render_chart(chart, chart.release, chart.namespace, first[chart])
     (crd,) = (item for item in rendered if RESTRICTIONS in (item["metadata"].get("annotations") or {}))
     crd["metadata"]["annotations"] |= OWNED_BY_HELM["metadata"]["annotations"]
@@ -232,16 +172,6 @@ async def test_a_reinstallation_keeps_a_recorded_question_but_not_the_earlier_de
     cluster = Cluster({f"/customresourcedefinitions/{COMPONENT.main_kind}": {"metadata": metadata}})
     _, values = await plan(cluster, (COMPONENT,))
     assert values[COMPONENT].get("options", {}).get("prune") == expected
-
-
-async def test_without_a_record_a_sign_of_separated_cloud_objects_stops_the_reinstallation():
-    left = {f"/customresourcedefinitions/{ARUBA.main_kind}": OWNED_BY_HELM}
-    await plan(Cluster(left), (ARUBA,))
-    left["/namespaces"] = [namespace("blue", tenants="t-1")]
-    with pytest.raises(CommandError, match="To separate them again, add --strict"):
-        await plan(Cluster(left), (ARUBA,))
-    await plan(Cluster(left), (ARUBA,), **STRICT)
-    await plan(Cluster(left), (ARUBA,), values={"aruba": {"settings": {"reference-policy": "any"}}})
 
 
 async def test_a_reinstallation_keeps_the_groups_whose_crds_exist():

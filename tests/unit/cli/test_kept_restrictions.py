@@ -1,4 +1,4 @@
-"""No restriction is lost by accident: the strict chart separates tenants, and `doctor` names what a downgrade drops."""
+"""No restriction is lost by accident: `doctor` names what a downgrade drops."""
 
 import base64
 import gzip
@@ -31,56 +31,11 @@ from tests.unit.cli.installed import (
     InstalledCluster,
     api_error,
 )
-from tests.unit.cli.restriction_plans import Cluster, namespace, plan, refusal
+from tests.unit.cli.chart_lookups import render_against
 
 VAULT = vault(auth="kubernetes", role="aruba")
-STRICT, STRICT_COMPONENTS = (
-    yaml.safe_load((chart.folder / "values-strict.yaml").read_text()) for chart in (ARUBA, COMPONENT)
-)
-EARLIER_STRICT = {"settings": STRICT["settings"] | {"blocked-prune-policy": "confirm"}, "rbac": STRICT["rbac"]}
-COPIED_PROJECT = cloud_object("Project", "shop", {"tenant": "blue"}, "green")
-
-
-@pytest.mark.parametrize(
-    ("values", "policy"),
-    [
-        (merged(STRICT, VAULT), "namespace"),
-        (merged(STRICT, VAULT, nested("rbac.aggregateToEdit", True)), "namespace"),
-        (merged(EARLIER_STRICT, VAULT), "namespace"),
-        (merged(STRICT, VAULT, nested("settings.tenant-policy", "any")), "any"),
-        (merged(STRICT, VAULT, nested("config.separateTenants", False)), None),
-        (merged(STRICT, MINIMAL_VALUES), None),
-        (merged(VAULT, nested("settings.reference-policy", "granted")), None),
-    ],
-)
-def test_the_strict_values_with_vault_separate_the_tenants(values, policy):
-    objects = {(item["kind"], item["metadata"]["name"]): item for item in render_chart(ARUBA, "aruba", "ops", values)}
-    assert objects["ConfigMap", "aruba-cloud-operator-hooks"]["data"].get("tenant-policy") == policy
-    recorded = recorded_restrictions(objects["CustomResourceDefinition", ARUBA.main_kind])
-    assert recorded["settings"].get("tenant-policy") == policy
-
-
-async def test_an_upgrade_that_begins_to_separate_tenants_first_lists_the_objects_that_it_would_stop():
-    guest = cloud_object("VPC", "guest", {"projectReference": {"name": "shop", "namespace": "green"}}, "red")
-    objects = {ARUBA.main_kind: OWNED_BY_HELM, "/namespaces": [namespace("green", tenants="green")]}
-    cluster = Cluster(objects, [COPIED_PROJECT, guest])
-    release = HELM_RELEASE._replace(values=merged(EARLIER_STRICT, VAULT))
-    text = await refusal(cluster, (ARUBA,), helm=FakeHelm(release))
-    assert "Project green/shop" in text
-    assert "namespace/red --overwrite arubacloud.com/tenants=blue" in text
-    await plan(cluster, (ARUBA,), FakeHelm(release), nested("settings.tenant-policy", "any"))
-    separated = release._replace(objects=render_chart(ARUBA, "cloud", "ops", release.values))
-    await plan(cluster, (ARUBA,), FakeHelm(separated))  # a team's wrong object does not block later upgrades
-
-
-@pytest.mark.parametrize(("settings", "is_listed"), [({}, True), ({"tenant-policy": "any"}, False)])
-async def test_doctor_lists_the_objects_whose_namespace_lacks_their_tenant(settings, is_listed):
-    installation = InstalledCluster()
-    installation.paths[CONFIG]["data"] |= {"vault-enabled": "true"} | settings
-    installation.paths[f"{ARUBA_API}/projects"] = {"items": [COPIED_PROJECT]}
-    installation.paths["/api/v1/namespaces"] = {"items": [namespace("green", tenants="green")]}
-    text = "\n".join(map(str, await installation.run_doctor()))
-    assert ("Namespace green does not list their tenant: Project green/shop" in text) == is_listed
+STRICT_COMPONENTS = yaml.safe_load((COMPONENT.folder / "values-strict.yaml").read_text())
+NO_POLICIES = "warn the access policies"
 
 
 @pytest.fixture(scope="module")
@@ -119,30 +74,17 @@ async def going_back(cluster, chart, checkout):
 @pytest.mark.parametrize("has_release", [True, False])
 async def test_going_back_names_each_strict_value_that_the_older_chart_refuses(checkouts, has_release):
     older = checkouts[BEFORE_RELEASE_SECRETS]
-    cluster = installed(ARUBA, merged(STRICT, MINIMAL_VALUES), has_release=has_release)
-    assert await going_back(cluster, ARUBA, older) == {
-        "fail rbac.aggregateToEdit: false",
-        "fail settings.database-consent: true",
-    }
     cluster = installed(COMPONENT, merged(STRICT_COMPONENTS, IMAGE, HOOK_TOKEN), has_release=has_release)
     dropped = {text.partition(":")[0] for text in await going_back(cluster, COMPONENT, older)}
-    assert dropped == {"fail options.sharedSources", "fail options.artifactServers"}
+    assert dropped == {NO_POLICIES, "fail options.artifactServers"}
 
 
-@pytest.mark.parametrize(
-    ("values", "has_release", "expected"),
-    [
-        (merged(STRICT, MINIMAL_VALUES), True, "ok the older version keeps the restrictions of the Aruba operator"),
-        (merged(STRICT, VAULT), True, "fail settings.tenant-policy: namespace"),
-        (merged(EARLIER_STRICT, VAULT), False, "warn settings.tenant-policy: namespace"),
-        (merged(STRICT, VAULT, nested("settings.tenant-policy", "namespace")), True, "ok the older version keeps"),
-        (merged(VAULT, nested("settings.cloud-overrides", {"VPC": {}})), True, "fail settings.cloud-overrides"),
-    ],
-)
-async def test_going_back_to_the_first_strict_release(checkouts, values, has_release, expected):
-    cluster = installed(ARUBA, values, has_release=has_release)
-    [found] = await going_back(cluster, ARUBA, checkouts[BEFORE_SEPARATE_TENANTS])
-    assert found.startswith(expected)
+async def test_going_back_warns_only_if_the_older_chart_has_no_access_policies(checkouts):
+    cluster = installed(ARUBA, merged(VAULT, nested("settings.cloud-overrides", {"VPC": {}})))
+    older = checkouts[BEFORE_SEPARATE_TENANTS]
+    assert await going_back(cluster, ARUBA, older) == {NO_POLICIES, "fail settings.cloud-overrides"}
+    kept = "ok the older version keeps the restrictions of the Aruba operator"
+    assert await going_back(cluster, ARUBA, ARUBA.folder.parent.parent) == {kept}
 
 
 @pytest.mark.parametrize("has_release", [True, False])
@@ -151,7 +93,7 @@ async def test_going_back_names_the_confirmation_of_deletions(checkouts, has_rel
     cluster = installed(
         ARUBA, merged(MINIMAL_VALUES, nested("settings.confirm-deletion", True)), has_release=has_release
     )
-    assert await going_back(cluster, ARUBA, older) == {"fail settings.confirm-deletion: true"}
+    assert await going_back(cluster, ARUBA, older) == {NO_POLICIES, "fail settings.confirm-deletion: true"}
     assert recorded_restrictions(cluster.paths[f"{CRDS}/{ARUBA.main_kind}"])["settings"] == {"confirm-deletion": True}
     values = merged(IMAGE, HOOK_TOKEN, nested("options.prune", "confirm-deletion"))
     cluster = installed(COMPONENT, values, has_release=has_release)
@@ -159,13 +101,14 @@ async def test_going_back_names_the_confirmation_of_deletions(checkouts, has_rel
     items = [{"metadata": {"name": name, "namespace": "shop", "annotations": {PRUNE: name}}} for name in policies]
     cluster.paths[f"/apis/{API_VERSION}/components"] = {"items": items}
     assert await going_back(cluster, COMPONENT, older) == {
+        NO_POLICIES,
         "fail options.prune: confirm-deletion",
         "fail Component shop/confirm-deletion: the older version treats prune: confirm-deletion as confirm-data",
     }
 
 
 async def test_restrictions_that_cannot_be_read_are_not_reported_as_kept(checkouts, tmp_path):
-    cluster = installed(ARUBA, merged(STRICT, MINIMAL_VALUES), has_release=False)
+    cluster = installed(ARUBA, MINIMAL_VALUES, has_release=False)
     [found] = await going_back(cluster, ARUBA, tmp_path)
     assert found.startswith("warn the restrictions of the Aruba operator not checked: cannot read helm/")
     cluster.paths["/api/v1/namespaces/ops/configmaps/aruba-cloud-operator-hooks"] = api_error(403)
@@ -188,13 +131,6 @@ def test_an_upgrade_names_a_listed_namespace_that_was_deleted(tmp_path, listed, 
         "blue": {"metadata": {"name": "blue"}},
         "leaving": {"metadata": {"deletionTimestamp": "2026-01-01T00:00:00Z"}},
     }
-    # Helm's library cannot look objects up without a cluster, so the copy of the chart reads them from a value.
-    helpers = shutil.copytree(COMPONENT.folder, tmp_path / "chart") / "templates/_helpers.tpl"
-    text = re.sub(r'lookup "\S+" "\w+" "" (\S+)', r"get $.Values.global.live \1 | default dict", helpers.read_text())
-    helpers.write_text(text)
-    values = merged(
-        STRICT_COMPONENTS, IMAGE, HOOK_TOKEN, nested("rbac.namespaces", listed), nested("global.live", live)
-    )
-    expectation = pytest.raises(HelmError, match=message) if message else nullcontext()
-    with Chart.load(tmp_path / "chart") as chart, expectation:
-        chart.render(values, is_install=False, is_upgrade=True)
+    values = merged(STRICT_COMPONENTS, IMAGE, HOOK_TOKEN, nested("rbac.namespaces", listed))
+    with pytest.raises(HelmError, match=message) if message else nullcontext():
+        render_against(live, COMPONENT, values, tmp_path, is_install=False, is_upgrade=True)

@@ -93,11 +93,11 @@ async def test_a_restriction_holds_the_components_that_it_applies_to(option, bef
 
 
 async def test_going_back_warns_of_what_a_restriction_holds_and_fails_if_that_is_unknown():
-    cluster, values = StoredCluster(), {"settings": {"reference-policy": "granted"}, "nameOverride": "a"}
+    cluster, values = StoredCluster(), {"options": {"remoteClusters": False}, "nameOverride": "a"}
     older = {"additionalProperties": False}
-    cluster.add("VPC", "net", status=with_reason("ReferenceNotPermitted"))
-    (finding,) = await _check_held_objects(cluster.api, ARUBA, values, older)
-    assert str(finding) == "warn  without settings.reference-policy=granted, nothing holds back VPC default/net"
-    cluster.respond("/vpcs", 503)
-    (finding,) = await _check_held_objects(cluster.api, ARUBA, values, older)
-    assert str(finding).startswith("fail  cannot list the VPC objects")
+    cluster.add("Component", "app", spec={"kubeConfig": {"secretRef": {}}})
+    (finding,) = await _check_held_objects(cluster.api, COMPONENT, values, older)
+    assert str(finding) == "warn  without options.remoteClusters=false, nothing holds back Component default/app"
+    cluster.respond("/components", 503)
+    (finding,) = await _check_held_objects(cluster.api, COMPONENT, values, older)
+    assert str(finding).startswith("fail  cannot list the Components")

@@ -1,7 +1,7 @@
 """`doctor`: checks an installation and prints one line for each result, with a fix for each problem.
 
-It only reads. A missing permission causes a warning, not a failure. Each module checks one subject; start with
-`installation`, which has the checks that both operators share.
+It only reads, apart from dry runs. A missing permission causes a warning, not a failure. Each module checks one
+subject; start with `installation`, which has the checks that both operators share.
 """
 
 from __future__ import annotations

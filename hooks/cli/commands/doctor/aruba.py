@@ -4,7 +4,10 @@ from collections.abc import AsyncIterator
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
+from hooks.aruba.manifests.access import access_objects
+from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.names import operator_names
+from hooks.cli.commands.doctor.access_policies import ExpectedPolicies, PolicySetting, check_access_policies
 from hooks.cli.commands.doctor.aruba_objects import check_go_operator, check_objects
 from hooks.cli.commands.doctor.aruba_settings import check_aruba_settings
 from hooks.cli.commands.doctor.expected import ExpectedManifests
@@ -13,6 +16,7 @@ from hooks.cli.commands.doctor.kind_groups import check_kind_groups, find_enable
 from hooks.cli.connection.cluster import ARUBA_API, ApiClient
 from hooks.cli.inspection.finding import Finding, not_checked, skip
 from hooks.cli.inspection.permissions import permissions_in
+from hooks.cli.inspection.settings_sources import SettingsSources
 from hooks.cli.installation.operators import ARUBA
 from hooks.cli.installation.setup import InstallMethod
 from hooks.common.http import AsyncClient
@@ -46,13 +50,19 @@ async def check_operator(cluster: ApiClient, http: AsyncClient, namespace: str =
         yield finding
     async for finding in check_kind_groups(cluster, all_kinds, catalog.groups, operator):
         yield finding
-    if operator.setup.method is InstallMethod.LOCAL and operator.workload is None:
-        yield skip("settings not checked: local mode uses its own settings")
+    setup = operator.setup
+    sources = None
+    if setup.method is InstallMethod.LOCAL and operator.workload is None:
+        findings = [skip("settings not checked: local mode uses its own settings")]
     elif isinstance(operator.workloads, KubeFailure):
-        yield not_checked("settings", operator.workloads)
+        findings = [not_checked("settings", operator.workloads)]
     else:
-        for finding in await check_aruba_settings(cluster, http, operator.namespace, operator.setup, operator.peers):
-            yield finding
+        sources, findings = await check_aruba_settings(
+            cluster, http, operator.namespace, setup, operator.peers
+        )
+    findings += await check_access_policies(cluster, _expected_policies(sources), setup)
+    for finding in findings:
+        yield finding
     objects = await check_objects(cluster, catalog)
     go_findings = check_go_operator(operator.workloads, objects.with_go_finalizer, operator.controllers.base_urls)
     for finding in (
@@ -61,3 +71,12 @@ async def check_operator(cluster: ApiClient, http: AsyncClient, namespace: str =
         *operator.check_rate_limits(objects.counts),
     ):
         yield finding
+
+
+def _expected_policies(sources: SettingsSources | None) -> ExpectedPolicies:
+    has_vault = sources is not None and sources.value("vault-enabled") == "true"
+    is_known = sources is not None and "adoption-policy" not in sources.unreadable
+    adoption = (sources.value("adoption-policy") or "never") if sources and is_known else None
+    settings = [PolicySetting("defaultAdoption", "settings.adoption-policy", adoption)]
+    probe = {"apiVersion": API_VERSION, "kind": "Project", "spec": {}}
+    return ExpectedPolicies(access_objects(has_tenants=has_vault), settings, probe)

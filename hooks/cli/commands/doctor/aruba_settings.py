@@ -21,14 +21,17 @@ _DEFAULTS = Settings()
 
 async def check_aruba_settings(
     cluster: ApiClient, http: AsyncClient, namespace: str, setup: OperatorSetup, peers: Mapping[str, str]
-) -> list[Finding]:
-    """Reports missing and invalid keys, and unreachable addresses. `peers` are the operator's connection states."""
+) -> tuple[SettingsSources | None, list[Finding]]:
+    """Returns the settings if they are known, and reports missing and invalid keys, and unreachable addresses.
+
+    `peers` are the operator's connection states.
+    """
     restore = setup.reinstall("To restore it")
     sources, findings = await read_sources(cluster, namespace, setup.workload, restore_config_map=restore)
     if sources is None or sources.unread_config_maps:  # the defaults would not be the operator's settings
-        return findings
+        return None, findings
     findings += [*_check_keys(sources, setup), *await _check_addresses(http, sources, peers)]
-    return [*findings, *await check_key_users(cluster, namespace)]
+    return sources, [*findings, *await check_key_users(cluster, namespace)]
 
 
 def _check_keys(sources: SettingsSources, setup: OperatorSetup) -> Iterator[Finding]:

@@ -3,6 +3,7 @@
 from base64 import b64decode
 from collections.abc import AsyncIterator, Iterator
 
+from hooks.cli.commands.doctor.access_policies import ExpectedPolicies, PolicySetting, check_access_policies
 from hooks.cli.commands.doctor.component_objects import check_components, check_sap_operator
 from hooks.cli.commands.doctor.expected import ExpectedManifests
 from hooks.cli.commands.doctor.installation import InstalledOperator, check_installation
@@ -21,6 +22,7 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.manifests import crds as current_crds
+from hooks.component.manifests.access import access_objects
 from hooks.component.manifests.rbac import metacontroller_watch_rbac, narrow_rules
 from hooks.component.model.names import API_VERSION, OBJECT_NAME
 from hooks.component.names import KEY_SECRET, operator_names
@@ -50,6 +52,7 @@ async def check_operator(cluster: ApiClient, http: AsyncClient, namespace: str =
         listed = await cluster.list_items(f"/apis/{API_VERSION}/components", slim=True)
     items = listed if isinstance(listed, list) else []
     findings += await _check_own_permissions(cluster, installed, settings)
+    findings += await check_access_policies(cluster, _expected_policies(loaded), installed.setup)
     if installed.account:
         findings += await check_flux_access(cluster, installed.workloads, installed.workload)
         findings += await _check_impersonation(
@@ -72,6 +75,17 @@ async def check_operator(cluster: ApiClient, http: AsyncClient, namespace: str =
         findings += installed.explain_progress(check_components(items, cluster.now()))
     for finding in (*findings, *installed.check_rate_limits({"Component": len(items)})):
         yield finding
+
+
+def _expected_policies(settings: Settings | None) -> ExpectedPolicies:
+    account = settings.default_service_account if settings else None
+    urls = (settings.http_sources or ("none",)) if settings else None
+    repeated = [
+        PolicySetting("defaultAccount", "options.defaultServiceAccount", account),
+        PolicySetting("httpSources", "options.httpSources", urls),
+    ]
+    probe = {"apiVersion": API_VERSION, "kind": "Component", "spec": {"sourceRef": {"blueprint": {"name": "probe"}}}}
+    return ExpectedPolicies(access_objects(), repeated, probe)
 
 
 async def _check_own_permissions(cluster: ApiClient, installed: InstalledOperator, settings: Settings) -> list[Finding]:
