@@ -1,4 +1,4 @@
-"""Follows the advice with which Components keep working in a strict installation."""
+"""Follows the advice with which Components keep working after the upgrade to the access policies."""
 
 from __future__ import annotations
 
@@ -8,24 +8,23 @@ from contextlib import asynccontextmanager
 import pytest
 from hooks.cli.commands.install.stopped_cloud_access import find_components_without_cloud_role
 
+from hooks.cli.commands.install.consents.former import FormerState
+from hooks.cli.commands.install.consents.lost_rights import find_components_without_cloud_role
 from hooks.cli.commands.install.remedies import BIND_CLOUD_ROLE
 from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.inspection.rbac import Rbac, read_rbac
 from hooks.common.advice import Message, Tool
 from tests.advice.harness import Case, follow, parameters
 from tests.advice.scripted import ScriptedProblem
 from tests.advice.shell import run_line
 from tests.component.clusters.teams import two_teams
+from tests.unit.cli.restriction_plans import role
 
-WITH_PROJECT = {"status": {"inventory": [{"group": "arubacloud.com", "kind": "Project", "namespace": "team-a"}]}}
-
-
-class ClusterWithCloudObjects(ApiClient):
-    """Has a Component that has applied a Project in team-a. No Aruba operator is needed for that."""
-
-    async def list_items(self, path, *arguments, **options):
-        if path.endswith("/components"):
-            return [{"metadata": {"name": "app", "namespace": "default"}} | WITH_PROJECT]
-        return await super().list_items(path, *arguments, **options)
+WITH_PROJECT = {
+    "metadata": {"name": "app", "namespace": "default"},
+    "status": {"inventory": [{"group": "arubacloud.com", "kind": "Project", "namespace": "team-a"}]},
+}
+CLOUD_ROLE = role("aruba-cloud-operator-edit", "arubacloud.com", "projects")
 
 
 @asynccontextmanager
@@ -34,7 +33,9 @@ async def account_without_cloud_role(_tool: Tool) -> AsyncIterator[ScriptedProbl
         client = cluster.user().client
 
         async def message() -> Message:
-            found = await find_components_without_cloud_role(ClusterWithCloudObjects(client, cluster.clock), "ci", ())
+            live = await read_rbac(ApiClient(client, cluster.clock))
+            former = FormerState(edit_has_cloud=True, components=[WITH_PROJECT])
+            found = find_components_without_cloud_role(former, Rbac([CLOUD_ROLE, *live.objects]), "ci")
             return Message.join(Message(item.cause, (item.step,)) for item in found)
 
         yield ScriptedProblem(message, lambda line: run_line(line, client))

@@ -1,5 +1,7 @@
 from __future__ import annotations
 
+from datetime import UTC, datetime
+
 from hooks.cli.installation.operators import ARUBA  # the Helm charts of the two operators
 from hooks.cli.installation.releases.helm import Release
 
@@ -26,8 +28,11 @@ class FakeCluster:
     async def get(self, path):
         return next((item for end, item in self.objects.items() if path.endswith(end)), None)
 
-    async def list_items(self, path, selector="", slim=False):
+    async def list_items(self, path, selector="", headers=None, slim=False):
         return await self.get(path)
+
+    def now(self):
+        return datetime.now(UTC)
 
     async def post(self, path, review):
         return {"status": {"allowed": review["spec"].get("user") in self.allowed}}

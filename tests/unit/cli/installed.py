@@ -8,10 +8,11 @@ from collections.abc import Callable
 from functools import cache
 from typing import Any
 
-from hooks.aruba.kinds import discover
-from hooks.aruba.manifests import crds
 from hooks.aruba.manifests.access import access_objects
 from hooks.manifests.access import probe_message
+
+from hooks.aruba.kinds import discover
+from hooks.aruba.manifests import crds
 from hooks.aruba.names import operator_names
 from hooks.cli.commands.doctor.aruba import check_operator
 from hooks.cli.connection.cluster import ApiClient

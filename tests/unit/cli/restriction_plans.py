@@ -8,7 +8,10 @@ from hooks.cli.installation.operators import ARUBA, COMPONENT
 from hooks.cli.installation.releases.values import Choices
 from tests.unit.cli.install_fakes import HELM_RELEASE, NO_WORKLOADS, FakeCluster, FakeHelm
 
-ACCESS_POLICIES = [{"kind": "ValidatingAdmissionPolicy", "metadata": {"name": f"access.{group}"}} for group in ("arubacloud.com", "core.cs.sap.com")]
+ACCESS_POLICIES = [
+    {"kind": "ValidatingAdmissionPolicy", "metadata": {"name": f"access.{group}"}}
+    for group in ("arubacloud.com", "core.cs.sap.com")
+]
 
 
 class Cluster(FakeCluster):

@@ -6,6 +6,7 @@ import re
 from datetime import timedelta
 
 import pytest
+from hooks.component.manifests.access import access_objects
 
 from hooks.__main__ import main
 from hooks.cli.commands.doctor import find_installed_operators
@@ -18,7 +19,6 @@ from hooks.cli.installation.setup import OperatorSetup
 from hooks.cli.installation.workloads import Workload
 from hooks.common.times import parse_time
 from hooks.component.manifests import crds
-from hooks.component.manifests.access import access_objects
 from hooks.component.model.names import API_VERSION, SAP_OPERATOR_NAME
 from hooks.component.names import ACCOUNT, FLUX_API_VERSION, KEY_SECRET, NAMESPACE, operator_names
 from hooks.manifests import all_controllers, composite_controllers

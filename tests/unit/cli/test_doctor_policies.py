@@ -1,10 +1,10 @@
 """`doctor`, and so `install`, fails unless each access policy is complete and takes effect."""
 
 import pytest
+from hooks.component.manifests.access import access_objects
 
 from hooks.cli.commands.doctor.component import check_operator
 from hooks.cli.inspection.finding import Level
-from hooks.component.manifests.access import access_objects
 from tests.unit.cli.installed import (
     ARUBA_API,
     CONFIG,

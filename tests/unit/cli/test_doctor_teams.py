@@ -71,7 +71,9 @@ def test_administrators_and_controllers_may_edit_the_inputs(user, is_named):
 
 def test_the_summary_has_the_namespaces_that_are_allowed():
     key = binding("component-system", "hooks-key", "system:serviceaccount:component-system:hooks")
-    assert "they run only in a, b, by default as the ServiceAccount deployer" in findings([key, team("a"), team("b")])[0]
+    assert (
+        "they run only in a, b, by default as the ServiceAccount deployer" in findings([key, team("a"), team("b")])[0]
+    )
     assert "they run in any Namespace" in findings([key])[0]
 
 

@@ -83,6 +83,7 @@ def using(field):
 
 
 GUEST = stored("VPC", "held", {"projectReference": IN_BLUE})
+OTHER_TENANT = stored("VPC", "held", {"projectReference": IN_BLUE, "tenant": "t-1"})
 DATABASE_GUEST = stored("DBaaSBackup", "held", {"databaseReference": IN_BLUE})
 INVITES = namespace("blue", allow_references_from="red, green")
 MAY_ADOPT = namespace("green", allow_adoption_in=PROJECT_ID.upper())
@@ -110,13 +111,13 @@ async def test_an_object_without_a_status_stops_the_upgrade_until_it_has_its_con
     ("values", "item", "cause"),
     [
         *(({}, reporting(reason), f"they report {reason}") for reason in REASONS),
-        ({"settings": {"reference-policy": "same-tenant"}}, GUEST | {"spec": GUEST["spec"] | {"tenant": "t-1"}}, "another tenant"),
+        ({"settings": {"reference-policy": "same-tenant"}}, OTHER_TENANT, "another tenant"),
         ({"settings": {"adoption-scope": "none"}}, stored("VPC", "held", OWN, resource_id="c"), "may not adopt"),
         ({"settings": {"database-consent": True}}, DATABASE_GUEST, "DBaaSDatabase blue/shared does not allow"),
         ({"settings": {"tenant-policy": "namespace"}}, reporting("", resource_tenant="t-3"), "the tenant t-3"),
         (merged(VAULT, nested("config.separateTenants", True)), reporting(""), "the tenant t-2"),
     ],
-)  # fmt: skip
+)
 async def test_each_former_restriction_stops_the_upgrade_despite_other_consents(values, item, cause):
     green = namespace("green", allow_adoption_in="*", tenants="t-1")
     cluster = cluster_with(item, namespaces=[INVITES, green])
@@ -155,7 +156,9 @@ async def test_the_restrictions_in_the_users_own_config_map_count(capsys):
         await plan(cluster_with(**paths | {"configmaps/own": KubeFailure("timeout")}), (ARUBA,), helm)
 
 
-@pytest.mark.parametrize(("record", "is_checked"), [({"settings": GRANTED}, True), ({"settings": {}}, False), (None, True)])
+@pytest.mark.parametrize(
+    ("record", "is_checked"), [({"settings": GRANTED}, True), ({"settings": {}}, False), (None, True)]
+)
 async def test_a_reinstallation_is_checked_unless_the_record_is_of_this_version(record, is_checked):
     annotations = OWNED_BY_HELM["metadata"]["annotations"] | ({RESTRICTIONS: json.dumps(record)} if record else {})
     crd = {f"customresourcedefinitions/{ARUBA.main_kind}": {"metadata": {"annotations": annotations}}}
@@ -207,7 +210,9 @@ def test_the_chart_stops_for_a_reported_restriction_until_it_has_installed_the_p
     render_against(live | {"access.arubacloud.com": ACCESS_POLICIES[0]}, ARUBA, MINIMAL_VALUES, tmp_path, **options)
 
 
-@pytest.mark.parametrize(("chart", "path", "restricting", "unrestricted"), RESTRICTING, ids=[row[1] for row in RESTRICTING])
+@pytest.mark.parametrize(
+    ("chart", "path", "restricting", "unrestricted"), RESTRICTING, ids=[row[1] for row in RESTRICTING]
+)
 async def test_a_removed_value_that_restricts_is_refused_by_the_chart_and_dropped_by_install(
     chart, path, restricting, unrestricted, capsys
 ):
@@ -252,7 +257,10 @@ async def printed_objects(capsys, cluster, aruba, components=None):
     for item in yaml.safe_load_all(text[text.index("---\n") : text.index("\n...\n")]) if "---" in text else ():
         key = f"{item['metadata']['namespace']}/{item.get('roleRef', item['metadata'])['name']}"
         found.setdefault(key, []).extend(subject["name"] for subject in item.get("subjects", ()))
-        found[key] += (f"{rule['verbs'][0]} {rule['resources'][0]} {','.join(rule['resourceNames'])}" for rule in item.get("rules", ()))
+        found[key] += (
+            f"{rule['verbs'][0]} {rule['resources'][0]} {','.join(rule['resourceNames'])}"
+            for rule in item.get("rules", ())
+        )
     return found, text
 
 
@@ -261,7 +269,9 @@ async def test_each_consent_becomes_a_binding_for_those_who_write_in_its_namespa
     green = namespace("green", allow_adoption_in=PROJECT_ID, tenants="t-1,t-3")
     cluster = with_source("blog", namespaces=[INVITES, green], rbac=WRITERS)
     cluster.cloud.append(database)
-    found, text = await printed_objects(capsys, cluster, merged(VAULT, nested("settings.database-consent", True)), SHARING)
+    found, text = await printed_objects(
+        capsys, cluster, merged(VAULT, nested("settings.database-consent", True)), SHARING
+    )
     assert found == {
         "blue/aruba-cloud-operator-use": ["red", "gina"],
         "blue/use-dbaasdatabase-shared": ["use dbaasdatabases shared", "gina"],
@@ -283,7 +293,9 @@ async def test_a_consent_that_had_no_effect_is_not_replaced(capsys):
 
 
 async def test_a_database_that_needed_no_consent_of_its_own_is_shared_with_those_who_use_it(capsys):
-    cluster = cluster_with(stored("DBaaSDatabase", "shared", {}, "blue"), DATABASE_GUEST, namespaces=[INVITES], rbac=WRITERS)
+    cluster = cluster_with(
+        stored("DBaaSDatabase", "shared", {}, "blue"), DATABASE_GUEST, namespaces=[INVITES], rbac=WRITERS
+    )
     found, _ = await printed_objects(capsys, cluster, KEY)
     assert found["blue/use-dbaasdatabase-shared"] == ["use dbaasdatabases shared", "gina"]
 

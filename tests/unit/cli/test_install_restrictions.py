@@ -17,7 +17,6 @@ from hooks.cli.installation.releases.helm import render_chart
 from hooks.cli.installation.releases.installations import forget_changed_restrictions
 from hooks.cli.installation.releases.values import Choices, choose_values
 from hooks.cli.objects.object_client import CommandError
-from tests.support.manifests import cloud_object
 from tests.unit.cli.install_fakes import EXPORT, HELM_RELEASE, OWNED_BY_HELM, FakeHelm
 from tests.unit.cli.restriction_plans import ACCESS_POLICIES, Cluster, Releases, component, namespace, plan, refusal
 from tests.unit.cli.stored_cluster import CRD, StoredCluster

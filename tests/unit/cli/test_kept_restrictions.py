@@ -3,13 +3,11 @@
 import base64
 import gzip
 import json
-import re
-import shutil
 from contextlib import nullcontext
 
 import pytest
 import yaml
-from helm_python import Chart, HelmError
+from helm_python import HelmError
 
 from hooks.cli.commands.doctor.downgrade_values import check_dropped_values
 from hooks.cli.connection.cluster import ApiClient
@@ -18,20 +16,11 @@ from hooks.cli.installation.recorded_restrictions import RESTRICTIONS, recorded_
 from hooks.cli.installation.releases.helm import render_chart
 from hooks.component.model.names import API_VERSION, PRUNE
 from tests.manifests.chart.rendering import HOOK_TOKEN, IMAGE, MINIMAL_VALUES, merged, nested, vault
-from tests.support.manifests import cloud_object
 from tests.support.releases import BEFORE_RELEASE_SECRETS, BEFORE_SEPARATE_TENANTS, extract_release
 from tests.support.time import LoopClock
-from tests.unit.cli.install_fakes import HELM_RELEASE, OWNED_BY_HELM, FakeHelm
-from tests.unit.cli.installed import (
-    ARUBA_API,
-    COMPOSITE_CONTROLLERS,
-    CONFIG,
-    CRDS,
-    DEPLOYMENTS,
-    InstalledCluster,
-    api_error,
-)
 from tests.unit.cli.chart_lookups import render_against
+from tests.unit.cli.install_fakes import OWNED_BY_HELM
+from tests.unit.cli.installed import COMPOSITE_CONTROLLERS, CRDS, DEPLOYMENTS, InstalledCluster, api_error
 
 VAULT = vault(auth="kubernetes", role="aruba")
 STRICT_COMPONENTS = yaml.safe_load((COMPONENT.folder / "values-strict.yaml").read_text())

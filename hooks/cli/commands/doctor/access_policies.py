@@ -73,9 +73,9 @@ async def _check_definition(
 
 def _compare(spec: Raw, expected: Raw, own_variables: set[str]) -> Iterator[str]:
     """Yields the fields that differ, apart from the API server's defaults and the variables of settings."""
-    yield from (
-        name for name in ("failurePolicy", "matchConditions", "validations") if spec.get(name) != expected[name]
-    )
+    for field in ("failurePolicy", "matchConditions", "validations"):
+        if spec.get(field) != expected[field]:
+            yield field
     if _fixed_variables(spec, own_variables) != _fixed_variables(expected, own_variables):
         yield "variables"
     constraints = spec["matchConstraints"]

@@ -57,9 +57,7 @@ async def check_operator(cluster: ApiClient, http: AsyncClient, namespace: str =
     elif isinstance(operator.workloads, KubeFailure):
         findings = [not_checked("settings", operator.workloads)]
     else:
-        sources, findings = await check_aruba_settings(
-            cluster, http, operator.namespace, setup, operator.peers
-        )
+        sources, findings = await check_aruba_settings(cluster, http, operator.namespace, setup, operator.peers)
     findings += await check_access_policies(cluster, _expected_policies(sources), setup)
     for finding in findings:
         yield finding
