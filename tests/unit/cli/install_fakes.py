@@ -32,7 +32,7 @@ class FakeCluster:
         return await self.get(path)
 
     def now(self):
-        return datetime.now(UTC)
+        return datetime(2026, 1, 1, tzinfo=UTC)
 
     async def post(self, path, review):
         return {"status": {"allowed": review["spec"].get("user") in self.allowed}}
