@@ -53,6 +53,8 @@ RECONCILE_ELSEWHERE = "aruba-hooks reconcile component/shop -n blog --timeout 2m
 GET_APPLICATION_UIDS = (
     "kubectl get cm/shop crd/components.core.cs.sap.com --ignore-not-found -o jsonpath='{..metadata.uid} '"
 )
+POLICY_BINDING = "validatingadmissionpolicybinding access.core.cs.sap.com"
+ONLY_WARN = f"kubectl patch {POLICY_BINDING} --type=merge -p 'spec: {{validationActions: [Warn]}}'"
 GET_KEPT_VALUE = "helm get values component-operator -n ops 2>&1 | grep -o 'revisionHistoryLimit: 7' || true"
 
 
@@ -234,12 +236,11 @@ SEQUENCES = {  # each row: the advice to follow, a title, and the arguments of `
         finding(remedies.DESCRIBE_PODS, "image", *NO_IMAGE, shows="ImagePull", repair=f"{INSTALL} --force-conflicts"),
         finding(remedies.RESTART, "token", ROTATE_TOKEN, "no status for"),  # restarts Metacontroller
         finding(remedies.READ_LOG, "token", ROTATE_TOKEN, "no status for", shows='"serving"', repair=RESTART),
-        finding(doctor.RESTRICT, "unrestricted Components", "", "are not restricted"),  # advises `install` with limits
-        finding(doctor.ADD_QUOTA, "no quota", "", "no quota limits"),
+        finding(doctor.ADD_QUOTA, "no quota", f"{INSTALL} --restrict-to default", "no quota limits"),
         finding(remedies.RUN_INSTALL, "unserved group", UNSERVED_GROUP, "does not serve it", flags="--operator aruba"),
         refusal(ALLOW_NAMESPACE, "other Namespace", DEPLOY_ELSEWHERE, EXPLAIN_ELSEWHERE, RECONCILE_ELSEWHERE),
-        finding(doctor.TRY_STRICT, "default", "", "Everybody who has the role edit", flags="--operator aruba",
-                shows="rbac.aggregateToEdit: false", repair="aruba-hooks install --strict"),
+        finding(remedies.RUN_INSTALL, "policy", f"kubectl delete {POLICY_BINDING}", "policy .* is missing"),
+        finding(remedies.RUN_INSTALL, "policy that warns", ONLY_WARN, "differs from that of this version"),
     ],
 }  # fmt: skip
 CASES = [case for sequence in SEQUENCES.values() for case in sequence]

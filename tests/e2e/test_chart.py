@@ -33,7 +33,6 @@ COLLECTION_PATHS = {
     "ValidatingAdmissionPolicyBinding": f"{ADMISSION}/validatingadmissionpolicybindings",
 }
 WITHOUT_CRD = {"CompositeController", "ServiceMonitor"}  # kinds that this cluster does not serve
-TENANTS_ANNOTATION = "arubacloud.com/tenants"
 REFUSED_DELETIONS = [
     ({"arubacloud.com/deletion-protection": "true"}, {}, "mine is protected by the annotation"),
     ({"arubacloud.com/used-by": "CloudServer shop/web1"}, {}, "mine is in use by CloudServer shop/web1"),
@@ -52,7 +51,6 @@ async def test_all_objects_are_accepted_and_the_policies_are_enforced(cluster: C
             for item in items:
                 if item["kind"] == "ValidatingAdmissionPolicy":
                     await _assert_well_typed(kube, item["metadata"]["name"])
-            await _check_tenant_policy(kube)
             await _check_deletion_policies(kube)
         finally:
             for item in items:
@@ -92,23 +90,11 @@ async def _assert_well_typed(kube: AsyncClient, name: str) -> None:
     assert status.get("typeChecking", {}).get("expressionWarnings", []) == []
 
 
-async def _check_tenant_policy(kube: AsyncClient) -> None:
-    """Checks that the API server refuses an object whose tenant is not in the annotation of its Namespace."""
-    namespace = bare_object("Namespace", "team-blue")
-    namespace["metadata"]["annotations"] = {TENANTS_ANNOTATION: "t-100"}
-    await apply(kube, COLLECTION_PATHS["Namespace"], namespace)
-    url = f"{API}/namespaces/team-blue/projects"
-    other = cloud_object("Project", "other", {"tenant": "t-200"}, "team-blue")
-
-    response = await _until_refused(kube, "POST", url, other)
-    assert response.status_code in (403, 422), response.text
-    assert "t-200" in response.json()["message"]
-    response = await kube.post(url, json=cloud_object("Project", "mine", {"tenant": "t-100"}, "team-blue"))
-    assert response.status_code == 201, response.text
-
-
 async def _check_deletion_policies(kube: AsyncClient) -> None:
-    """Checks that each policy refuses only its own case, with the Project that `_check_tenant_policy` created."""
+    """Checks that each policy refuses only its own case."""
+    await apply(kube, COLLECTION_PATHS["Namespace"], bare_object("Namespace", "team-blue"))
+    project = cloud_object("Project", "mine", {}, "team-blue")
+    (await kube.post(f"{API}/namespaces/team-blue/projects", json=project)).raise_for_status()
     url = f"{API}/namespaces/team-blue/projects/mine"
     for changes, options, message in REFUSED_DELETIONS:
         await merge_patch(kube, url, {"metadata": {"annotations": changes}})

@@ -84,9 +84,7 @@ async def assert_teams_are_separated(env: InstallEnvironment) -> None:
     """Components in the Namespace `shop` use each feature that could reach beyond it, and each is refused."""
     own, other = {"sourceRef": {"blueprint": {"name": "own"}}}, {"name": "shop", "namespace": "default"}
     attempts = {
-        "cross-namespace-sources": {"sourceRef": {"blueprint": other}},
         "cross-namespace-dependencies": {**own, "dependencies": [other]},
-        "http-sources": {"sourceRef": {"httpRepository": {"url": f"{env.cloud}/artifact.tgz"}}},
         "remote-clusters": {**own, "kubeConfig": {"secretRef": {"name": "own"}}},
     }
     objects = [blueprint("own", config_map("a")), *(component(name, **spec) for name, spec in attempts.items())]
@@ -112,10 +110,9 @@ async def assert_an_editor_reaches_no_other_team(env: InstallEnvironment) -> Non
     for user in ("editor", "system:serviceaccount:shop:deployer"):
         for action in ("get vpcs", "get components", "get secrets", "annotate namespace shop a=b"):
             assert "Forbidden" in await env.sh(f"kubectl -n default {action} --as={user}", fails=True)
-    await env.sh("kubectl apply -f guest.yaml --as=system:serviceaccount:shop:deployer")
-    for kind, reason in (("vpc", "ReferenceNotPermitted"), ("project", "AdoptionNotAllowed")):
-        await env.until_prints(f"kubectl -n shop get {kind} guest -o jsonpath={{.status.conditions}}", reason)
-    await env.sh("kubectl delete -f guest.yaml --timeout=90s")
+    refusal = await env.sh("kubectl apply -f guest.yaml --as=system:serviceaccount:shop:deployer", fails=True)
+    assert "may not use projects/first" in refusal
+    assert "may not adopt" in refusal
     assert await env.cloud_writes() == writes
 
 
@@ -131,6 +128,7 @@ async def test_install_can_be_repeated_and_a_reinstallation_keeps_everything(tmp
         databases = "--databases-in shop --databases-in default"  # lets the operator read Secrets there
         output = await env.sh(f"{command.text} {databases} --values settings.yaml {API_KEY_FLAGS}")
         check_output(command, output)  # the output has each line that the guide shows
+        await env.sh("aruba-hooks install --strict --confirm-deletion --restrict-to default --restrict-to shop")
         assert "aruba-local-secret" not in output + await env.sh("helm get all aruba -n aruba-system")  # the API key
         await env.sh(f"kubectl apply -f objects.yaml && {WAIT_UNTIL_READY}")
         can_create_roles = "kubectl auth can-i create clusterroles --as=system:serviceaccount:"
@@ -144,7 +142,7 @@ async def test_install_can_be_repeated_and_a_reinstallation_keeps_everything(tmp
         assert advice in refusal
         repaired = await env.sh("aruba-hooks install --operator component --restrict-to shop")
         assert "Replacing the RoleBinding default/component-operator-hooks-components" in repaired
-        assert "run only in default, shop, by default as the ServiceAccount deployer, which has the roles" in repaired
+        assert "run only in default, shop, by default as the ServiceAccount deployer" in repaired
 
         pods, stored, writes = await env.sh(GET_POD_UIDS), await secrets(env), await env.cloud_writes()
         again = await env.sh("ARUBA_CLIENT_ID=another ARUBA_CLIENT_SECRET=example aruba-hooks install")
@@ -181,7 +179,9 @@ async def test_no_reinstallation_lifts_a_restriction_unasked(tmp_path: Path) -> 
     async with install_environment(tmp_path) as env:
         write_settings_file(env)
         install = f"aruba-hooks install --registry registry.example --values settings.yaml {API_KEY_FLAGS}"
-        await env.sh(f"{install} --strict --restrict-to blue --restrict-to green --databases-in blue")
+        await env.sh(
+            f"{install} --strict --confirm-deletion --restrict-to blue --restrict-to green --databases-in blue"
+        )
         await env.sh("kubectl -n green delete rolebinding deployer-cloud")
         await env.sh("aruba-hooks install --strict --restrict-to red")
         releases = {"component-operator": "component-system", "aruba": "aruba-system"}
@@ -191,10 +191,11 @@ async def test_no_reinstallation_lifts_a_restriction_unasked(tmp_path: Path) -> 
         plain = "--dry-run=server --set image.repository=a,hookAuth.mode=none,metacontroller.enabled=true"
         aruba = f"helm install aruba helm/aruba-cloud-operator -n aruba-system {plain},config.existingSecret=key"
         components = f"helm install component-operator helm/component-operator -n component-system {plain}"
-        for command, value in ((aruba, "aggregateToEdit=false"), (components, 'namespaces=["blue","green","red"]')):
+        recorded = {aruba: "settings.confirm-deletion=true", components: 'rbac.namespaces=["blue","green","red"]'}
+        for command, value in recorded.items():
             refusal = await env.sh(command, fails=True)
             keep, drop = (line for line in refusal.splitlines() if line.startswith("  "))
-            assert f"--set-json 'rbac.{value}'" in keep
+            assert f"--set-json '{value}'" in keep
             await env.sh(f"{command} {keep}")
 
         await env.sh(f"{install} --strict --set component.options.remoteClusters=true")  # lifts only this restriction
@@ -220,15 +221,20 @@ async def test_install_upgrades_the_charts_of_an_earlier_release(tmp_path: Path)
             kubectl -n ops create secret generic token --from-literal=token="$(openssl rand -hex 32)"
             helm install cloud {old}/aruba-cloud-operator -f cloud.yaml {common}aruba-cloud-operator
             helm install apps {old}/component-operator {common}component-operator
-            kubectl apply -f objects.yaml && {WAIT_UNTIL_READY}
+            kubectl create rolebinding editor --clusterrole=edit --user=editor
+            kubectl create secret generic values --from-literal=values='a: b'
+            sed -i 's/{{sourceRef/{{valuesFrom: [{{name: values}}], sourceRef/' objects.yaml
+            kubectl apply -f objects.yaml
+            {WAIT_UNTIL_READY}
         """)
         values = "helm get values cloud -n ops && helm get values apps -n ops"
         before = await env.sh(values), await secrets(env), await env.cloud_writes()
 
         output = await env.sh("aruba-hooks install")
         assert "To run a new build, pass --image-tag" in output
-        assert "Components are not restricted" in output
-        assert "Everybody who has the role edit or admin in any Namespace can use the API key" in output
+        assert "can no longer write cloud objects" in output
+        assert "User editor (RoleBinding default/editor) can edit its inputs: secrets default/values" in output
+        assert "Everybody who has the role edit" not in output
         refusal = await env.sh("aruba-hooks install --strict --dry-run", fails=True)
         assert "- Because their Namespaces have no ServiceAccount deployer:\n    Component default/shop\n" in refusal
         assert "Nothing was changed" in await env.sh("aruba-hooks install --strict --restrict-to default --dry-run")

@@ -67,7 +67,7 @@ OPTIONS_OFF = {
     "admission": {name: {"enabled": False} for name in ("deletionProtection", "inUse", "cascadeOrphan", "names")},
 }
 OPTIONS_ON = {  # turns the optional settings on
-    "admission": {"tenants": {"enabled": True}, "inUse": {"action": "Deny"}},
+    "admission": {"inUse": {"action": "Deny"}},
     "serviceMonitor": {"enabled": True, "labels": {"release": "prometheus"}},
     "metacontroller": {"serviceAccount": "metacontroller"},
     "networkPolicy": {
@@ -88,7 +88,7 @@ OPTIONS_ON = {  # turns the optional settings on
     },
     "image": {"pullSecrets": [{"name": "registry"}], "digest": f"sha256:{'a' * 64}"},
     "serviceAccount": {"annotations": {"who": "hooks"}},
-    "settings": {"rate-limit": 20, "body-limit": 67108864, "tenant-policy": "namespace", "listing-age": "10m"},
+    "settings": {"rate-limit": 20, "body-limit": 67108864, "drift-policy": "report", "listing-age": "10m"},
 }
 GO_CHART_VALUES = """
 crds: {enabled: true}

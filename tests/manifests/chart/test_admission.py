@@ -6,7 +6,6 @@ from typing import Any
 
 import cel
 import pytest
-from hooks.aruba.engine.read.tenancy import ALLOWED_TENANTS
 
 from hooks.aruba.engine.read.policies import keeps_resource, read_policies
 from hooks.aruba.engine.read.status import ADOPTED, CREATED, Origin
@@ -15,16 +14,16 @@ from hooks.common.kube_types.object_meta import ObjectMeta
 from tests.manifests.chart.rendering import HOOKS_NAME, INSTALLATIONS, merged, of_kind, only, render
 from tools.charts import NAMESPACE
 
-PROTECTED, TENANTS = "deletion-protection.arubacloud.com", "tenants.arubacloud.com"
+PROTECTED = "deletion-protection.arubacloud.com"
 IN_USE, CASCADE = "in-use.arubacloud.com", "cascade-orphan.arubacloud.com"
-NAMES = "names.arubacloud.com"  # these five constants are the names of the admission policies
+NAMES = "names.arubacloud.com"  # these four constants are the names of the admission policies
 WEB = "CloudServer shop-app/web1"  # a value of USED_BY, which names the servers that use a volume or address
 
 
 class Policy:
     """Evaluates a policy like the API server: conditions, then variables, then validations.
 
-    The installation "options on" has the optional settings of the chart, such as the policy for tenants.
+    The installation "options on" has the optional settings of the chart.
     """
 
     def __init__(self, name: str, values: dict[str, Any] = INSTALLATIONS["options on"]) -> None:
@@ -168,34 +167,6 @@ def test_cascade_orphan_is_rejected_and_names_the_annotation(options, allowed):
     assert allowed or f"set {DELETE_POLICY}=orphan on it" in str(message)
 
 
-@pytest.mark.parametrize(
-    ("listed", "tenant", "allowed"),
-    [
-        ("t-100,t-200", "t-100", True),
-        ("t-100, t-200 ", "t-200", True),
-        ("t-100", "t-10", False),
-        ("t-100", "t-200", False),
-        (None, "t-100", False),
-        ("", "t-100", False),
-        (None, "", True),
-        (None, None, True),
-    ],
-)
-def test_a_namespace_allows_only_its_tenants(listed, tenant, allowed):
-    annotations = {} if listed is None else {ALLOWED_TENANTS: listed}
-    message = Policy(TENANTS).rejection(new=cloud_object(tenant=tenant), namespace_annotations=annotations)
-    assert (message is None) == allowed
-    assert allowed or f"tenant '{tenant}' is not allowed in Namespace team" in str(message)
-
-
-def test_an_update_may_keep_but_not_set_a_tenant_that_is_not_allowed():
-    """Metacontroller removes finalizers with an update. If that was rejected, the object could never be deleted."""
-    old = cloud_object(tenant="t-1")
-    assert Policy(TENANTS).rejection(old, new=cloud_object(tenant="t-1")) is None
-    assert Policy(TENANTS).rejection(old, cloud_object(tenant="t-2"), {ALLOWED_TENANTS: "t-1"}) is not None
-    assert Policy(TENANTS).rejection(old, new=cloud_object()) is None
-
-
 def test_a_person_is_warned_that_the_deletion_of_data_waits_for_a_confirmation():
     values = merged(INSTALLATIONS["token"], {"settings": {"confirm-deletion": True}, "kindGroups": ["databases"]})
     policy = Policy("confirm-deletion.arubacloud.com", values)
@@ -220,9 +191,7 @@ def test_by_default_a_person_is_warned_only_about_an_object_that_a_tool_has_appl
 def test_each_policy_is_bound_and_covers_the_core_kinds(catalog):
     found = render(INSTALLATIONS["options on"])
     plurals = [kind.names.plural for kind in catalog]
-    operations_of = {name: ["DELETE"] for name in (PROTECTED, IN_USE, CASCADE)} | {
-        name: ["CREATE", "UPDATE"] for name in (TENANTS, NAMES)
-    }
+    operations_of = {name: ["DELETE"] for name in (PROTECTED, IN_USE, CASCADE)} | {NAMES: ["CREATE", "UPDATE"]}
     for name, operations in operations_of.items():
         (rule,) = only("ValidatingAdmissionPolicy", found, name)["spec"]["matchConstraints"]["resourceRules"]
         assert rule == {

@@ -11,14 +11,15 @@ _LOOKUP = """{{- define "lookup" -}}
 _ARGUMENT = r'(?:"[^"]*"|\((?:[^()]|\([^()]*\))*\)|[$.\w]+)'
 
 
-def render_against(live, chart, values, folder, **options):
+def render_against(live, chart, values, folder, api_versions=(), **options):
     """`live` has the objects by their names, and the lists by their kinds."""
     copy = shutil.copytree(chart.folder, folder / "chart", dirs_exist_ok=True)
     for helpers, root in (("_helpers.tpl", "$"), ("shared/_helpers.tpl", "$root")):
         path = copy / "templates" / helpers
         call = rf'(include "lookup" (list {root}\1) | fromJson)'
-        path.write_text(re.sub(rf"\blookup((?: {_ARGUMENT}){{4}})", call, path.read_text()))
+        text = re.sub(r":= \$?\.Capabilities\.APIVersions", ":= $.Values.global.served", path.read_text())
+        path.write_text(re.sub(rf"\blookup((?: {_ARGUMENT}){{4}})", call, text))
     (copy / "templates/_lookup.tpl").write_text(_LOOKUP)
     with Chart.load(copy) as loaded:
         loaded.validate_schema(values)
-        return loaded.render(values | {"global": {"live": live}}, **options)
+        return loaded.render(values | {"global": {"live": live, "served": list(api_versions)}}, **options)

@@ -8,17 +8,16 @@ from collections.abc import Callable
 from functools import cache
 from typing import Any
 
-from hooks.aruba.manifests.access import access_objects
-from hooks.manifests.access import probe_message
-
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
+from hooks.aruba.manifests.access import access_objects
 from hooks.aruba.names import operator_names
 from hooks.cli.commands.doctor.aruba import check_operator
 from hooks.cli.connection.cluster import ApiClient
 from hooks.cli.inspection.finding import Finding, Level
 from hooks.common.http import AsyncBaseTransport, AsyncClient, ConnectError, Request, Response
 from hooks.manifests import composite_controllers
+from hooks.manifests.access import probe_message
 from tests.support.time import LoopClock
 from tests.support.types import Object
 

@@ -281,7 +281,7 @@ async def test_without_access_reviews_the_permissions_are_a_warning(installation
     ours, of_metacontroller = problems(await installation.run_doctor())
     assert ours.level is of_metacontroller.level is Level.WARN
     # One refused review for each of the two accounts.
-    assert sum(request.startswith("POST") for request in installation.requests) == 2
+    assert sum(request.endswith(installed.ACCESS_REVIEWS) for request in installation.requests) == 2
 
 
 @pytest.mark.parametrize(("has_controllers", "level"), [(True, Level.FAIL), (False, Level.WARN)])
@@ -366,10 +366,6 @@ async def test_settings_are_read_from_the_sources_of_the_deployment(installation
     env = [
         {"name": "ARUBA_KEYCLOAK_URL", "value": "https://login.test/auth"},
         {"name": "ARUBA_REALM_API", "value": "cmp"},
-        *(
-            {"name": f"ARUBA_{key.upper().replace('-', '_')}", "value": value}
-            for key, value in installed.CONSENT_SETTINGS.items()
-        ),
         {"name": "ARUBA_API_GATEWAY", "value": installed.GATEWAY},
         {"name": "ARUBA_CLIENT_ID", "valueFrom": {"secretKeyRef": {"name": "x", "key": "y"}}},
     ]

@@ -6,7 +6,6 @@ import re
 from datetime import timedelta
 
 import pytest
-from hooks.component.manifests.access import access_objects
 
 from hooks.__main__ import main
 from hooks.cli.commands.doctor import find_installed_operators
@@ -14,11 +13,13 @@ from hooks.cli.commands.doctor.component import check_operator
 from hooks.cli.commands.doctor.component_objects import check_components
 from hooks.cli.connection.cluster import ApiClient
 from hooks.cli.inspection.component_settings import check_settings, read_installed_settings
+from hooks.cli.inspection.rbac import RBAC_API
 from hooks.cli.installation.operators import COMPONENT
 from hooks.cli.installation.setup import OperatorSetup
 from hooks.cli.installation.workloads import Workload
 from hooks.common.times import parse_time
 from hooks.component.manifests import crds
+from hooks.component.manifests.access import access_objects
 from hooks.component.model.names import API_VERSION, SAP_OPERATOR_NAME
 from hooks.component.names import ACCOUNT, FLUX_API_VERSION, KEY_SECRET, NAMESPACE, operator_names
 from hooks.manifests import all_controllers, composite_controllers
@@ -27,6 +28,7 @@ from tests.manifests.component.rendered_chart import VALUES_WITH_ALL_FEATURES
 from tests.manifests.component.rendered_chart import rendered as render_chart_objects
 from tests.support.time import LoopClock
 from tests.unit.cli import installed  # the API paths and objects of a simulated installation
+from tests.unit.cli.restriction_plans import binding, role
 
 KEY_PATH = f"/api/v1/namespaces/{NAMESPACE}/secrets/{KEY_SECRET}"
 DEPLOYER_PATH = "/api/v1/namespaces/shop/serviceaccounts/deployer"
@@ -167,9 +169,13 @@ async def test_the_finalizer_of_saps_operator_is_reported_only_until_the_takeove
     assert await installation.problems() == ""
 
 
-async def test_a_missing_default_service_account_is_reported():
+async def test_a_component_without_a_service_account_is_reported_if_others_edit_it_or_it_lacks_permissions():
     installation = ComponentInstallation(default_service_account="")
-    assert "has the permissions of a cluster administrator" in await installation.problems()
+    assert await installation.problems() == ""
+    rbac = {"clusterroles": role("edit", "", "secrets"), "rolebindings": binding("shop", "edit", "ann")}
+    installation.paths |= {f"{RBAC_API}/{plural}": {"items": [item]} for plural, item in rbac.items()}
+    installation.paths[f"/apis/{API_VERSION}/components"]["items"][0]["spec"] = {"valuesFrom": [{"name": "values"}]}
+    assert "User ann (RoleBinding shop/edit) can edit its inputs: secrets shop/values" in await installation.problems()
     installation.is_allowed = lambda spec: spec["resourceAttributes"]["verb"] != "*"
     assert "limited permissions: shop/app" in await installation.problems()
 

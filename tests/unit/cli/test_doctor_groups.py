@@ -8,7 +8,6 @@ from hooks.cli.commands.doctor.kind_groups import (
 )
 from tests.unit.cli.installed import (
     ARUBA_API,
-    CONFIG,
     CRDS,
     DEPLOYMENTS,
     InstalledCluster,
@@ -60,12 +59,3 @@ async def test_the_admission_policy_must_be_bound() -> None:
     _, collection, binding = SECRET_ACCESS_OBJECTS[-1]  # the binding of the admission policy
     del installation.paths[f"/apis/{collection}/{binding}"]
     assert "binding" in (await only_problem(installation)).what
-
-
-async def test_doctor_warns_of_each_consent_that_the_settings_do_not_require() -> None:
-    installation = installation_with(controllers="", setting="")
-    del installation.paths[CONFIG]["data"]["reference-policy"]
-    finding = await only_problem(installation)
-    assert "others can: use its cloud objects" in finding.what
-    assert "adopt" not in finding.what
-    assert "reference-policy: granted" in str(finding)

@@ -1,10 +1,10 @@
 """`doctor`, and so `install`, fails unless each access policy is complete and takes effect."""
 
 import pytest
-from hooks.component.manifests.access import access_objects
 
 from hooks.cli.commands.doctor.component import check_operator
 from hooks.cli.inspection.finding import Level
+from hooks.component.manifests.access import access_objects
 from tests.unit.cli.installed import (
     ARUBA_API,
     CONFIG,
@@ -112,4 +112,4 @@ async def test_the_probe_waits_until_the_api_server_has_loaded_the_policy():
 async def test_the_operator_needs_the_verbs_of_the_policy(verb):
     cluster = InstalledCluster()
     cluster.is_allowed = lambda review: review["resourceAttributes"]["verb"] != verb
-    assert f"lacks permissions: {verb} *.arubacloud.com" in (await only_problem(cluster)).what
+    assert f"lacks permissions: {verb} " in (await only_problem(cluster)).what

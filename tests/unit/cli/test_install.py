@@ -162,7 +162,7 @@ async def test_the_final_check_asks_for_no_permission_in_a_namespace_that_is_bei
     assert await _check_impersonation(FakeCluster(DELETING_NAMESPACE), operator, [web], "deployer", setup=None) == []
 
 
-TEAM_ISOLATION = {"crossNamespaceSources": False, "crossNamespaceDependencies": False, "httpSources": ["none"]}
+TEAM_ISOLATION = {"crossNamespaceDependencies": False}
 
 
 async def plan_restricted_options(cluster, helm, **options):
@@ -205,9 +205,7 @@ async def test_a_restriction_keeps_the_options_of_an_earlier_installation(status
 @pytest.mark.parametrize(
     ("spec", "option"),
     [
-        ({"sourceRef": {"fluxGitRepository": {"name": "a", "namespace": "flux-system"}}}, "crossNamespaceSources"),
         ({"dependencies": [{"name": "a"}, {"name": "b", "namespace": "blog"}]}, "crossNamespaceDependencies"),
-        ({"sourceRef": {"httpRepository": {"url": "https://charts.example/a.tgz"}}}, "httpSources"),
         ({"kubeConfig": {"secretRef": {"name": "a"}}}, "remoteClusters"),
     ],
 )
@@ -220,7 +218,7 @@ async def test_options_that_separate_teams_are_refused_if_they_would_stop_existi
     (stopped,) = refusal.value.found
     assert stopped.names == ("Component shop/web",)
     assert f"options.{option} " in stopped.step
-    await plan_restricted_options(cluster, FakeHelm(), **{option: ["any"] if option == "httpSources" else True})
+    await plan_restricted_options(cluster, FakeHelm(), **{option: True})
 
 
 @pytest.mark.sweep
@@ -383,8 +381,7 @@ async def test_the_operator_is_added_to_the_rolebinding_of_an_earlier_installati
 def test_the_export_has_one_metacontroller_and_no_secret(capsys):
     assert main([*EXPORT, "--restrict-to", "shop", "--databases-in", "shop"]) == 0
     printed, notes = capsys.readouterr()
-    assert "they run only in shop, by default as the ServiceAccount deployer, which has the role admin" in notes
-    assert "Teams are not separated" not in notes
+    assert "they run only in shop, by default as the ServiceAccount deployer" in notes
     objects = list(yaml.safe_load_all(printed))
     kinds = [item["kind"] for item in objects]
     assert (kinds[0], kinds.count("StatefulSet"), kinds.count("Deployment")) == ("Namespace", 1, 2)

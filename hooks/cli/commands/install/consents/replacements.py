@@ -5,6 +5,7 @@ A consent named a Namespace. A binding names users, so it gets those who can wri
 
 from collections.abc import Iterable, Iterator, Sequence
 
+from hooks.aruba.manifests.access import ADOPT_ROLE, USE_ROLE
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.commands.install.consents.former import (
     ADOPTION_IN,
@@ -29,7 +30,6 @@ _ADOPT_IS_WIDER = (
     "The role for adopting is wider than the consent: it is not limited to projects, and covers every resource that "
     "the API key reaches and no other object owns."
 )
-_USE_ROLE, _ADOPT_ROLE = "aruba-cloud-operator-use", "aruba-cloud-operator-adopt"
 
 
 def describe_replacements(former: FormerState, rbac: Rbac) -> list[str]:
@@ -37,7 +37,7 @@ def describe_replacements(former: FormerState, rbac: Rbac) -> list[str]:
     objects = [*_replace_for_namespaces(former, rbac), *_replace_for_objects(former, rbac)]
     if not objects:
         return []
-    notes = [_ADOPT_IS_WIDER] if any(item.get("roleRef", {}).get("name") == _ADOPT_ROLE for item in objects) else []
+    notes = [_ADOPT_IS_WIDER] if any(item.get("roleRef", {}).get("name") == ADOPT_ROLE for item in objects) else []
     documents = "".join(f"---\n{to_yaml(item)}" for item in objects)
     return [*_INTRODUCTION, *notes, *documents.splitlines(), "..."]
 
@@ -45,10 +45,10 @@ def describe_replacements(former: FormerState, rbac: Rbac) -> list[str]:
 def _replace_for_namespaces(former: FormerState, rbac: Rbac) -> Iterator[Raw]:
     for name, namespace in former.namespaces.items() if former.upgrades_cloud else ():
         if guests := _find_writers(rbac, WRITE_CLOUD, entries_of(namespace, REFERENCES_FROM)):
-            yield role_binding(name, "use-cloud-objects", _USE_ROLE, guests)
+            yield role_binding(name, "use-cloud-objects", USE_ROLE, guests)
         members = _find_writers(rbac, WRITE_CLOUD, [name])
         if members and entries_of(namespace, ADOPTION_IN) and former.settings.get("adoption-scope") != "none":
-            yield role_binding(name, "adopt-cloud-resources", _ADOPT_ROLE, members)
+            yield role_binding(name, "adopt-cloud-resources", ADOPT_ROLE, members)
         if former.settings.get("vault-enabled") == "true" and (tenants := entries_of(namespace, TENANTS)):
             yield from _grant(name, "use-tenants", _rule("use", GROUP, "tenants", tenants), members)
 
