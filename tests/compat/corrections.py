@@ -25,6 +25,13 @@ CORRECTIONS: dict[str, list[str]] = {
         "helm/component-operator > defaults > options > prune: was 'automatic', is ''",
         "settings > ARUBA_BLOCKED_PRUNE_POLICY: removed",
         "settings > COMPONENT_PRUNE > default: was 'automatic', is ''",
+        # The writer's own RBAC decides. The operators refuse the values of these settings that restricted.
+        "settings > ARUBA_ADOPTION_SCOPE: removed",
+        "settings > ARUBA_DATABASE_CONSENT: removed",
+        "settings > ARUBA_REFERENCE_POLICY: removed",
+        "settings > ARUBA_TENANT_POLICY: removed",
+        "settings > COMPONENT_CROSS_NAMESPACE_SOURCES: removed",
+        "settings > COMPONENT_SHARED_SOURCES: removed",
     ],
 }
 

@@ -61,6 +61,7 @@ async def until_probe_says(kube: AsyncClient, policy: str, message: str) -> None
 
 
 @pytest.mark.core
+@pytest.mark.field_case(84)
 async def test_the_table_holds_without_options(empty_cluster: ControlPlane, tmp_path: Path) -> None:
     shell = AdminShell(empty_cluster, tmp_path)
     await install(shell, {}, {})

@@ -28,7 +28,7 @@ def volume(name: str) -> dict:
 
 async def test_the_guide_restores_a_snapshot_without_undoing_later_changes(empty_cluster: ControlPlane, tmp_path):
     admin = AdminShell(empty_cluster, tmp_path / "work")
-    async with real_system(empty_cluster, tmp_path, ARUBA_ADOPTION_SCOPE="namespace") as system:
+    async with real_system(empty_cluster, tmp_path) as system:
         await system.apply_until_active(*stack_of("rules"), volume("older"))
         empty_cluster.save_snapshot(tmp_path / "snapshot")
 

@@ -51,6 +51,24 @@ async def test_an_undeleted_project_keeps_its_resources_and_can_be_deleted_later
         assert await env.cloud_resources() == []
 
 
+async def test_a_team_member_undeletes_only_with_the_permission_to_adopt(tmp_path: Path) -> None:
+    bind = "kubectl create rolebinding {0} -n default --user=ann --clusterrole=aruba-cloud-operator-{0}"
+    undelete, get_uids = f"{UNDELETE} project/shop --as=ann", "kubectl get -f tree.yaml -o jsonpath={..metadata.uid}"
+    async with install_environment(tmp_path) as env:
+        await install_with_helm(env, skip=["doctor"])
+        env.write("tree.yaml", PROJECT_TREE)
+        await env.sh(f"{bind.format('edit')} && kubectl apply -f tree.yaml --as=ann && {WAIT_UNTIL_READY}")
+        writes, uids = await env.cloud_writes(), await env.sh(get_uids)
+        await env.sh("kubectl annotate -f tree.yaml arubacloud.com/deletion-protection=true --as=ann")
+        await env.sh("kubectl delete -f tree.yaml --wait=false --as=ann")
+        refusal = await env.sh(f"! {undelete} 2>&1")
+        assert "aruba-cloud-operator-adopt" in refusal
+        assert await env.sh(get_uids) == uids
+        await env.sh(bind.format("adopt"))
+        assert (await env.sh(f"{undelete} && {WAIT_UNTIL_READY}")).count("Undeleted") == 3
+        assert await env.cloud_writes() == writes
+
+
 async def test_a_component_keeps_its_secrets_despite_the_garbage_collector(
     cluster: ControlPlane, tmp_path: Path, monkeypatch
 ) -> None:
