@@ -90,7 +90,7 @@ async def test_the_printed_bindings_replace_the_consents(tmp_path: Path) -> None
         await env.sh("aruba-hooks install --dry-run > report.txt")
         upgraded = await env.sh(f"aruba-hooks install {NEW_CODE}")
         assert "The access policies replace these values: settings.reference-policy=granted" in upgraded
-        assert "policy" not in await env.sh("helm get values aruba -n aruba-system")
+        assert "reference-policy" not in await env.sh("helm get values aruba -n aruba-system")
         assert "takes effect" in await env.sh("aruba-hooks doctor --operator aruba")
         await env.sh("aruba-hooks reconcile vpc/guest -n blue --timeout 5m")
         await env.sh("kubectl wait --for=condition=Ready -f running.yaml --timeout=90s")

@@ -30,7 +30,7 @@ def _describe(rbac: Rbac, namespace: str) -> Iterator[Finding]:
     parts = {name: role for name, role in rbac.roles.items() if _is_part_of_edit(name, role)}
     if shared := [name for name, role in parts.items() if WRITE_CLOUD.is_in(role)]:
         text = "Everybody who has the role edit or admin in any Namespace can use the API key, through cloud objects"
-        step = f"remove them from these ClusterRoles: {list_first(shared)}. Bind {CLOUD_ROLE} instead ({GUIDE})"
+        step = f"remove the cloud kinds from {list_first(shared)}, and bind the role {CLOUD_ROLE} instead ({GUIDE})"
         yield warn(text, step)
         return
     administrators = f"cluster administrators, and whoever can read Secrets or create Pods in {namespace}"

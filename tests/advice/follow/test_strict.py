@@ -1,4 +1,4 @@
-"""Follows the advice with which Components keep working after the upgrade to the access policies."""
+"""Follows the advice with which Components keep working after an upgrade, and in a strict installation."""
 
 from __future__ import annotations
 
@@ -6,13 +6,10 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
 import pytest
-from hooks.cli.commands.install.stopped_cloud_access import find_components_without_cloud_role
 
-from hooks.cli.commands.install.consents.former import FormerState
-from hooks.cli.commands.install.consents.lost_rights import find_components_without_cloud_role
 from hooks.cli.commands.install.remedies import BIND_CLOUD_ROLE
+from hooks.cli.commands.install.stopped_cloud_access import find_components_without_cloud_role, read_planned_rbac
 from hooks.cli.connection.cluster import ApiClient
-from hooks.cli.inspection.rbac import Rbac, read_rbac
 from hooks.common.advice import Message, Tool
 from tests.advice.harness import Case, follow, parameters
 from tests.advice.scripted import ScriptedProblem
@@ -33,9 +30,8 @@ async def account_without_cloud_role(_tool: Tool) -> AsyncIterator[ScriptedProbl
         client = cluster.user().client
 
         async def message() -> Message:
-            live = await read_rbac(ApiClient(client, cluster.clock))
-            former = FormerState(edit_has_cloud=True, components=[WITH_PROJECT])
-            found = find_components_without_cloud_role(former, Rbac([CLOUD_ROLE, *live.objects]), "ci")
+            rbac = await read_planned_rbac(ApiClient(client, cluster.clock), [CLOUD_ROLE])
+            found = find_components_without_cloud_role([WITH_PROJECT], rbac, "ci")
             return Message.join(Message(item.cause, (item.step,)) for item in found)
 
         yield ScriptedProblem(message, lambda line: run_line(line, client))

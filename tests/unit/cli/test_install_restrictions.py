@@ -154,6 +154,12 @@ async def test_an_upgrade_names_the_binding_for_an_account_that_would_lose_the_c
     await plan(Cluster({**TEAM_OBJECTS, "/components": [bound_by_install]}), helm=Releases(KEY, TWO_TEAMS))
 
 
+async def test_strict_names_the_binding_for_a_default_account_without_the_cloud_kinds():
+    objects = {**TEAM_OBJECTS, "/components": [component("blog", entry("arubacloud.com", "Project"))]}
+    text = await refusal(Cluster(objects), helm=Releases(KEY, {}, ACCESS_POLICIES), **STRICT)
+    assert "kubectl -n blog create rolebinding deployer-cloud --clusterrole=" in text
+
+
 @pytest.mark.parametrize("chart", [ARUBA, COMPONENT], ids=["aruba", "component"])
 async def test_every_strict_value_outlasts_helm_uninstall(chart):
     _, first = await plan(Cluster(), (chart,), confirm_deletion=True, **STRICT)

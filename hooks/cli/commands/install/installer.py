@@ -169,16 +169,13 @@ class Installer:
         planned = {item.chart: values for item, values in targets}
         changes = {item.chart: ValueChange.of(item, planned.get(item.chart)) for item in found}
         self._cloud_accounts = await find_cloud_accounts(self._cluster, changes, request.choices.restrict_to)
-        await check_restrictions(self._cluster, changes, request.choices)
         rendered = {item.chart: render_chart(item.chart, item.name, item.namespace, values) for item, values in targets}
         objects = [obj for found in rendered.values() for obj in found]
-        upgrade_report = await consents.check_upgrade(
-            self._cluster,
-            [item for item, _ in targets],
-            workloads,
-            changes[COMPONENT].after["options"]["defaultServiceAccount"],
-            [*objects, *(cloud_binding(*account) for account in self._cloud_accounts)],
-        )
+        created = [*objects, *(cloud_binding(*account) for account in self._cloud_accounts)]
+        await check_restrictions(self._cluster, changes, request.choices, created)
+        account = changes[COMPONENT].after["options"]["defaultServiceAccount"]
+        installations = [item for item, _ in targets]
+        upgrade_report = await consents.check_upgrade(self._cluster, installations, workloads, account, created)
         for item, values in targets:
             protected = _operator_namespaces(PlannedInstallation(item, values), found)
             secret_access.check_secret_namespaces(request.choices.databases_in, protected)

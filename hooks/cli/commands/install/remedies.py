@@ -4,7 +4,7 @@ from hooks.common.advice import Remedy
 
 BIND_CLOUD_ROLE = Remedy(
     "bind-cloud-role",
-    "After an upgrade, the ServiceAccount of a Component would lose its permission to write cloud objects.",
+    "After `install`, the ServiceAccount of a Component would lack the permission to write cloud objects.",
     "To keep that permission",
     "kubectl -n {target} create rolebinding {account}-cloud --clusterrole={role} "
     "--serviceaccount={namespace}:{account}",

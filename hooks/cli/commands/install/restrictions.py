@@ -79,14 +79,15 @@ async def find_cloud_accounts(cluster: ApiClient, changes: Changes, restrict_to:
     return found
 
 
-async def check_restrictions(cluster: ApiClient, changes: Changes, choices: Choices) -> None:
+async def check_restrictions(cluster: ApiClient, changes: Changes, choices: Choices, planned: Sequence[Raw]) -> None:
     """Raises `StopsObjectsError` if `--strict`, `--restrict-to` or a shorter list of Namespaces would stop objects."""
     aruba, component = changes[ARUBA], changes[COMPONENT]
     stopped = []
     if component.is_planned and (choices.strict or choices.restrict_to):
         groups = {CLOUD_GROUP: aruba, COMPONENT_GROUP: component}
         granted = [group for group, item in groups.items() if item.is_present and item.after["rbac"]["aggregate"]]
-        stopped += await find_stopped_components(cluster, Restriction(component.before, component.after, granted))
+        restriction = Restriction(component.before, component.after, granted, planned)
+        stopped += await find_stopped_components(cluster, restriction)
     elif component.is_planned:
         stopped += await find_components_in_removed_namespaces(cluster, Restriction(component.before, component.after))
     if stopped:

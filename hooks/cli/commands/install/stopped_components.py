@@ -4,7 +4,9 @@ from collections import defaultdict
 from collections.abc import AsyncIterator, Collection, Iterator, Sequence
 from typing import NamedTuple
 
+from hooks.aruba.model.phases import GROUP as CLOUD_GROUP
 from hooks.cli.commands.install.stopped import Stopped
+from hooks.cli.commands.install.stopped_cloud_access import find_components_without_cloud_role, read_planned_rbac
 from hooks.cli.commands.install.team_namespaces import has_account
 from hooks.cli.connection.cluster import ApiClient, meta, path_name
 from hooks.cli.inspection.protections import TEAM_OPTIONS
@@ -27,6 +29,8 @@ class Restriction(NamedTuple):
     after: Raw
     granted_groups: Collection[str] = ()
     """The API groups whose kinds the planned charts give to the default ServiceAccounts."""
+    planned: Sequence[Raw] = ()
+    """The objects that the installation creates."""
 
     def changes(self, option: str) -> bool:
         return bool(self.before["options"][option] != self.after["options"][option])
@@ -74,8 +78,12 @@ async def _lose_operators_permissions(
     affected = [item for item in components if not _has_own_identity(item)]
     elsewhere = [item for item in affected if _has_objects_elsewhere(item)]
     yield _stopped(elsewhere, "they have objects outside their Namespace", _USE_ACCOUNT)
+    account = restriction.after["options"]["defaultServiceAccount"]
+    if CLOUD_GROUP in restriction.granted_groups:
+        rbac = await read_planned_rbac(cluster, restriction.planned)
+        for stopped in find_components_without_cloud_role(affected, rbac, account):
+            yield stopped
     if not restriction.after["rbac"]["namespaces"]:
-        account = restriction.after["options"]["defaultServiceAccount"]
         lacking = [item for item in affected if not await has_account(cluster, meta(item)["namespace"], account)]
         step = "To create it, add --restrict-to for each Namespace with Components"
         yield _stopped(lacking, f"their Namespaces have no ServiceAccount {account}", step)

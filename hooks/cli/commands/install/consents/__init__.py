@@ -10,12 +10,11 @@ from collections.abc import Sequence
 from hooks.cli.commands.install.consents import held_back, lost_rights, replacements
 from hooks.cli.commands.install.consents.former import UPGRADE_GUIDE, read_former_state
 from hooks.cli.commands.install.stopped import StopsObjectsError
+from hooks.cli.commands.install.stopped_cloud_access import find_components_without_cloud_role, read_planned_rbac
 from hooks.cli.connection.cluster import ApiClient
-from hooks.cli.inspection.rbac import Rbac, read_rbac
 from hooks.cli.installation.releases.installations import ChartInstallation
 from hooks.cli.installation.removed_values import find_removed_restrictions
 from hooks.cli.installation.workloads import Workload
-from hooks.cli.objects.object_client import require
 from hooks.common.kube_types.objects import Raw
 
 
@@ -36,9 +35,9 @@ async def check_upgrade(
     former = await read_former_state(cluster, older, workloads)
     if held := held_back.find_held_back(former):
         raise StopsObjectsError("the upgrade", held, "would release objects that a restriction holds back")
-    live = require(await read_rbac(cluster), "cannot list the roles and their bindings")
-    rbac = Rbac([*planned, *live.objects])
-    if stopped := lost_rights.find_components_without_cloud_role(former, rbac, default_account):
+    rbac = await read_planned_rbac(cluster, planned)
+    losing = former.components if former.edit_has_cloud else ()
+    if stopped := find_components_without_cloud_role(losing, rbac, default_account):
         raise StopsObjectsError("the upgrade", stopped)
     lines = []
     if dropped := [value for item in older for value in find_removed_restrictions(item.values)]:

@@ -1,13 +1,11 @@
-"""Names the bindings and the Components that lose a permission through the upgrade."""
+"""Names the bindings that lose a permission through the upgrade."""
 
 from collections.abc import Iterator
 
-from hooks.aruba.model.phases import GROUP as CLOUD_GROUP
 from hooks.cli.commands.install.consents.former import FormerState
-from hooks.cli.commands.install.remedies import BIND_CLOUD_ROLE
-from hooks.cli.commands.install.stopped import Stopped
+from hooks.cli.commands.install.stopped_cloud_access import has_cloud_role
 from hooks.cli.connection.cluster import meta, path_name
-from hooks.cli.inspection.rbac import CLOUD_ROLE, WRITE_CLOUD, Access, Grantee, Rbac
+from hooks.cli.inspection.rbac import CLOUD_ROLE, Access, Grantee, Rbac
 from hooks.cli.inspection.teams import GUIDE
 from hooks.common.kube_types.objects import dig
 from hooks.common.text import list_first
@@ -16,33 +14,15 @@ from hooks.component.model.names import GROUP
 WRITE_COMPONENTS = Access(GROUP, "components")
 
 
-def find_components_without_cloud_role(former: FormerState, rbac: Rbac, default_account: str) -> list[Stopped]:
-    """Finds the Components that write cloud objects through the role edit or admin, which lose those kinds."""
-    found = []
-    for item in former.components if former.edit_has_cloud else ():
-        namespace, account = meta(item)["namespace"], dig(item, "spec", "serviceAccountName") or default_account
-        inventory = () if dig(item, "spec", "kubeConfig") or not account else dig(item, "status", "inventory") or ()
-        for target in sorted({entry["namespace"] for entry in inventory if entry.get("group") == CLOUD_GROUP}):
-            if not _keeps_cloud_kinds(rbac, Grantee.account(namespace, account), target):
-                step = BIND_CLOUD_ROLE.advise(target=target, namespace=namespace, account=account, role=CLOUD_ROLE)
-                cause = f"the ServiceAccount {account} could no longer write cloud objects in {target}"
-                found.append(Stopped((f"Component {path_name(item)}",), cause, step))
-    return found
-
-
 def describe_lost_rights(former: FormerState, rbac: Rbac, default_account: str) -> Iterator[str]:
     editors = (grant for grant in rbac.grants if grant.is_of_editors and not rbac.is_trusted(grant.grantee))
-    losing = [grant for grant in editors if not _keeps_cloud_kinds(rbac, grant.grantee, grant.namespace)]
+    losing = [grant for grant in editors if not has_cloud_role(rbac, grant.grantee, grant.namespace)]
     if former.edit_has_cloud and losing:
         yield f"These can no longer write cloud objects, unless you bind them to {CLOUD_ROLE} ({GUIDE}):"
         yield from (f"  {grant}" for grant in losing)
     if former.upgrades_components and (writers := _find_writers_without_identity(former, rbac, default_account)):
         yield f"These can no longer change some Components, because they lack their identity ({GUIDE}):"
         yield from (f"  {writer}: {list_first(names)}" for writer, names in writers.items())
-
-
-def _keeps_cloud_kinds(rbac: Rbac, grantee: Grantee, namespace: str) -> bool:
-    return any(not grant.is_of_editors for grant in rbac.find_grants(grantee, WRITE_CLOUD, namespace))
 
 
 def _find_writers_without_identity(former: FormerState, rbac: Rbac, default_account: str) -> dict[str, list[str]]:

@@ -1,0 +1,35 @@
+"""Finds the Components whose ServiceAccount would lack the permission to write their cloud objects."""
+
+from collections.abc import Iterable
+
+from hooks.aruba.model.phases import GROUP
+from hooks.cli.commands.install.remedies import BIND_CLOUD_ROLE
+from hooks.cli.commands.install.stopped import Stopped
+from hooks.cli.connection.cluster import ApiClient, meta, path_name
+from hooks.cli.inspection.rbac import CLOUD_ROLE, WRITE_CLOUD, Grantee, Rbac, read_rbac
+from hooks.cli.objects.object_client import require
+from hooks.common.kube_types.objects import Raw, dig
+
+
+async def read_planned_rbac(cluster: ApiClient, planned: Iterable[Raw]) -> Rbac:
+    """Returns the roles and bindings of the cluster, together with those that the installation creates."""
+    live = require(await read_rbac(cluster), "cannot list the roles and their bindings")
+    return Rbac([*planned, *live.objects])
+
+
+def find_components_without_cloud_role(components: Iterable[Raw], rbac: Rbac, default_account: str) -> list[Stopped]:
+    found = []
+    for item in components:
+        namespace, account = meta(item)["namespace"], dig(item, "spec", "serviceAccountName") or default_account
+        inventory = () if dig(item, "spec", "kubeConfig") or not account else dig(item, "status", "inventory") or ()
+        for target in sorted({entry["namespace"] for entry in inventory if entry.get("group") == GROUP}):
+            if not has_cloud_role(rbac, Grantee.account(namespace, account), target):
+                step = BIND_CLOUD_ROLE.advise(target=target, namespace=namespace, account=account, role=CLOUD_ROLE)
+                cause = f"the ServiceAccount {account} could no longer write cloud objects in {target}"
+                found.append(Stopped((f"Component {path_name(item)}",), cause, step))
+    return found
+
+
+def has_cloud_role(rbac: Rbac, grantee: Grantee, namespace: str) -> bool:
+    """The roles edit and admin do not count, because an upgrade takes the cloud kinds out of them."""
+    return any(not grant.is_of_editors for grant in rbac.find_grants(grantee, WRITE_CLOUD, namespace))
