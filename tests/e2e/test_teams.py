@@ -64,7 +64,6 @@ async def check_refusal_ends_with_its_command(env: InstallEnvironment, manifest:
     deployed = await env.sh(deploy, fails=True)
     explained = await env.until_prints(f"{AS_MEMBER} kubectl component why web -n blue", "can run")
     status = await env.sh("kubectl -n blue get component web -o jsonpath='{.status.conditions[0].message}'")
-    print(planned, deployed, explained, status, sep="\n=====\n")
     assert cause in status
     assert "change the manifest" not in status
     assert grant_in(planned) == grant_in(deployed) == grant_in(explained) == grant_in(status)
@@ -96,9 +95,8 @@ async def test_the_page_works_and_each_refusal_ends_with_its_command(tmp_path: P
 
         env.write("shared.yaml", f"{SHARED_PROJECT}\n---{SHARED_BLUEPRINT}")
         await env.sh("kubectl -n network apply -f shared.yaml")
-        for role in ("--clusterrole=aruba-cloud-operator-edit", "--role=components"):
-            name = role.partition("=")[2]
-            await env.sh(f"kubectl -n blue create rolebinding deployer-{name} {role} --serviceaccount=blue:deployer")
+        cloud_role = "--clusterrole=aruba-cloud-operator-edit --serviceaccount=blue:deployer"
+        await env.sh(f"kubectl -n blue create rolebinding deployer-cloud {cloud_role}")
         await check_deploy_writes_nothing_without_a_service_account(env)
         await check_refusal_ends_with_its_command(env, VPC, "may not use projects/shared")
         await check_refusal_ends_with_its_command(env, f"{VPC}---{CHILD}", "may not read the source blueprints/shared")

@@ -176,8 +176,8 @@ def wrap_line(line: str, terminal: int | None = None) -> list[str]:
     """Wraps a line, and spells out control characters: any object in the cluster could send them to the terminal."""
     line = "".join(char if char.isprintable() else ascii(char)[1:-1] for char in line)
     indent = " " * min(len(line) - len(line.lstrip()) + 4, 16)
-    if terminal:
-        return formatting.wrap_line(line, min(terminal, PIPE_WIDTH), indent)
+    if terminal or "`" in line:  # a quoted command must stay on one line
+        return formatting.wrap_line(line, min(terminal or PIPE_WIDTH, PIPE_WIDTH), indent)
     return textwrap.wrap(line, PIPE_WIDTH, subsequent_indent=indent, break_on_hyphens=False) or [""]
 
 

@@ -8,10 +8,11 @@ from __future__ import annotations
 import asyncio
 
 import pytest
+import yaml
 from starlette.responses import JSONResponse
 
 from hooks.component.manifests.access import ACCESS_POLICY
-from tests.support.component.commands import Commands
+from tests.support.component.commands import Commands, fake_host
 from tests.support.component.faults import refuse
 from tests.support.component.rollbacks import claim
 from tests.support.component.user import blueprint, component, config_map
@@ -47,6 +48,14 @@ async def test_a_component_shows_one_whole_command_and_continues_soon_after_the_
     await asyncio.sleep(650)  # the pause after any other error is now five minutes
     refusal.remove()
     await user.until_state("Ready", "app", within=60)
+
+
+async def test_a_plan_keeps_the_command_on_one_line(cluster, user, tmp_path) -> None:
+    file = tmp_path / "app.yaml"
+    file.write_text(yaml.safe_dump_all([blueprint("app", config_map("a")), component("app")]))
+    for method in ("POST", "PATCH"):
+        refuse(cluster, method, "/configmaps", 403, REFUSAL, host=KUBE)
+    assert f"`{GRANT}`" in await Commands(user, fake_host())(f"component plan -f {file}", code=1)
 
 
 @pytest.mark.parametrize("command", ["reconcile", "suspend", "rollback"])

@@ -8,7 +8,7 @@
 {{- $shown := ne $auth.clientCertificate.existingSecret "" -}}
 {{- $tls := ne (include "component.tls" .) "" -}}
 {{- if and (not $token) (not $ca) (not $shown) (ne $auth.mode "none") -}}
-{{- $wrong = append $wrong "hookAuth: no authentication is set for calls to the webhooks. Set hookAuth.token.existingSecret (a bearer token) or hookAuth.clientCertificate (client certificates). Set hookAuth.mode: none only if something else, such as a NetworkPolicy, blocks other callers (docs/operate/teams-cloud.md)" -}}
+{{- $wrong = append $wrong "hookAuth: no authentication is set for calls to the webhooks. Set hookAuth.token.existingSecret (a bearer token) or hookAuth.clientCertificate (client certificates). Set hookAuth.mode: none only if something else, such as a NetworkPolicy, blocks other callers (docs/reference/security.md)" -}}
 {{- end -}}
 {{- if and (eq $auth.mode "none") (or $token $ca $shown) -}}
 {{- $wrong = append $wrong "hookAuth.mode: none disables authentication, but hookAuth.token or hookAuth.clientCertificate is set too: remove one of the two" -}}
