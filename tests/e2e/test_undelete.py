@@ -59,8 +59,8 @@ async def test_a_team_member_undeletes_only_with_the_permission_to_adopt(tmp_pat
         env.write("tree.yaml", PROJECT_TREE)
         await env.sh(f"{bind.format('edit')} && kubectl apply -f tree.yaml --as=ann && {WAIT_UNTIL_READY}")
         writes, uids = await env.cloud_writes(), await env.sh(get_uids)
-        await env.sh("kubectl annotate -f tree.yaml arubacloud.com/deletion-protection=true --as=ann")
-        await env.sh("kubectl delete -f tree.yaml --wait=false --as=ann")
+        await env.sh("aruba-hooks suspend --all --as=ann && kubectl delete -f tree.yaml --wait=false --as=ann")
+        await env.sh("kubectl annotate -f tree.yaml arubacloud.com/deletion-protection=true arubacloud.com/suspend-")
         refusal = await env.sh(f"! {undelete} 2>&1")
         assert "aruba-cloud-operator-adopt" in refusal
         assert await env.sh(get_uids) == uids

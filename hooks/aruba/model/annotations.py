@@ -279,7 +279,7 @@ def created_id(meta: ObjectMeta) -> str:
 def recorded_path(meta: ObjectMeta, collection: Collection) -> str:
     """Returns the path in the annotation `resource-path`, or an empty text if it is not a path of this kind.
 
-    The author of an object can forge it. So it is ignored for kinds without tags, where nothing could confirm it.
+    It can be edited by hand. So it is ignored for kinds without tags, where nothing could confirm it.
     """
     recorded = recorded_value(meta, RESOURCE_PATH) or ""
     return recorded if collection.has(recorded) and not collection.by_name else ""

@@ -70,9 +70,11 @@ async def undelete_cloud_object(objects: ObjectClient, journal: UndeleteJournal,
 
 async def _check_all_replaceable(objects: ObjectClient, on_hold: list[ObjectView]) -> None:
     """Tries the writes as dry runs. Once an old object is removed, a refusal would leave its resource without one."""
+    if not on_hold:
+        return
+    index = await list_visible_objects(objects, on_hold[0].key.namespace)
     for old in on_hold:
         await check_replaceable(objects, old)
-        index = await list_visible_objects(objects, old.key.namespace)
         for user in _users_to_relabel(index, old):
             await check_can_relabel(objects, user, old)
 

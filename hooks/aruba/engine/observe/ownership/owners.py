@@ -297,7 +297,7 @@ async def find_owners(ctx: Context, observation: Observation, kube: KubePort, de
 async def check_no_rival(ctx: Context, live: Live, kube: KubePort, deadline: Deadline) -> Failure | KubeFailure | None:
     """Checks before a request that no other object has recorded this resource too.
 
-    Anybody can write the ID of a resource on an object. Only the tag of the object's own UID makes the check needless.
+    Several objects can name the ID of one resource. Only the tag of the object's own UID makes the check needless.
     """
     if owner_tag(ctx.parent.metadata.uid) in live.tags:
         return None
