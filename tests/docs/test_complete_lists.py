@@ -12,11 +12,13 @@ import yaml
 
 from hooks.aruba.engine.report.events import REPORTED_REASONS
 from hooks.aruba.kinds import discover
+from hooks.aruba.manifests import access as cloud_access
 from hooks.aruba.model.annotations import ALL_ANNOTATIONS
 from hooks.aruba.model.moves import MOVED
 from hooks.aruba.model.phases import Phase
 from hooks.aruba.schedules.model import SCHEDULE, SCHEDULE_GROUP
 from hooks.aruba.settings import Settings
+from hooks.component.manifests import access as component_access
 from hooks.component.settings import Settings as ComponentSettings
 from tests.docs.messages import PROGRESS_REASONS
 from tests.properties.no_dead_ends.reasons import CAMEL_CASE, reasons_in_source
@@ -101,7 +103,9 @@ def test_the_guide_names_the_kinds_with_data() -> None:
 
 def test_every_admission_policy_has_a_row() -> None:
     values = yaml.safe_load((REPO_ROOT / "helm/aruba-cloud-operator/values.yaml").read_text())
-    assert first_cells(read_section("reference/installation.md", "Admission policies")) == set(values["admission"])
+    always_on = {cloud_access.ACCESS_POLICY, cloud_access.TENANTS_POLICY, component_access.ACCESS_POLICY}
+    rows = first_cells(read_section("reference/installation.md", "Admission policies"))
+    assert rows == {*values["admission"], *always_on}
 
 
 def test_the_page_on_teams_names_every_strict_value() -> None:

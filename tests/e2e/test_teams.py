@@ -29,7 +29,7 @@ SHARED_PROJECT = "{apiVersion: arubacloud.com/v1alpha1, kind: Project, metadata:
 VPC = """
 apiVersion: arubacloud.com/v1alpha1
 kind: VPC
-metadata: {name: web}
+metadata: {name: website}
 spec: {region: ITBG-Bergamo, projectReference: {name: shared, namespace: network}}
 """
 CHILD = """
