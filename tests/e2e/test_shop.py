@@ -58,7 +58,7 @@ async def assert_dev_cannot_reach_prod(env: InstallEnvironment, project: str) ->
     for attempt in attempts:
         attempt["metadata"]["namespace"] = "shop-dev"
     env.write("attempts.yaml", yaml.safe_dump_all(attempts))
-    await env.sh(f"{as_deployer} create -f attempts.yaml")
+    await env.sh("kubectl create -f attempts.yaml")  # the Components act as that account too
     for name in ("write", "read"):
         conditions = f"kubectl -n shop-dev get component/{name} -o jsonpath='{{.status.conditions}}'"
         await env.until_prints(conditions, "forbidden")
