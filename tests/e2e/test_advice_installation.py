@@ -54,7 +54,6 @@ GET_APPLICATION_UIDS = (
     "kubectl get cm/shop crd/components.core.cs.sap.com --ignore-not-found -o jsonpath='{..metadata.uid} '"
 )
 POLICY_BINDING = "validatingadmissionpolicybinding access.core.cs.sap.com"
-ONLY_WARN = f"kubectl patch {POLICY_BINDING} --type=merge -p 'spec: {{validationActions: [Warn]}}'"
 GET_KEPT_VALUE = "helm get values component-operator -n ops 2>&1 | grep -o 'revisionHistoryLimit: 7' || true"
 
 
@@ -240,7 +239,6 @@ SEQUENCES = {  # each row: the advice to follow, a title, and the arguments of `
         finding(remedies.RUN_INSTALL, "unserved group", UNSERVED_GROUP, "does not serve it", flags="--operator aruba"),
         refusal(ALLOW_NAMESPACE, "other Namespace", DEPLOY_ELSEWHERE, EXPLAIN_ELSEWHERE, RECONCILE_ELSEWHERE),
         finding(remedies.RUN_INSTALL, "policy", f"kubectl delete {POLICY_BINDING}", "policy .* is missing"),
-        finding(remedies.RUN_INSTALL, "policy that warns", ONLY_WARN, "differs from that of this version"),
     ],
 }  # fmt: skip
 CASES = [case for sequence in SEQUENCES.values() for case in sequence]

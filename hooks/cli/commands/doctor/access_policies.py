@@ -67,8 +67,8 @@ async def _check_definition(
     own_variables = {setting.variable for setting in settings}
     if changed := [*_compare(policy["spec"], expected["spec"], own_variables), *_check_binding(binding["spec"], name)]:
         text = f"the policy {name} differs from that of this version in {', '.join(changed)}, {risk}"
-        # An apply restores changed fields, but does not remove those that somebody else has added.
-        return [fail(text, "remove what has been added to the policy or its binding", setup.reinstall("To restore it"))]
+        # An apply would keep what somebody else has added, such as a selector or the action Warn.
+        return [fail(text, "delete the policy and its binding", setup.reinstall("To install them again"))]
     return list(_check_settings(policy, settings, setup))
 
 
