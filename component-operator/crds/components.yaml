@@ -810,6 +810,26 @@ spec:
                         next operation on.
                       type: integer
                       format: int64
+                    converted:
+                      description: Set if the operation began under other rules. The next operation does not have this field.
+                      type: object
+                      properties:
+                        keepsRandomTriggers:
+                          description: Random Pod annotations and Job names keep their first values.
+                          type: boolean
+                        keepsVolumes:
+                          description: The volumes of StatefulSets do not grow, and a PVC is ready only when it is bound.
+                          type: boolean
+                        ignoresArgoHooks:
+                          description: Helm hooks do not get the phases of Argo CD, even with spec.argoOrder.
+                          type: boolean
+                        defersRelease:
+                          description: The Secret with the release is written only when the objects are next applied.
+                          type: boolean
+                        gated:
+                          description: Nothing new is pruned or taken over until all objects are ready. Open questions remain
+                            open.
+                          type: boolean
                   required:
                     - type
                     - revision

@@ -27,6 +27,7 @@ from hooks.component.controllers.storing import ReleaseWriter
 from hooks.component.controllers.takeover.check import check_takeover
 from hooks.component.controllers.takeover.replaced import ReplacedReader
 from hooks.component.engine.act.rollout import ReadTakers, Rollout
+from hooks.component.engine.conversion.hook_records import convert_hook_records
 from hooks.component.engine.decide.applying.reapply import mark_for_reapply
 from hooks.component.engine.decide.release.hook_steps import is_settled
 from hooks.component.engine.observe.ownership import is_foreign
@@ -35,7 +36,6 @@ from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import digest
 from hooks.component.engine.read.helm_hooks import DELETE_EVENTS
-from hooks.component.engine.read.legacy_hooks import migrate_hook_records
 from hooks.component.engine.report.outcome import (
     MUST_STORE,
     NextPass,
@@ -150,7 +150,7 @@ async def _admit_new_objects(
 async def _store_run_and_finish(
     component: Component, desired: Desired, rollout: Rollout, writer: ReleaseWriter
 ) -> Outcome:
-    component = migrate_hook_records(component, desired.hook_names, desired.objects)
+    component = convert_hook_records(component, desired.hook_names, desired.objects)
     has_new = bool(_find_new_objects(component, desired))
     operation = await _store_release(component, desired, rollout, writer, has_new=has_new)
     if isinstance(operation, Outcome):

@@ -24,10 +24,10 @@ from hooks.component.controllers.desired.state import render_desired
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.release import pending_hooks
 from hooks.component.engine.act.forecast import forecast_writes
+from hooks.component.engine.conversion.hook_records import convert_hook_records
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.read.component import Component, UnreadableComponent, read_component
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.legacy_hooks import migrate_hook_records
 from hooks.component.model.faults import Fault
 from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME
 from hooks.component.model.resources import COMPONENT
@@ -153,7 +153,7 @@ async def _describe_changes(target: TargetCluster, component: Component, ports: 
         if not isinstance(desired, Desired):
             return _describe_fault(desired)
         objects = desired.objects
-        component = migrate_hook_records(component, desired.hook_names, objects)
+        component = convert_hook_records(component, desired.hook_names, objects)
         if inputs.digest != component.status.processingDigest:
             parts.append(f"start revision {(component.status.revision or 0) + 1}")
         if hooks := pending_hooks(component, desired):

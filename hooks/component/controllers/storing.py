@@ -16,7 +16,6 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import SEALED_PREFIX, Release
 from hooks.component.engine.decide.applying.reapply import reapply_time
 from hooks.component.engine.decide.applying.records import build_record
-from hooks.component.engine.decide.release.operation import began_under_older_rules
 from hooks.component.engine.decide.rollback.history import valid_entries
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
@@ -80,11 +79,11 @@ class ReleaseWriter:
             self.status = self.status.model_copy(update={"problem": problem})
 
     def _waits_for_reapply(self, operation: Operation) -> bool:
-        """An upgrade of the operator alone writes nothing, so an older operation is stored with its next reapply."""
+        """Says whether the release is deferred until the next reapply. Values that cannot be derived do not wait."""
         status, desired, now = self._component.status, self._desired, self._ports.clock.now()
         is_unstored = status.release is None and self._release.secret is None
-        is_older = began_under_older_rules(operation) and is_unstored
-        if not is_older or not desired.rendered.generated.follows_positions:
+        is_deferred = operation.facts.defersRelease and is_unstored
+        if not is_deferred or not desired.rendered.generated.follows_positions:
             return False
         written = [item for item in status.inventory if item.lastAppliedAt and item.key in desired.objects]
         times = [reapply_time(item, desired.objects[item.key].reapply_interval, now) for item in written]
@@ -101,7 +100,6 @@ class ReleaseWriter:
         finished = operation.with_stage(OperationStage.DONE)
         if release.record and release.record.operation == _lasting_operation(finished):
             operation = finished
-        is_first_write = release.record is None or component.status.release is None
         parts = {RECORD_KEY: await self._pack_record(operation)} | await self._pack_private()
         if self._desired.rendered.notes and may_store_notes(component, self._desired):
             parts[NOTES_KEY] = pack_json([self._desired.rendered.notes])
@@ -110,8 +108,8 @@ class ReleaseWriter:
         for hooks_digest in filter(None, digests):
             parts |= await self._pack_hooks(hooks_digest)
         is_stored = operation.storedHooks in parts or f"{SEALED_HOOKS_PREFIX}{operation.storedHooks}" in parts
-        if operation.storedHooks and not is_stored:  # an older release has stored them
-            parts |= await self._ports.releases.read_legacy_hooks(component, operation.storedHooks, self._deadline)
+        if operation.storedHooks and not is_stored:
+            parts |= await self._ports.releases.find_missing_hooks(component, operation.storedHooks, self._deadline)
         status = await self._add_manifests(parts, operation)
         secret = await self._ports.releases.write(component, release, parts, self._deadline)
         if release.record is None and self.status.target:
@@ -119,8 +117,6 @@ class ReleaseWriter:
             text = f"The Secret {name} was missing, damaged or outdated, and was written again"
             self._ports.kube.record_event(component.raw, COMPONENT.kind, True, "ReleaseLost", text)
         self._release, self.status = Release(secret, read_record(secret), self._desired.private), status
-        if is_first_write and last and last.storedHooks:
-            await self._ports.releases.delete_legacy_hooks(component, self._deadline)
 
     async def _pack_hooks(self, hooks_digest: str) -> dict[str, bytes]:
         """Returns the part with these hooks: the new one, or else the one that is stored."""
@@ -217,7 +213,7 @@ def _lasting_operation(operation: Operation) -> Operation:
     if rollback and rollback.is_automatic:
         rollback = rollback.model_copy(update={"failure": ""})
     forgotten = {"processingDigest": None, "storedHooks": None, "deleteHooksIn": (), "retries": 0, "result": None}
-    progress = {"stage": stage, "nothingWritten": False, "allWritten": False}
+    progress = {"stage": stage, "nothingWritten": False, "allWritten": False, "converted": None}
     return operation.model_copy(update=forgotten | progress | {"rollback": rollback})
 
 

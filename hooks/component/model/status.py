@@ -398,6 +398,24 @@ class OperationResult(ApiModel):
     """Short digest of the Helm hooks."""
 
 
+class ConvertedOperation(ApiModel):
+    """What an operation leaves as it is, because Helm, SAP's operator or another version of this operator began it."""
+
+    keepsRandomTriggers: bool = False
+    """Random Pod annotations and Job names keep their first values."""
+    keepsVolumes: bool = False
+    """The volumes of StatefulSets do not grow, and a PVC is ready only when it is bound."""
+    ignoresArgoHooks: bool = False
+    """Helm hooks do not get the phases of Argo CD, even with spec.argoOrder."""
+    defersRelease: bool = False
+    """The Secret with the release is written only when the objects are next applied."""
+    gated: bool = False
+    """Nothing new is pruned or taken over until all objects are ready. Open questions remain open."""
+
+
+_NOT_CONVERTED = ConvertedOperation()
+
+
 class Operation(ApiModel):
     """The last installation, upgrade, rollback or deletion."""
 
@@ -437,6 +455,13 @@ class Operation(ApiModel):
     """With spec.wait: false, all objects are written and all Jobs have finished, but some objects are not ready."""
     rulesVersion: int = 0
     """Version of the operator's rules when the operation began. Newer rules apply from the next operation on."""
+    converted: ConvertedOperation | None = None
+    """Set if the operation began under other rules. The next operation does not have this field."""
+
+    @property
+    def facts(self) -> ConvertedOperation:
+        """The facts of the conversion. All are false for an operation that needed none."""
+        return self.converted or _NOT_CONVERTED
 
     @property
     def version(self) -> str:

@@ -13,13 +13,7 @@ from hooks.component.stored.manifests import (
     unpack_manifests,
     verified_content,
 )
-from hooks.component.stored.release import (
-    ReleaseRecord,
-    legacy_hooks_secret_name,
-    read_record,
-    read_stored_notes,
-    release_secret_name,
-)
+from hooks.component.stored.release import ReleaseRecord, read_record, read_stored_notes, release_secret_name
 from hooks.component.stored.value_digests import digest_value, flatten_values, read_value_digests
 
 __all__ = [
@@ -28,7 +22,6 @@ __all__ = [
     "digest_value",
     "flatten_values",
     "is_sealed",
-    "legacy_hooks_secret_name",
     "open_revision",
     "read_record",
     "read_stored_notes",

@@ -58,7 +58,7 @@ class ReleaseRecord(BaseModel):
     """`status.keyFingerprint`."""
     operation: Operation
     follows_positions: bool = True
-    """An operator that does not know this Secret would generate the same values."""
+    """The same values would be generated without this Secret."""
     withholds_notes: bool = False
     """The chart has notes, but the Secret's readers must not see them."""
     looks_up_secrets: bool | None = None
@@ -85,11 +85,6 @@ def release_secret_name(component_name: str) -> str:
     if len(name) <= _MAX_NAME_LENGTH:
         return name
     return f"{name[: _MAX_NAME_LENGTH - 17].rstrip('.-')}-{sha256(name.encode()).hexdigest()[:16]}"
-
-
-def legacy_hooks_secret_name(component_uid: str) -> str:
-    """Returns the Secret in which older releases kept the Helm hooks. The first write of the release deletes it."""
-    return f"component-hooks-{component_uid}"
 
 
 def read_part(secret: Raw | None, key: str) -> bytes:

@@ -12,7 +12,7 @@ from hooks.component.engine.read.digest import digest
 from hooks.component.stored.manifests import MAX_PACKED_BYTES
 
 VALUE_DIGESTS_KEY = "value-digests"
-"""A separate key in the Secret of a revision, which older operators ignore."""
+"""An optional key in the Secret of a revision, beside the manifests."""
 _MAX_VALUE_DEPTH = 10
 
 

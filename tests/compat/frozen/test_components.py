@@ -112,6 +112,7 @@ async def test_components_at_rest_can_be_changed_and_deleted(frozen):
     async with opened(frozen, "Ready") as (user, upgrade):
         for name, state in {"depending": "Ready", "suspended": "Pending/Suspended", "invalid": "Error"}.items():
             await user.until_state(state, name, within=0)
+        assert "gated" not in (await user.status())["operation"].get("converted", {})
 
         files = states.PLAIN_FILES | {"settings.yaml": config_map("settings", text="edited")}
         del files["web.yaml"]

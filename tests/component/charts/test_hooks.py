@@ -9,6 +9,7 @@ import pytest
 
 from hooks.component.engine.decide.release import operation
 from hooks.component.model.names import APPLY_ORDER, RESULT_FINALIZER  # the latter holds Jobs with unsaved results
+from hooks.component.model.status import ConvertedOperation
 from hooks.component.names import KEY_SECRET
 from tests.support.component.app import WIDGET_GROUP, deployment, job, manifest, widget
 from tests.support.component.faults import is_write, restart_operator_after
@@ -313,7 +314,8 @@ async def test_the_new_post_hook_waits_for_its_objects_after_the_earlier_one_has
 @pytest.mark.quick
 async def test_an_operation_of_an_older_operator_still_waits_for_an_earlier_post_hook(user, monkeypatch) -> None:
     current = operation.next_operation
-    monkeypatch.setattr(operation, "next_operation", lambda old: current(old).model_copy(update={"rulesVersion": 3}))
+    changes = {"rulesVersion": 3, "converted": ConvertedOperation(gated=True)}
+    monkeypatch.setattr(operation, "next_operation", lambda old: current(old).model_copy(update=changes))
     await upgrade_to_hanging_post_hook(user, {})
     await user.deploy_files(version_with_post_hook("good", "1s"))
     await user.until_status("Processing", "of an earlier operation is still running")

@@ -14,17 +14,17 @@ from hooks.cli.commands.undelete.component_status import status_before_deletion
 from hooks.cli.commands.undelete.journal import UndeleteJournal
 from hooks.cli.objects.views import ObjectKey
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
+from hooks.component.engine.conversion.hooks_secret import hooks_secret_name
 from hooks.component.engine.read.component import read_component
 from hooks.component.engine.read.digest import ONCE_DIGEST
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.model.names import HOOK_RUN, RECONCILE_AT, RESULT_FINALIZER, SAP_OPERATOR_NAME, UNDELETE
-from hooks.component.stored import legacy_hooks_secret_name
 from tests.unit.cli.stored_cluster import CREATED_AT, DELETED_AT, DELETING, PVC, SERVER, owned_by, record
 from tests.unit.cli.undeleting import UndeleteCluster
 
 APP = "component/app"
 FAR = "https://far.test"
-HOOKS_SECRET = legacy_hooks_secret_name("old-app")
+HOOKS_SECRET = hooks_secret_name("old-app")
 BEFORE_REMOVAL = "PATCH .*/secrets/history"
 """The first write after the Component is saved, and before it is removed."""
 CREATION = "POST .*/components"
@@ -75,7 +75,7 @@ async def test_the_status_and_the_secrets_survive_an_interruption(cluster, inter
     assert metadata["annotations"] == {}
     assert status_of(cluster)["keyFingerprint"] == "original"
     assert "ownerReferences" not in cluster.metadata("Secret", "history")
-    assert cluster.get("Secret", legacy_hooks_secret_name(metadata["uid"]))["data"] == {"content": HOOKS_SECRET}
+    assert cluster.get("Secret", hooks_secret_name(metadata["uid"]))["data"] == {"content": HOOKS_SECRET}
     assert cluster.get("Secret", HOOKS_SECRET) is None
     assert cluster.saved_names() == []
 

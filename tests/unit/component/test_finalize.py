@@ -86,7 +86,6 @@ class Finalization:
                 get_secret=self._answer_or_raise("get release"),
                 read_hooks=self._answer_or_raise("read hooks", self.stored_hooks),
                 delete=self._answer_or_raise("clear release"),
-                delete_legacy_hooks=self._answer_or_raise("clear legacy hooks"),
             ),
             history=SimpleNamespace(clear=self._answer_or_raise("clear history")),
             wrap_readiness=lambda check: check,
@@ -128,7 +127,7 @@ async def test_a_temporary_failure_stops_the_pass_even_in_a_terminating_namespac
     assert await deletion.fail_without_loss() == UNAVAILABLE
 
 
-@pytest.mark.parametrize("call", ["clear release", "clear legacy hooks", "clear history"])
+@pytest.mark.parametrize("call", ["clear release", "clear history"])
 async def test_the_cleanup_of_a_store_is_repeated_unless_it_is_forbidden(call):
     status = with_hooks(type="Delete")
     with pytest.raises(RequestFailed) as raised:

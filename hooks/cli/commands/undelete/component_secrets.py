@@ -1,14 +1,14 @@
 """Hands the Secrets with the history and the Helm hooks of a Component to its replacement.
 
-Older operators gave them an owner reference. It is removed, because Kubernetes would delete them with the old
-Component. They never leave the cluster.
+Any owner reference is removed, because Kubernetes would delete them with the old Component. They never leave the
+cluster.
 """
 
 from hooks.cli.commands.undelete.requests import write
 from hooks.cli.connection.cluster import ApiClient
 from hooks.cli.objects.object_client import require
+from hooks.component.engine.conversion.hooks_secret import find_hooks_secret, hooks_secret_name
 from hooks.component.engine.read.component import Component
-from hooks.component.stored import legacy_hooks_secret_name
 from hooks.kube.transport import path_of
 
 
@@ -22,7 +22,7 @@ async def release_secrets(cluster: ApiClient, old: Component, *, dry_run: bool =
 async def hand_over_secrets(cluster: ApiClient, old: Component, new: Component) -> None:
     """The status names the Secrets of the history. The one with the hooks is found by the UID, so it is copied."""
     for name in _hooks_names(old):
-        await _copy(cluster, old, name, legacy_hooks_secret_name(new.uid))
+        await _copy(cluster, old, name, hooks_secret_name(new.uid))
         await write(cluster, "DELETE", _path(old, name), {}, f"delete the Secret {name}")
 
 
@@ -38,9 +38,8 @@ def _history_names(component: Component) -> list[str]:
 
 def _hooks_names(component: Component) -> list[str]:
     """The stored release needs no hand-over, because it has no owner, and no UID in its name."""
-    operation = component.status.operation
-    is_legacy = operation and operation.storedHooks and component.status.release is None
-    return [legacy_hooks_secret_name(component.uid)] if is_legacy else []
+    name = find_hooks_secret(component)
+    return [name] if name else []
 
 
 def _path(component: Component, name: str | None = None) -> str:

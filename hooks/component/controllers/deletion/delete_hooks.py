@@ -9,6 +9,7 @@ from hooks.component.controllers.deletion.terminating_namespace import namespace
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.act.rollout import Rollout
+from hooks.component.engine.conversion.hooks_secret import find_hooks_secret
 from hooks.component.engine.decide.pruning.keep_or_delete import has_hooks_to_run
 from hooks.component.engine.decide.release.hook_steps import HookEvent
 from hooks.component.engine.decide.steps import Plan
@@ -19,7 +20,7 @@ from hooks.component.engine.read.validation import read_defaults
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.resources import COMPONENT, NAMESPACES
 from hooks.component.model.status import Operation, OperationStage
-from hooks.component.stored.release import legacy_hooks_secret_name, release_secret_name
+from hooks.component.stored.release import release_secret_name
 
 
 async def run_delete_hooks(component: Component, operation: Operation, rollout: Rollout, ports: Ports) -> Plan | Fault:
@@ -52,9 +53,7 @@ async def _load_hooks(
     if stored is None and await namespace_is_terminating(component, ports, rollout.deadline):
         return _skip_hooks(component, event, component.namespace, ports)
     if stored is None:
-        secret = (
-            release_secret_name(component.name) if component.status.release else legacy_hooks_secret_name(component.uid)
-        )
+        secret = find_hooks_secret(component) or release_secret_name(component.name)
         return refused(f"the Secret {secret} with the {event} hooks is missing or changed: restore it")
     return await _validate_hooks(component, stored, event, rollout)
 

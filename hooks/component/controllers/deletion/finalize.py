@@ -84,8 +84,6 @@ async def _delete_release(component: Component, ports: Ports, deadline: Deadline
     if status.keyFingerprint and not keeps_values:  # the templates have generated values
         keeps_values = await leaves_volumes(component, ports, deadline)
     await ports.releases.delete(component, deadline, keeps_values=keeps_values)
-    if status.operation and status.operation.storedHooks and status.release is None:
-        await ports.releases.delete_legacy_hooks(component, deadline)
 
 
 async def _with_undelete_advice(result: Outcome, component: Component, ports: Ports, deadline: Deadline) -> Outcome:

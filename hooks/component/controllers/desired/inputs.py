@@ -5,8 +5,8 @@ from typing import NamedTuple
 from hooks.common.deadline import Deadline
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
+from hooks.component.engine.conversion.digests import effective_digest, is_only_resumed, keep_sap_source_digest
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.legacy_digests import effective_digest, is_only_resumed, keep_sap_source_digest
 from hooks.component.model.faults import Fault, invalid, missing
 from hooks.component.sources.registry import source_objects
 from hooks.component.sources.secrets import ReferencedData, read_secrets

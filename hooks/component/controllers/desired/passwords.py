@@ -9,9 +9,8 @@ from typing import NamedTuple
 
 from hooks.common.text import list_first
 from hooks.component.controllers.desired.existing_values import ExistingValues, find_dependents, proposed_texts
-from hooks.component.controllers.desired.random_seed import NEW_KEY
 from hooks.component.controllers.desired.rendering import Desired
-from hooks.component.engine.read.annotations import applied_digest
+from hooks.component.engine.conversion.tokens import equivalent_password_confirmations
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.confirmation import Confirmation
 from hooks.component.engine.read.dependent import Dependent
@@ -116,25 +115,21 @@ class ValueKeeper(NamedTuple):
         return any(confirmation.is_given(self.component) for confirmation in self._confirmations(desired, changes))
 
     def _confirmations(self, desired: Desired, changes: Sequence[Change]) -> list[Confirmation]:
-        """Returns the confirmation to ask for, and then those that older releases have asked for in the same state."""
+        """Returns the confirmation to ask for, and then the others that count as the same answer."""
         lost_by_helm = desired.rendered.generated.lost_by_helm
         dependents = find_dependents(desired, {change.place.holder for change in changes})
         state = {}
-        versions = set()
+        overwritten = []
         for change in changes:
             dependent = dependents.get(change.place.holder)
             version = dependent.digest if dependent else desired.rendered.inputs
             if dependent and change.effect is Effect.OVERWRITTEN and (live := self.existing.live.get(dependent.key)):
                 version = f"{live['metadata']['uid']} {version}"
-                versions.add((live["metadata"]["uid"], applied_digest(live) or ""))
+                overwritten.append(live)
             state[_name_in_token(change, dependent)] = version
         state |= dict.fromkeys(lost_by_helm, self.component.uid)
-        confirmations = [Confirmation("new-passwords", sorted(state.items()))]
-        if versions:
-            confirmations.append(Confirmation(NEW_KEY, sorted(versions)))
-        if lost_by_helm:
-            confirmations.append(Confirmation("helm-passwords", [self.component.uid, list(lost_by_helm)]))
-        return confirmations
+        equivalents = equivalent_password_confirmations(self.component.uid, overwritten, lost_by_helm)
+        return [Confirmation("new-passwords", sorted(state.items())), *equivalents]
 
 
 def _with_confirmed(desired: Desired, changes: Sequence[Change]) -> Desired:
@@ -143,7 +138,7 @@ def _with_confirmed(desired: Desired, changes: Sequence[Change]) -> Desired:
 
 
 def _name_in_token(change: Change, dependent: Dependent | None) -> str:
-    """Do not change these names: the confirmations that earlier releases have asked for contain them."""
+    """Do not change these names, because a confirmation that a user has given contains them."""
     if dependent and change.effect is Effect.OVERWRITTEN:
         return f"{change.place.key} in {dependent.key}"
     return str(change.place)

@@ -25,9 +25,10 @@ from hooks.component.controllers.desired.own_writes import OwnView
 from hooks.component.controllers.desired.secret_inputs import has_foreign_secrets, prepare_stored
 from hooks.component.controllers.ports import Ports, PrepareStored
 from hooks.component.controllers.stores.releases import Release
+from hooks.component.engine.conversion.digests import inherit_digests
+from hooks.component.engine.conversion.hook_records import without_hook_records
 from hooks.component.engine.decide.applying.jobs import PURGE_PHASES
 from hooks.component.engine.decide.release.operation import (
-    began_under_older_rules,
     current_operation,
     expected_inputs,
     hook_attempts,
@@ -47,8 +48,6 @@ from hooks.component.engine.read.helm_hooks import (
     read_objects,
     split_hooks,
 )
-from hooks.component.engine.read.legacy_digests import inherit_digests
-from hooks.component.engine.read.legacy_hooks import is_legacy_hook
 from hooks.component.engine.read.limits import check_status_size
 from hooks.component.engine.read.validation import DependentDefaults, check_argo_hooks, check_pruning, read_defaults
 from hooks.component.engine.report.outcome import RETRY_DELAY
@@ -388,7 +387,7 @@ async def _validate(
             fault = hooks if isinstance(hooks, Fault) else fault
             continue
         hook_names = _kinds_and_names(parts.hooks)
-        prunable = [item for item in inventory if not (is_legacy_hook(item) and (item.kind, item.name) in hook_names)]
+        prunable = without_hook_records(inventory, hook_names)
         hook_objects = {hook.key: hook for group in hooks.values() for hook in group}
         problem = check_pruning(prunable, objects, component.namespace, component.advisor)
         problem = problem or check_argo_hooks(inventory, objects, rendered.crds is not None, defaults)
@@ -456,7 +455,8 @@ def _describe_takeover(takeover: Takeover) -> tuple[int, dict[str, tuple[str, st
 def _describe_operation(
     last: Operation, status: ComponentStatus, created: datetime, spec: ComponentSpec
 ) -> tuple[str, int, float, int, bool]:
-    started, argo_order = last.startedAt or created, bool(spec.argoOrder) and not began_under_older_rules(last)
+    started = last.startedAt or created
+    argo_order = bool(spec.argoOrder) and not last.facts.ignoresArgoHooks
     return expected_inputs(last, status), last.release_revision, started.timestamp(), _renewal(last), argo_order
 
 
@@ -468,7 +468,7 @@ def _short_digest(status: Raw) -> str:
 
 def _renewal(operation: Operation) -> int:
     """Returns the number from which an operation's random triggers follow, or 0 if they keep their first values."""
-    return operation.revision if operation.rulesVersion and operation.revision > 1 else 0
+    return 0 if operation.facts.keepsRandomTriggers or operation.revision <= 1 else operation.revision
 
 
 def is_packaged(source: SourceRef, files: Mapping[str, str | bytes], folder: str) -> bool:

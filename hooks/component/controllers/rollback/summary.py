@@ -47,7 +47,7 @@ def describe_changes(
     values: tuple[Mapping[str, str] | None, Mapping[str, str]],
     cluster_scoped: Container[tuple[str, str]],
 ) -> str:
-    """Names what differs. `values` has the digests of both revisions; an older operator has stored none."""
+    """Names what differs. `values` has the digests of both revisions, if the first revision has them."""
     old_values, new_values = values[1] if values[0] is None else values[0], values[1]
     old, new = before.bodies(cluster_scoped), after.bodies(cluster_scoped)
     objects = {

@@ -45,7 +45,6 @@ class LeaseStore:
         if is_new and isinstance(result, Stale):  # an earlier pass has created it, but its status was not stored
             return await self.ensure(manifest, deadline)
         if isinstance(result, dict) and STORED_FOR not in (result["metadata"].get("labels") or {}):
-            # An older release has created it.
             await self.client.patch(LEASES, result, {"metadata": {"labels": label}}, deadline)
         return KubeFailure(result.text) if isinstance(result, Stale) else result
 

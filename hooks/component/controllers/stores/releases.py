@@ -26,6 +26,7 @@ from hooks.common.kube_types.results import (
     or_failure,
 )
 from hooks.component.controllers.stores.random_key import RandomKey
+from hooks.component.engine.conversion.hooks_secret import HooksSecret, find_hooks_secret
 from hooks.component.engine.decide.release.operation import NO_OPERATION
 from hooks.component.engine.read.component import Component
 from hooks.component.model.status import OperationStage
@@ -40,7 +41,6 @@ from hooks.component.stored.release import (
     PrivateState,
     ReleaseRecord,
     digest_of,
-    legacy_hooks_secret_name,
     read_by_digest,
     read_part,
     read_private,
@@ -51,7 +51,6 @@ from hooks.component.stored.release import (
 from hooks.component.stored.sealing import seal, unseal
 from hooks.kube.dynamic import ClusterClient
 
-LEGACY_HOOKS_TYPE = SECRET_TYPE.replace("/release", "/hooks")
 SEALED_PREFIX = b"sealed:"
 """Precedes manifests that are encrypted. Compressed data cannot begin with it."""
 
@@ -113,14 +112,14 @@ class ReleaseStore(NamedTuple):
         if sealed := read_part(release.secret, f"{SEALED_HOOKS_PREFIX}{digest}"):
             opened = await self._unseal(component, sealed, deadline)
             packed = opened if opened and digest_of(opened) == digest else packed
-        packed = packed or (await self.read_legacy_hooks(component, digest or "", deadline)).get(digest or "")
+        packed = packed or (await self.find_missing_hooks(component, digest or "", deadline)).get(digest or "")
         hooks = unpack_hooks(packed) if packed else None
         component.redactor.learn(hooks)
         return hooks
 
-    async def read_legacy_hooks(self, component: Component, digest: str, deadline: Deadline) -> dict[str, bytes]:
-        """Returns the packed hooks by their digest, if the Secret of an older release has them."""
-        packed = read_by_digest(await self._get_legacy(component, deadline), digest)
+    async def find_missing_hooks(self, component: Component, digest: str, deadline: Deadline) -> dict[str, bytes]:
+        """Returns packed hooks that the release lacks by their digest, if they are still to be converted."""
+        packed = read_by_digest(await HooksSecret(self.client, component).read(deadline), digest)
         return {digest: packed} if packed else {}
 
     async def seal(self, component: Component, content: bytes, deadline: Deadline) -> bytes:
@@ -130,6 +129,16 @@ class ReleaseStore(NamedTuple):
         self, component: Component, release: Release, parts: Mapping[str, bytes], deadline: Deadline
     ) -> Raw:
         """Replaces the content of the Secret, unless it has changed since `release` was read. Returns the Secret."""
+        secret = await self._write_parts(component, release, parts, deadline)
+        is_first_write = release.record is None or component.status.release is None
+        operation = component.status.operation
+        if is_first_write and operation and operation.storedHooks:
+            await HooksSecret(self.client, component).delete(deadline)
+        return secret
+
+    async def _write_parts(
+        self, component: Component, release: Release, parts: Mapping[str, bytes], deadline: Deadline
+    ) -> Raw:
         name, data = release_secret_name(component.name), {key: b64encode(part).decode() for key, part in parts.items()}
         if release.secret is None:
             metadata = {"name": name, "namespace": component.namespace}
@@ -147,6 +156,11 @@ class ReleaseStore(NamedTuple):
 
     async def delete(self, component: Component, deadline: Deadline, *, keeps_values: bool) -> None:
         """With `keeps_values`, the generated values stay for the next Component of this name."""
+        await self._delete_release(component, deadline, keeps_values=keeps_values)
+        if find_hooks_secret(component):
+            await HooksSecret(self.client, component).delete(deadline)
+
+    async def _delete_release(self, component: Component, deadline: Deadline, *, keeps_values: bool) -> None:
         secret = await self.get_secret(component, deadline)
         if secret is None or secret.get("type") != SECRET_TYPE:
             return
@@ -154,18 +168,9 @@ class ReleaseStore(NamedTuple):
         if keeps_values and record and any(values.values()):
             ended = record.model_copy(update={"operation": NO_OPERATION})
             parts = {RECORD_KEY: ended.pack()} | {key: part for key, part in values.items() if part}
-            await self.write(component, Release(secret), parts, deadline)
+            await self._write_parts(component, Release(secret), parts, deadline)
         else:
             checked(failure_of(await self.client.delete(SECRET, secret, deadline)))
-
-    async def delete_legacy_hooks(self, component: Component, deadline: Deadline) -> None:
-        if found := await self._get_legacy(component, deadline):
-            checked(failure_of(await self.client.delete(SECRET, found, deadline)))
-
-    async def _get_legacy(self, component: Component, deadline: Deadline) -> Raw | None:
-        name = legacy_hooks_secret_name(component.uid)
-        found = checked(await self.client.get(SECRET, component.namespace, name, deadline))
-        return found if found and found.get("type") == LEGACY_HOOKS_TYPE else None
 
     async def _unseal(self, component: Component, sealed: bytes, deadline: Deadline) -> bytes | None:
         key = await self.key.read(deadline)
@@ -180,7 +185,7 @@ def _without_foreign_content(plain: PrivateState, namespace: str) -> PrivateStat
 
 
 def _is_outdated(record: ReleaseRecord, component: Component) -> bool:
-    """Whether an older operator has upgraded or replaced the Component since. It may have generated other values."""
+    """Says whether the Component was upgraded or replaced without this Secret, and so may have other values."""
     status = component.status
     if record.uid != component.uid:
         return record.fingerprint is not None and status.keyFingerprint not in (None, record.fingerprint)

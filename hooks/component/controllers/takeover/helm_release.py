@@ -17,6 +17,7 @@ from hooks.common.kube_types.results import checked, none_if_refused, or_failure
 from hooks.common.parsing.documents import find_objects
 from hooks.common.times import parse_time
 from hooks.component.controllers.takeover.chart_comparison import is_same_chart, version_with_digest
+from hooks.component.engine.conversion.operation import convert_helm_release
 from hooks.component.engine.decide.fields.managed_fields import RELEASE_NAME
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.ownership import OwnerId, is_deleting, owner_of
@@ -132,6 +133,7 @@ def takeover_operation(release: HelmRelease | None, revision: int, unchanged: bo
         revision=revision,
         startedAt=last.deployed if unchanged else None,
         takeover=Takeover(offset=offset, otherChart=last.other_chart, chartVersion=last.chart_version),
+        converted=convert_helm_release(),
     )
 
 

@@ -237,7 +237,7 @@ class Rollout(NamedTuple):
             upgraded_at=operation.startedAt if operation and operation.type is OperationType.UPGRADE else None,
             source_digest=component.status.lastAttemptedDigest,
             is_installing=operation is None or operation.type is OperationType.INSTALL,
-            inspects_pvcs=operation is not None and operation.rulesVersion > 0,
+            inspects_pvcs=operation is not None and not operation.facts.keepsVolumes,
             nothing_written=operation is not None and operation.nothingWritten,
             waits=waits_for_readiness(component.raw),
             checked_kinds=checked_kinds,

@@ -126,7 +126,7 @@ class Snapshot(NamedTuple):
     """The digest of the source's files."""
     is_installing: bool = False
     inspects_pvcs: bool = True
-    """False in an operation of `RULES_VERSION` 0."""
+    """The volumes of StatefulSets may grow, and a PVC that waits for its first Pod is not waited for."""
     nothing_written: bool = False
     """The cluster still has what the last finished operation has applied."""
     waits: bool = True

@@ -11,7 +11,7 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.common.times import parse_duration, parse_time
 from hooks.common.webhook_api.controller import finalizer_name
-from hooks.component.engine.read.legacy_status import convert_status
+from hooks.component.engine.conversion.status import convert_status
 from hooks.component.engine.read.limits import check_spec_limits
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.names import PARENT_ROLLBACK, SAP_OPERATOR_NAME, TEST_AT

@@ -2,7 +2,7 @@
 
 Otherwise an object with a generated password would change in each pass, and never become ready. Each result follows
 from a seed. A new call derives it from a secret of the Component and from its position, and `render.generated` keeps it
-from then on. Do not change that derivation: Components of older releases have no stored seeds.
+from then on. Do not change that derivation: a Component without stored seeds would get other passwords.
 """
 
 import hmac

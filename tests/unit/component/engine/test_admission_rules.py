@@ -45,7 +45,7 @@ def test_a_dropped_rule_is_deleted_before_the_pre_hooks():
 
 
 def test_an_operation_of_an_earlier_release_deletes_no_rule_first():
-    app = Rollouts(web(), QUOTA, is_cautious=True)
+    app = Rollouts(web(), QUOTA, is_gated=True)
     app.commit(web("bad"))
     assert app.writes == ["update web"]
 

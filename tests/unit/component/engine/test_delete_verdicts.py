@@ -169,10 +169,10 @@ class TestObjectWithData:
         assert reasons_with(Verdict.YES, obj, **settings, rolls_back=True) == ALL_REASONS
 
 
-def test_a_rollback_asks_before_it_prunes_a_crd_only_if_it_began_under_older_rules():
+def test_a_rollback_asks_before_it_prunes_a_crd_only_if_it_is_gated():
     crd = live("ConfigMap") | {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition"}
     assert PRUNE in reasons_with(Verdict.YES, crd, rolls_back=True)
-    assert PRUNE in reasons_with(Verdict.AFTER_CONSENT, crd, rolls_back=True, is_cautious=True)
+    assert PRUNE in reasons_with(Verdict.AFTER_CONSENT, crd, rolls_back=True, is_gated=True)
 
 
 def test_a_stateful_set_whose_pvcs_remain_needs_no_confirmation_unless_the_question_is_open_already():
@@ -278,7 +278,7 @@ FOLLOWS_PARENT = {"rolls_back", "follows_parent"}
     [
         ({}, {}, set()),
         ({"stage": "Done"}, {}, {"finished"}),
-        ({"rulesVersion": RULES_VERSION - 1}, {}, {"is_cautious"}),
+        ({"rulesVersion": 3}, {}, {"is_gated"}),
         ({"rollback": {"to": 1}}, {}, {"rolls_back", "guards_children"}),
         ({"parentRollback": True}, {}, {*FOLLOWS_PARENT, "guards_children"}),
         ({"parentRollback": True, "stage": "Done"}, {}, {*FOLLOWS_PARENT, "finished"}),

@@ -115,7 +115,7 @@ def test_a_rollback_also_makes_room_for_an_older_workload():
 
 
 def test_an_operation_that_an_earlier_release_has_begun_prunes_nothing_early():
-    assert pruned_early(OLD, AUTOSCALER, policies=policies(is_cautious=True)) == set()
+    assert pruned_early(OLD, AUTOSCALER, policies=policies(is_gated=True)) == set()
 
 
 @pytest.mark.parametrize(
@@ -250,9 +250,9 @@ def retired(old=OLD_SERVER, new=NEW_SERVER, described=None, others=(), rules=Non
     return pruned_early(old, *others, new=new, policies=settings, related=related, **options)
 
 
-@pytest.mark.parametrize(("is_cautious", "deleted"), [(False, {"old"}), (True, set())])
-def test_an_operator_upgrade_alone_does_not_delete_a_server_whose_volume_is_needed(is_cautious, deleted):
-    assert retired(rules={"is_cautious": is_cautious}) == deleted
+@pytest.mark.parametrize(("is_gated", "deleted"), [(False, {"old"}), (True, set())])
+def test_an_operator_upgrade_alone_does_not_delete_a_server_whose_volume_is_needed(is_gated, deleted):
+    assert retired(rules={"is_gated": is_gated}) == deleted
 
 
 @pytest.mark.parametrize(

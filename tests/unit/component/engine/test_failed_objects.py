@@ -13,7 +13,7 @@ from hooks.component.engine.decide.rollback.history import FAILURE_GRACE, _inten
 from hooks.component.engine.observe.kstatus import ReadinessResult
 from hooks.component.engine.observe.readiness import assess_readiness
 from hooks.component.engine.read.component import read_component
-from hooks.component.engine.report.outcome import StatusChanges, rollout_outcome
+from hooks.component.engine.report.outcome import rollout_outcome
 from hooks.component.model.kinds import DEPLOYMENT, JOB
 from hooks.component.model.status import Key, Operation, OperationType, Readiness, Reason, State
 from tests.unit.component.engine.rollouts import Rollouts, obj, web
@@ -127,7 +127,8 @@ async def test_an_upgrade_fails_before_its_timeout_unless_an_older_operator_has_
     condition = {"type": "Ready", "status": "False", "lastTransitionTime": app.now}
     raw["status"] |= {"operation": operation.model_dump(), "processingSince": app.now, "conditions": [condition]}
     ports = SimpleNamespace(clock=SimpleNamespace(now=lambda: app.now + timedelta(minutes=minutes)))
-    result = await remediate(read_component(raw), outcome.merge(StatusChanges(operation=operation)), ports, None)
+    owner = read_component(raw)
+    result = await remediate(owner, outcome.merge(StatusChanges(operation=owner.status.operation)), ports, None)
     assert (result.reason is Reason.RETRYING) is acts
 
 

@@ -25,7 +25,7 @@ from hooks.component.engine.decide.rollback.history import (
 )
 from hooks.component.model.names import HOOK, ROLLBACK
 from hooks.component.model.policies import DeletePolicy
-from hooks.component.model.status import Key, Revision, Rollback
+from hooks.component.model.status import ConvertedOperation, Key, Revision, Rollback
 from tests.unit.component.engine.deletions import EARLIER, component, live, record
 from tests.unit.component.stores.prepared_stores import operation, status
 
@@ -187,7 +187,13 @@ def test_the_source_is_compared_as_the_rejected_upgrade_also_after_a_further_rol
     for last in (UPGRADE, rolled_back(), further):
         compared = comparison_operation(last)
         assert (compared.type, compared.revision, compared.startedAt) == ("Upgrade", 2, EARLIER)
-        assert (compared.release_revision, compared.rulesVersion) == (6, UPGRADE.rulesVersion)
+        assert compared.release_revision == 6
+
+
+def test_a_rollback_follows_the_current_rules_but_a_comparison_keeps_the_facts_of_the_conversion():
+    converted = UPGRADE.model_copy(update={"converted": ConvertedOperation(keepsRandomTriggers=True)})
+    assert comparison_operation(converted).facts.keepsRandomTriggers
+    assert rollback_operation(entry(1, "A"), converted, REQUESTED).converted is None
 
 
 def applied(name, **fields):
@@ -209,7 +215,7 @@ def test_a_rollback_records_the_objects_that_only_the_old_revision_has():
 
 
 def test_a_rollback_of_an_older_operator_records_nothing_new():
-    older = rolled_back().model_copy(update={"rulesVersion": 2})
+    older = rolled_back().model_copy(update={"converted": ConvertedOperation(defersRelease=True)})
     assert with_removed(older, [applied("a")], None, []) == older
 
 

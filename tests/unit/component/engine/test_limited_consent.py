@@ -11,7 +11,6 @@ from hooks.component.engine.decide.pruning.consent import (
 )
 from hooks.component.engine.decide.pruning.inventory_verdicts import decide_deletions, find_mounting
 from hooks.component.engine.decide.pruning.keep_or_delete import DeleteReason, Verdict, consent_token, decide_deletion
-from hooks.component.engine.decide.release.operation import RULES_VERSION
 from hooks.component.engine.decide.steps import RelatedState
 from hooks.component.engine.observe.ownership import OwnedPvcs
 from hooks.component.engine.observe.relations import Relatives
@@ -175,13 +174,13 @@ def test_nothing_asks_about_a_resource_that_is_kept_anyway(dropped, outside, har
 
 
 @pytest.mark.parametrize(
-    ("annotations", "pvcs", "version"),
-    [(CONFIRM_PRUNING, None, RULES_VERSION), ({}, OWNS_VOLUME, RULES_VERSION), ({}, None, RULES_VERSION - 1)],
-    ids=["its annotation asks", "it owns a volume", "an older release has begun the operation"],
+    ("annotations", "pvcs", "is_gated"),
+    [(CONFIRM_PRUNING, None, False), ({}, OWNS_VOLUME, False), ({}, None, True)],
+    ids=["its annotation asks", "it owns a volume", "the operation is gated"],
 )
-def test_an_object_with_a_kept_resource_still_asks_for_other_reasons(annotations, pvcs, version):
+def test_an_object_with_a_kept_resource_still_asks_for_other_reasons(annotations, pvcs, is_gated):
     obj = database(ORPHANED | annotations)
-    rules = policies(confirms_pruning=True, is_cautious=version < RULES_VERSION)
+    rules = policies(confirms_pruning=True, is_gated=is_gated)
     found = decide(obj, policies=rules, owned_pvcs={Key.of(obj): pvcs} if pvcs else {})
     assert verdicts(found) == {"database": Verdict.AFTER_CONSENT}
 

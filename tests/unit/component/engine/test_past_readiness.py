@@ -38,7 +38,7 @@ def test_a_workload_that_was_created_again_does_not_hold_back_a_removal():
 
 
 def test_an_operation_of_an_earlier_release_waits_for_all_objects():
-    app = broken(web(), POLICY, is_cautious=True)
+    app = broken(web(), POLICY, is_gated=True)
     app.commit(web())
     assert "policy" in app.names
 

@@ -145,9 +145,11 @@ def test_before_a_hook_only_an_object_without_a_resource_is_withdrawn():
     assert waiting([SUBNET, live("Server", status=UNCREATED)], PROJECT, OLDER_CHANGE, holds_all=True) == {"sub"}
 
 
-def test_an_operation_of_an_earlier_release_waits_with_everything():
+def test_a_converted_operation_waits_with_everything():
     dropped = [SUBNET, live("Server", status=UNCREATED)]
-    assert waiting(dropped, PROJECT, OLDER_CHANGE, is_cautious=True) == {"sub", "a"}
+    for is_gated, deleted in ((False, {"sub", "a"}), (True, set())):
+        plan, _, state = situation(dropped, PROJECT, OLDER_CHANGE, is_gated=is_gated)
+        assert set(deleted_names(prune_while_waiting(plan, (), state, stops_for_hooks=False))) == deleted
 
 
 def prune(dropped, new, change, **options):

@@ -3,7 +3,8 @@
 import pytest
 
 from hooks.common.kube_types.results import RequestFailed
-from hooks.component.controllers.stores.releases import LEGACY_HOOKS_TYPE, Release
+from hooks.component.controllers.stores.releases import Release
+from hooks.component.engine.conversion.hooks_secret import HOOKS_SECRET_TYPE
 from hooks.component.engine.decide.release.operation import NO_OPERATION
 from hooks.component.model.status import Key
 from hooks.component.stored.own_writes import OwnWrite, OwnWrites
@@ -179,7 +180,7 @@ async def test_hooks_and_manifests_that_do_not_match_their_digest_are_ignored():
     "stored",
     [
         release_secret({digest_of(HOOKS): HOOKS}),
-        secret("component-hooks-uid-app", {digest_of(HOOKS): HOOKS}, LEGACY_HOOKS_TYPE),
+        secret("component-hooks-uid-app", {digest_of(HOOKS): HOOKS}, HOOKS_SECRET_TYPE),
     ],
 )
 async def test_the_passwords_in_stored_hooks_are_redacted(stored):
@@ -208,8 +209,8 @@ async def test_a_users_secret_with_the_name_of_the_release_is_neither_read_nor_o
 @pytest.mark.parametrize("name", [RELEASE_NAME, "component-hooks-uid-app"])
 async def test_a_users_secret_with_the_name_of_a_store_is_not_deleted(name):
     stores = PreparedStores(secret(name, {}))
-    await stores.releases.delete(component(), DEADLINE, keeps_values=False)
-    await stores.releases.delete_legacy_hooks(component(), DEADLINE)
+    owner = component(status=status(operation=operation(storedHooks=digest_of(HOOKS))))
+    await stores.releases.delete(owner, DEADLINE, keeps_values=False)
     assert stores.cluster.deleted == []
 
 

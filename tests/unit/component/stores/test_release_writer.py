@@ -7,8 +7,8 @@ import pytest
 from hooks.common.kube_types.results import RequestFailed
 from hooks.common.times import format_time
 from hooks.component.controllers import storing
-from hooks.component.controllers.stores.releases import LEGACY_HOOKS_TYPE, SEALED_PREFIX
-from hooks.component.engine.decide.release.operation import RULES_VERSION
+from hooks.component.controllers.stores.releases import SEALED_PREFIX
+from hooks.component.engine.conversion.hooks_secret import HOOKS_SECRET_TYPE
 from hooks.component.model.names import HOOK, MOVED
 from hooks.component.render.generated.calls import GeneratedValues
 from hooks.component.stored.release import (
@@ -203,7 +203,7 @@ async def test_the_old_hooks_are_kept_until_the_status_names_the_new_hooks():
 
 @pytest.mark.parametrize(("failure", "deleted"), [(None, ["component-hooks-uid-app"]), (FORBIDDEN, [])])
 async def test_the_hooks_of_an_older_operator_are_deleted_only_after_they_were_copied(failure, deleted):
-    legacy = secret("component-hooks-uid-app", {digest_of(HOOKS): HOOKS}, LEGACY_HOOKS_TYPE)
+    legacy = secret("component-hooks-uid-app", {digest_of(HOOKS): HOOKS}, HOOKS_SECRET_TYPE)
     stores = PreparedStores(legacy, failures={"create Secret": failure})
     await stores.store(owner=after(None, WITH_HOOKS), during=WITH_HOOKS)
     assert stores.cluster.deleted == deleted
@@ -211,22 +211,23 @@ async def test_the_hooks_of_an_older_operator_are_deleted_only_after_they_were_c
 
 
 @pytest.mark.parametrize(
-    ("rules_version", "applied_at", "follows_positions", "is_stored"),
+    ("is_deferred", "applied_at", "follows_positions", "is_stored"),
     [
-        (0, NOW, True, False),
-        (0, NOW, False, True),
-        (0, None, True, True),
-        (0, NOW - timedelta(days=1), True, True),
-        (RULES_VERSION, NOW, True, True),
+        (True, NOW, True, False),
+        (True, NOW, False, True),
+        (True, None, True, True),
+        (True, NOW - timedelta(days=1), True, True),
+        (False, NOW, True, True),
     ],
 )
 async def test_only_an_operator_upgrade_with_derivable_values_postpones_the_first_write(
-    rules_version, applied_at, follows_positions, is_stored
+    is_deferred, applied_at, follows_positions, is_stored
 ):
     stores = PreparedStores()
     owner = component(record(live("Secret", "login"), since=None, lastAppliedAt=applied_at))
     generated = GeneratedValues(follows_positions=follows_positions)
-    await stores.store(login(), owner=owner, during=operation(rulesVersion=rules_version), generated=generated)
+    during = operation(converted={"defersRelease": is_deferred})
+    await stores.store(login(), owner=owner, during=during, generated=generated)
     assert bool(stores.get_secret()) == is_stored
 
 

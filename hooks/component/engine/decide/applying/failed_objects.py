@@ -13,7 +13,6 @@ rollback proceed as if the rule did not exist, because any of them may be what t
 from collections.abc import Iterable
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.decide.release.operation import began_under_older_rules
 from hooks.component.engine.decide.rollback.history import FAILURE_GRACE
 from hooks.component.engine.decide.steps import Plan, ReportedFailure, Snapshot
 from hooks.component.engine.observe.kstatus import ReadinessResult
@@ -89,6 +88,6 @@ def may_still_recover(item: Item, inventory: Iterable[Item], snapshot: Snapshot)
 
 
 def rolls_back_only_after_timeout(operation: Operation, inventory: Iterable[Item]) -> bool:
-    """Says whether an older operator has begun this upgrade, and may still be waiting for its failed objects."""
+    """Says whether the upgrade keeps waiting for its failed objects, so that its conversion starts no rollback."""
     has_failed_job = any(item.key[:2] == JOB and item.status is Readiness.FAILED for item in inventory)
-    return began_under_older_rules(operation) and not has_failed_job
+    return operation.facts.gated and not has_failed_job

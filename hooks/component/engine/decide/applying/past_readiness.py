@@ -33,8 +33,6 @@ def has_been_ready(item: Item, snapshot: Snapshot) -> bool:
     """
     if item.key[:2] == COMPONENT_KIND:
         return _was_last_seen_ready(item) or _is_unchanged_child(item, snapshot)
-    if snapshot.policies.is_cautious:
-        return _was_last_seen_ready(item)
     live = snapshot.live.get(item.key)
     if awaits_write(item, snapshot) or (live is not None and _awaits_restart(item, live, snapshot)):
         return False

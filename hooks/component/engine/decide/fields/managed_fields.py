@@ -297,7 +297,7 @@ def _should_reclaim(entry: Raw, dependent: Dependent, live: Raw) -> bool:
     if manager == SAP_OPERATOR_NAME or _is_of_other_tool(entry, live):
         return True
     if manager in ARGO_MANAGERS:
-        # An earlier release has adopted the object and left these fields. Only a new manifest may remove them.
+        # The object was adopted with these fields. Only a new manifest may remove them.
         return reclaims_from_kubectl(dependent.update) and applied_digest(live) != dependent.digest
     return reclaims_from_kubectl(dependent.update) and manager.startswith(KUBECTL_PREFIX)
 

@@ -42,7 +42,7 @@ def _needs_dropped_label(item: Item, live: Raw, snapshot: Snapshot) -> bool:
     """A label that a user has set is kept until the manifests have the child again, or the child is orphaned."""
     if item.is_needed or _is_orphaned(item, live, snapshot):
         return False
-    return is_dropped(live) or not (snapshot.deleting or snapshot.policies.is_cautious)
+    return is_dropped(live) or not (snapshot.deleting or snapshot.policies.is_gated)
 
 
 def _needs_rollback_label(item: Item, live: Raw, snapshot: Snapshot) -> bool:

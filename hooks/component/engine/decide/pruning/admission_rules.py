@@ -38,7 +38,7 @@ def prune_admission_rules(inventory: Sequence[Item], snapshot: Snapshot) -> tupl
 
     A quota or LimitRange needs no server, so a replacement of these kinds is written ahead of its wave too.
     """
-    if snapshot.deleting or snapshot.policies.is_cautious:
+    if snapshot.deleting or snapshot.policies.is_gated:
         return ()
     rules = [item for item in inventory if item.key[:2] in _RULE_KINDS]
     if all(item.is_needed for item in rules):

@@ -92,7 +92,7 @@ def _find_harmless(alone: Mapping[Key, Deletion], records: Mapping[Key, Item], s
     kinds = snapshot.policies.kinds
     verdicts = {key: found.verdict for key, found in alone.items() if not is_deleting(snapshot.live[key])}
     asking = [key for key, verdict in verdicts.items() if verdict is Verdict.AFTER_CONSENT]
-    if not asking or snapshot.policies.is_cautious:
+    if not asking or snapshot.policies.is_gated:
         return frozenset()
     removal = plan_removal(verdicts | dict.fromkeys(asking, Verdict.YES), records, snapshot)
     uncreated = {key for key in asking if lacks_resource(key, snapshot.live[key], kinds)}

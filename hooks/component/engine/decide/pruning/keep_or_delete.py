@@ -21,6 +21,7 @@ from typing import NamedTuple
 from hooks.common.kube_types.confirmed_data import ConfirmedData, Identity
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import parse_time
+from hooks.component.engine.conversion.hook_records import is_unconverted_hook
 from hooks.component.engine.decide.applying.shared_crds import is_replaced_by_other_installer, user_annotations
 from hooks.component.engine.decide.fields.managed_fields import has_manual_instructions
 from hooks.component.engine.decide.handover.progress import has_handed_over_data, has_received_data, ready_reason
@@ -34,18 +35,16 @@ from hooks.component.engine.decide.pruning.data_loss import (
     identify_lost,
     takes_pvcs_along,
 )
-from hooks.component.engine.decide.release.operation import began_under_older_rules
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
 from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.component import Component, confirms_pruning
 from hooks.component.engine.read.confirmation import confirmed_tokens, find_deletion_limit, is_deletion_confirmed
 from hooks.component.engine.read.described import lacks_resource
 from hooks.component.engine.read.gitops_annotations import requires_confirmation
-from hooks.component.engine.read.legacy_hooks import is_legacy_hook
 from hooks.component.model.descriptions import Kinds, default_kinds
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import COMPONENT_KIND, CRD, NAMESPACE, RUN_KINDS, STATEFUL_SET
-from hooks.component.model.names import HOOK, HOOK_RUN, UPDATE_POLICY
+from hooks.component.model.names import HOOK_RUN, UPDATE_POLICY
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy, read_policy
 from hooks.component.model.status import Item, Key, LeftResource, OperationStage, OperationType, Reason
 
@@ -152,8 +151,8 @@ class DeletePolicies(NamedTuple):
     """A change that reaches a child Component now belongs to a rollback."""
     finished: bool = False
     """The stored status shows that the current operation has succeeded."""
-    is_cautious: bool = False
-    """An earlier release has begun the operation (`began_under_older_rules`)."""
+    is_gated: bool = False
+    """See `ConvertedOperation.gated`."""
     renamed: frozenset[Key] = frozenset()
     """The objects that have handed over to a successor, so that their deletion destroys nothing."""
     left_resources: tuple[LeftResource, ...] = ()
@@ -194,7 +193,7 @@ def delete_policies(component: Component, kinds: Kinds | None = None) -> DeleteP
         deletion_limit=find_deletion_limit(component),
         token_limit=ConfirmedData.find(confirmed_tokens(component)),
         left_resources=component.status.leftResources,
-        is_cautious=began_under_older_rules(operation),
+        is_gated=bool(operation and operation.facts.gated),
     )
 
 
@@ -336,7 +335,7 @@ def _lacks_advance_consent(live: Raw, policies: DeletePolicies) -> bool:
 def _is_protected_by_rollback(item: Item, policies: DeletePolicies) -> bool:
     """A rollback needs no confirmation for a CRD, because it keeps a CRD that has objects."""
     if policies.rolls_back:
-        return item.key[:2] != CRD or policies.is_cautious
+        return item.key[:2] != CRD or policies.is_gated
     return item.rolledBack
 
 
@@ -367,8 +366,7 @@ def may_delete_hook(
 
 
 def _is_hook_object(item: Item, live: Raw) -> bool:
-    annotations = annotations_of(live)
-    return HOOK_RUN in annotations or (HOOK in annotations and is_legacy_hook(item))
+    return HOOK_RUN in annotations_of(live) or is_unconverted_hook(item, live)
 
 
 def consent_token(live: Raw) -> str:

@@ -23,8 +23,6 @@ from hooks.component.model.status import Item, Key, Phase
 def find_awaited(plan: Plan, starting: Sequence[Item], snapshot: Snapshot, holds_all: bool = False) -> dict[Key, Key]:
     """Returns the dropped objects that wait, each with the `starting` object for which it waits."""
     unneeded = [item for item in plan.inventory if not item.is_needed]
-    if snapshot.policies.is_cautious:
-        return {item.key: starting[0].key for item in unneeded}
     existing = (item for item in unneeded if item.key in snapshot.live and not is_deleting(snapshot.live[item.key]))
     remaining = {item.key: item for item in existing if not _is_uncreated(item.key, snapshot)}
     in_the_way = find_in_the_way(plan, find_dropped(unneeded, snapshot), snapshot)

@@ -24,6 +24,8 @@ def prune_while_waiting(waiting: Plan, passable: Sequence[Item], snapshot: Snaps
 
     `passable` are the objects that it waits for, if `spec.wait: false` would end these waits.
     """
+    if snapshot.policies.is_gated:
+        return waiting
     if all(item.is_needed for item in waiting.inventory) and not waiting.has_only_older_faults:
         return waiting
     needed = [item for item in waiting.inventory if item.is_needed]

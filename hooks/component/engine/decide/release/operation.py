@@ -5,35 +5,27 @@ result as before (`desired.state`). `status.revision` counts more changes, becau
 """
 
 from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.conversion.tokens import equivalent_attempts
 from hooks.component.engine.read.digest import component_digest, short_digest
 from hooks.component.model.status import ComponentStatus, Operation, OperationStage, OperationType
 
 RULES_VERSION = 4
 """Increase it in a release that writes or prunes in a state in which the release before it did not.
 
-Version 0 is that of the releases without this field. Their operations also grow no volumes, wait for every PVC and keep
-their random triggers, because anything else would write objects.
+That alone changes nothing. `conversion.operation` says which facts hold for the operations of each lower version.
 """
 NO_OPERATION = Operation(type=OperationType.INSTALL, revision=0)
 """A placeholder that replaces the last operation when the status must forget it."""
 
 
-def began_under_older_rules(operation: Operation | None) -> bool:
-    """Says whether an earlier release has begun the operation, which then takes the most cautious path.
-
-    It prunes only when all objects are ready, asks wherever any release has asked, and waits wherever any has waited.
-    Upgrading the operator therefore writes and prunes nothing. The next operation follows the current rules.
-    """
-    return operation is not None and operation.rulesVersion < RULES_VERSION
-
-
-def hook_attempts(component: Raw, operation: Operation) -> tuple[str, str]:
-    """Returns the ID of the current attempt of the Helm hooks, and the ID that earlier releases have used for it.
+def hook_attempts(component: Raw, operation: Operation) -> tuple[str, ...]:
+    """Returns the ID of the current attempt of the Helm hooks, followed by the IDs that mean the same.
 
     A failed hook runs again when it changes: with the operation, a retry, the spec or an annotation, but not with files
     that leave the result as it is.
     """
-    return short_digest(component_digest(component, {}), operation.revision, operation.retries), operation.version
+    attempt = short_digest(component_digest(component, {}), operation.revision, operation.retries)
+    return attempt, *equivalent_attempts(operation)
 
 
 def last_operation(status: ComponentStatus) -> Operation | None:

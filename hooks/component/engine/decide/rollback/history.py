@@ -5,11 +5,7 @@ from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.decide.release.operation import (
-    RULES_VERSION,
-    began_under_older_rules,
-    is_unchanged_since_success,
-)
+from hooks.component.engine.decide.release.operation import RULES_VERSION, is_unchanged_since_success
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import digest, short_digest
@@ -44,7 +40,7 @@ def digest_manifests(manifests: Sequence[Raw], crds: Sequence[str] | None, names
 def have_same_objects(first: Revision, second: Revision) -> bool:
     if first.content and second.content:
         return first.content == second.content
-    return bool(first.manifests) and first.manifests == second.manifests  # an older operator has stored one of them
+    return bool(first.manifests) and first.manifests == second.manifests  # `content` is optional
 
 
 def add_revision(history: Sequence[Revision], entry: Revision) -> tuple[Revision, ...]:
@@ -194,6 +190,7 @@ def rollback_operation(
         "nothingWritten": is_unchanged_since_success(last),
         "allWritten": False,
         "rulesVersion": RULES_VERSION,
+        "converted": None,
         "rollback": rollback,
     }
     return last.model_copy(update=changes)
@@ -215,7 +212,7 @@ def comparison_operation(last: Operation) -> Operation:
         revision=rejected_revision(last),
         startedAt=last.startedAt,
         takeover=last.takeover,
-        rulesVersion=last.rulesVersion,
+        converted=last.converted,
     )
 
 
@@ -240,7 +237,7 @@ def with_removed(
     Without a render of the source, the inventory tells: until the rollback first updates it, it follows the source.
     """
     rollback = operation.rollback
-    if rollback is None or began_under_older_rules(operation):
+    if rollback is None or operation.facts.defersRelease:
         return operation
     names: set[str] = set()
     if in_source is None:

@@ -81,7 +81,7 @@ def _ordinals_in_use(manifest: Raw, item: Item | None, remains: Remains) -> rang
     recorded, pods = ordinals_of(manifest), remains.pods or frozenset()
     if record:
         recorded = range(record.start, record.start + record.replicas)
-    elif carried and carried.replicas is not None:  # an older operator has stored only this
+    elif carried and carried.replicas is not None:
         recorded = range(recorded.start, recorded.start + carried.replicas)
     if record and remains.pods is not None and (carried or (pods and _span(pods) == recorded)):
         return _span({*pods, *recorded[:1], *recorded[-1:]}) or recorded

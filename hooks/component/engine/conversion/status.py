@@ -1,13 +1,13 @@
-"""Converts a status that SAP's operator (docs/apps/from-sap.md) or an older version has written.
+"""Converts a status that SAP's operator (docs/apps/from-sap.md) or an earlier release has written.
 
 `read_component` calls `convert_status` at the start of a pass, so that the later steps see only the current format.
-Two things cannot be converted that early: `legacy_digests` needs the inputs, and `legacy_hooks` needs the render.
 """
 
 from contextlib import suppress
 
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import parse_time
+from hooks.component.engine.conversion.operation import convert_operation
 from hooks.component.engine.read.digest import ONCE_DIGEST
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy, read_policy
@@ -24,7 +24,9 @@ _DEFAULT_POLICIES = {
 
 def convert_status(component: Raw) -> Raw:
     """Returns the Component with a status in the current format."""
-    return _infer_operation(_convert_sap_status(component))
+    component = _convert_sap_status(component)
+    component = _infer_operation(component)
+    return convert_operation(component)
 
 
 def is_from_sap(component: Raw) -> bool:

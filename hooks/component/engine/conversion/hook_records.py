@@ -1,4 +1,4 @@
-"""Converts the records of Helm hooks that SAP's operator or an older version has written as ordinary waves.
+"""Converts the records of Helm hooks that SAP's operator or an earlier release has written as ordinary waves.
 
 Only a render tells which records belong to hooks. The converted records keep the fields that such an operator expects,
 so that it runs no install hook after a downgrade.
@@ -6,9 +6,12 @@ so that it runs no install hook after a downgrade.
 
 from collections.abc import Collection, Container, Iterable
 
+from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import ONCE_DIGEST
 from hooks.component.model.descriptions import may_hold_data
+from hooks.component.model.helm import annotations_of
+from hooks.component.model.names import HOOK
 from hooks.component.model.policies import ReconcilePolicy
 from hooks.component.model.status import HookResult, HookRun, Item, Key, Operation, OperationStage, OperationType, Phase
 
@@ -16,19 +19,29 @@ _SUCCEEDED = (Phase.READY, Phase.SCHEDULED_FOR_COMPLETION, Phase.COMPLETING, Pha
 _HOOK_POLICIES = (ReconcilePolicy.ONCE, ReconcilePolicy.ON_OBJECT_OR_COMPONENT_CHANGE)
 
 
-def is_legacy_hook(item: Item) -> bool:
-    """Says whether a record has the policy and the wave that a legacy operator gives to Helm hooks."""
+def _looks_like_hook(item: Item) -> bool:
+    """Says whether a record has the policy and the wave that such an operator gives to Helm hooks."""
     return item.reconcilePolicy in _HOOK_POLICIES and item.applyOrder != 0
 
 
-def migrate_hook_records(
+def is_unconverted_hook(item: Item, live: Raw) -> bool:
+    """Recognizes the record of a Helm hook without a render, as a deletion must."""
+    return HOOK in annotations_of(live) and _looks_like_hook(item)
+
+
+def without_hook_records(inventory: Iterable[Item], hook_names: Container[tuple[str, str]]) -> list[Item]:
+    """Leaves out the records of Helm hooks, for the checks that run before `convert_hook_records`."""
+    return [item for item in inventory if not (_looks_like_hook(item) and (item.kind, item.name) in hook_names)]
+
+
+def convert_hook_records(
     component: Component, hook_names: Collection[tuple[str, str]], objects: Container[Key]
 ) -> Component:
     """Moves the old records of Helm hooks to `Component.hooks`. `hook_names` has the kind and the name of each hook."""
     last, inventory = component.status.operation, component.status.inventory
     if not (last and hook_names):
         return component
-    converted = _convert_hook_records(inventory, hook_names, objects, last)
+    converted = _find_hook_records(inventory, hook_names, objects, last)
     if not converted:
         return component
     hooks = {item.key: item for item in (*converted, *component.hooks)}
@@ -36,7 +49,7 @@ def migrate_hook_records(
     return component.with_inventory(remaining)._replace(hooks=tuple(hooks.values()))
 
 
-def _convert_hook_records(
+def _find_hook_records(
     inventory: Iterable[Item], hooks: Container[tuple[str, str]], objects: Container[Key], last: Operation
 ) -> list[Item]:
     """Returns the records that belong to hooks, with their runs."""

@@ -9,9 +9,9 @@ from collections.abc import Iterable, Mapping
 from contextlib import suppress
 
 from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.conversion.sap_digest import sap_digest
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import component_digest
-from hooks.component.engine.read.sap_digest import sap_digest
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.status import ComponentStatus, Item, Key, SourceStatus
 
