@@ -13,8 +13,7 @@ PROTECTIVE_SETTINGS = {
     ArubaSettings: "api-gateway keycloak-url mode "
     "adoption-policy delete-policy on-external-delete drift-policy suspend deletion-protection "
     "confirm-deletion",
-    ComponentSettings: "mode remote-clusters prune cross-namespace-dependencies http-sources "
-    "artifact-servers",
+    ComponentSettings: "mode remote-clusters prune cross-namespace-dependencies http-sources artifact-servers",
 }
 
 
