@@ -106,7 +106,7 @@ spec:
   matchConditions:
     - name: needs-a-check
       expression: |-
-        request.?dryRun.orValue(false) && object.metadata.name == 'probe.access.arubacloud.com' ||
+        request.?dryRun.orValue(false) && object != null && object.metadata.name == 'probe.access.arubacloud.com' ||
         (object.kind == 'Namespace' ? object.metadata.?annotations[?'arubacloud.com/adoption-policy'].hasValue()
         : oldObject == null || object.metadata.generation != oldObject.metadata.generation
         ? !(authorizer.group('arubacloud.com').resource(request.resource.resource).check('adopt').allowed()
@@ -309,7 +309,7 @@ spec:
           ? variables.writer + ' ' + need.refusal
           : 'this object names one of the ' + need.resource + ' with an invalid name or Namespace: correct it')
   validations:
-    - expression: '!(request.?dryRun.orValue(false) && object.metadata.name == ''probe.access.arubacloud.com'')'
+    - expression: '!(request.?dryRun.orValue(false) && object != null && object.metadata.name == ''probe.access.arubacloud.com'')'
       message: the policy access.arubacloud.com takes effect
       reason: Forbidden
     - expression: size(variables.needs) <= 24
@@ -466,7 +466,7 @@ spec:
   matchConditions:
     - name: needs-a-check
       expression: |-
-        request.?dryRun.orValue(false) && object.metadata.name == 'probe.tenants.arubacloud.com' ||
+        request.?dryRun.orValue(false) && object != null && object.metadata.name == 'probe.tenants.arubacloud.com' ||
         ((oldObject == null || object.metadata.generation != oldObject.metadata.generation
         || object.metadata.?annotations[?'arubacloud.com/resource-tenant'] != oldObject.metadata.?annotations[?'arubacloud.com/resource-tenant'])
         && !authorizer.group('arubacloud.com').resource('tenants').check('use').allowed())
@@ -504,7 +504,7 @@ spec:
           ? variables.writer + ' ' + need.refusal
           : 'this object names one of the ' + need.resource + ' with an invalid name or Namespace: correct it')
   validations:
-    - expression: '!(request.?dryRun.orValue(false) && object.metadata.name == ''probe.tenants.arubacloud.com'')'
+    - expression: '!(request.?dryRun.orValue(false) && object != null && object.metadata.name == ''probe.tenants.arubacloud.com'')'
       message: the policy tenants.arubacloud.com takes effect
       reason: Forbidden
     - expression: size(variables.needs) <= 2

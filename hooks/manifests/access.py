@@ -95,8 +95,9 @@ def differs(path: str) -> str:
     return f"object.metadata.{path} != oldObject.metadata.{path}"
 
 
-def writes_of(group: str, resource: str) -> Raw:
-    return {"apiGroups": [group], "apiVersions": ["*"], "operations": ["CREATE", "UPDATE"], "resources": [resource]}
+def writes_of(group: str, resource: str, *, with_deletions: bool = False) -> Raw:
+    operations = ["CREATE", "UPDATE", "DELETE"] if with_deletions else ["CREATE", "UPDATE"]
+    return {"apiGroups": [group], "apiVersions": ["*"], "operations": operations, "resources": [resource]}
 
 
 def access_policy(
@@ -107,7 +108,7 @@ def access_policy(
     No variable may use the authorizer, which the expression of a message lacks.
     `applies` is evaluated for each write, also for those of the operators, so it must be cheap.
     """
-    is_probe = f"request.?dryRun.orValue(false) && object.metadata.name == '{probe_name(name)}'"
+    is_probe = f"request.?dryRun.orValue(false) && object != null && object.metadata.name == '{probe_name(name)}'"
     too_many = f"this object needs more than {max_needs} permissions, which only a cluster administrator can write"
     validations = [
         {"expression": f"!({is_probe})", "message": probe_message(name)},

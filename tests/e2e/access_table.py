@@ -59,6 +59,8 @@ class Row(NamedTuple):
     has_command: bool = True
     """The refusal names the command that grants the permission. Otherwise only an administrator passes."""
     status: Object | None = None
+    deletes: bool = False
+    """An administrator has created the item, and the member deletes it."""
 
 
 def cloud(kind: str, spec: Object, **metadata: Object) -> Object:
@@ -129,6 +131,7 @@ def cloud_rows() -> Iterator[Row]:
     yield Row("an edit beside a stored reference", shared, "may not use projects/theirs", {"spec": {"tags": ["more"]}})
     yield Row("a label beside a stored reference", shared, "", {"metadata": {"labels": {"team": "home"}}})
     yield Row("a policy beside a stored reference", shared, "", {"metadata": annotated(suspend="true")})
+    yield Row("a deletion beside a stored reference", shared, "", deletes=True)
     hostile = cloud("VPC", {"projectReference": {"name": "x'; id; '", "namespace": OTHER}})
     yield Row("a name with shell syntax", hostile, "^[^;]*invalid name[^;]*$", has_command=False)
     yield from _many_references()
@@ -228,6 +231,11 @@ def component_rows(default_account: str, listed_url: str) -> Iterator[Row]:
         yield Row(
             f"the label {name}", strong, f"{impersonate}strong", {"metadata": {"labels": {APP_PREFIX + name: "true"}}}
         )
+    yield Row("a deletion", component(), "", deletes=True)
+    yield Row("a deletion with another account", strong, f"{impersonate}strong", deletes=True)
+    yield Row("a deletion without an account", unnamed, refusal, has_command=bool(default_account), deletes=True)
+    owner = {"apiVersion": "v1", "kind": "ConfigMap", "name": "ours", "uid": "1234"}
+    yield Row("a new owner", strong, f"{impersonate}strong", {"metadata": {"ownerReferences": [owner]}})
     yield Row("another label", strong, "", {"metadata": {"labels": {APP_PREFIX + "woken": "1"}}})
     yield from _input_rows(listed_url)
 
@@ -267,7 +275,7 @@ def _input_rows(listed_url: str) -> Iterator[Row]:
 SET_UP = f"""
 for name in {HOME} {HOME}-adopting {OTHER}; do kubectl create namespace $name; done
 kubectl annotate namespace {HOME}-adopting {CLOUD}/adoption-policy=if-unowned
-kubectl create clusterrole {MEMBERS} --verb=create,patch --resource=components.{APPS},namespaces
+kubectl create clusterrole {MEMBERS} --verb=create,patch,delete --resource=components.{APPS},namespaces
 for name in {HOME} {HOME}-adopting; do
   kubectl -n $name create rolebinding cloud --clusterrole=aruba-cloud-operator-edit --group={MEMBERS}
   kubectl -n $name create rolebinding apps --clusterrole={MEMBERS} --group={MEMBERS}
@@ -325,7 +333,7 @@ class Table:
             return row
         metadata = {"name": f"row-{next(self._numbers)}", "namespace": HOME} | row.item["metadata"]
         row = row._replace(item=row.item | {"metadata": metadata})
-        if row.patch:
+        if row.patch or row.deletes:
             response = await self._kube.post(self._collection(row), json=_suspended(row.item))
             assert response.is_success, f"{row.title}: {response.text}"
         return row
@@ -340,9 +348,11 @@ class Table:
         """Without a user, the administrator writes."""
         groups = [MEMBERS, "adopters"] if row.title.startswith("adopter:") else [MEMBERS]
         headers = [("Impersonate-User", user), *(("Impersonate-Group", group) for group in groups)] if user else []
+        path = f"{self._collection(row)}/{row.item['metadata']['name']}"
+        if row.deletes:
+            return await self._kube.delete(path, params=DRY_RUN, headers=headers)
         if row.patch is None:
             return await self._kube.post(self._collection(row), json=row.item, params=DRY_RUN, headers=headers)
-        path = f"{self._collection(row)}/{row.item['metadata']['name']}"
         if row.status:
             assert (await merge_patch(self._kube, f"{path}/status", {"status": row.status})).is_success
         headers.append(("Content-Type", "application/merge-patch+json"))

@@ -87,6 +87,10 @@ async def test_unusual_writers_and_the_setting_for_adoption(empty_cluster: Contr
         strong = await table.store(Row("", component(serviceAccountName="strong"), ""))
         assert (await table.send(strong, f"system:serviceaccount:{HOME}:strong")).is_success
 
+        stored = await table.store(strong._replace(deletes=True))
+        for controller in ("generic-garbage-collector", "namespace-controller"):
+            assert (await table.send(stored, f"system:serviceaccount:kube-system:{controller}")).is_success
+
         user = "https://login.example#o'neil $(touch interpreted)"
         project = await table.store(Row("", cloud("Project", {}), ""))
         refusal = (await table.send(project, user)).json()["message"]

@@ -104,7 +104,7 @@ items:
       matchConditions:
         - name: needs-a-check
           expression: |-
-            request.?dryRun.orValue(false) && object.metadata.name == 'probe.access.arubacloud.com' ||
+            request.?dryRun.orValue(false) && object != null && object.metadata.name == 'probe.access.arubacloud.com' ||
             (object.kind == 'Namespace' ? object.metadata.?annotations[?'arubacloud.com/adoption-policy'].hasValue()
             : oldObject == null || object.metadata.generation != oldObject.metadata.generation
             ? !(authorizer.group('arubacloud.com').resource(request.resource.resource).check('adopt').allowed()
@@ -307,7 +307,7 @@ items:
               ? variables.writer + ' ' + need.refusal
               : 'this object names one of the ' + need.resource + ' with an invalid name or Namespace: correct it')
       validations:
-        - expression: '!(request.?dryRun.orValue(false) && object.metadata.name == ''probe.access.arubacloud.com'')'
+        - expression: '!(request.?dryRun.orValue(false) && object != null && object.metadata.name == ''probe.access.arubacloud.com'')'
           message: the policy access.arubacloud.com takes effect
           reason: Forbidden
         - expression: size(variables.needs) <= 24
@@ -462,7 +462,7 @@ items:
       matchConditions:
         - name: needs-a-check
           expression: |-
-            request.?dryRun.orValue(false) && object.metadata.name == 'probe.tenants.arubacloud.com' ||
+            request.?dryRun.orValue(false) && object != null && object.metadata.name == 'probe.tenants.arubacloud.com' ||
             ((oldObject == null || object.metadata.generation != oldObject.metadata.generation
             || object.metadata.?annotations[?'arubacloud.com/resource-tenant'] != oldObject.metadata.?annotations[?'arubacloud.com/resource-tenant'])
             && !authorizer.group('arubacloud.com').resource('tenants').check('use').allowed())
@@ -500,7 +500,7 @@ items:
               ? variables.writer + ' ' + need.refusal
               : 'this object names one of the ' + need.resource + ' with an invalid name or Namespace: correct it')
       validations:
-        - expression: '!(request.?dryRun.orValue(false) && object.metadata.name == ''probe.tenants.arubacloud.com'')'
+        - expression: '!(request.?dryRun.orValue(false) && object != null && object.metadata.name == ''probe.tenants.arubacloud.com'')'
           message: the policy tenants.arubacloud.com takes effect
           reason: Forbidden
         - expression: size(variables.needs) <= 2

@@ -15,16 +15,20 @@ items:
             operations:
               - CREATE
               - UPDATE
+              - DELETE
             resources:
               - components
       matchConditions:
         - name: needs-a-check
           expression: |-
-            request.?dryRun.orValue(false) && object.metadata.name == 'probe.access.core.cs.sap.com' ||
-            ((oldObject == null || object.metadata.generation != oldObject.metadata.generation
+            request.?dryRun.orValue(false) && object != null && object.metadata.name == 'probe.access.core.cs.sap.com' ||
+            (object == null ? !authorizer.group('*').resource('*').check('delete').allowed()
+            : (oldObject == null || object.metadata.generation != oldObject.metadata.generation
             || object.metadata.?annotations != oldObject.metadata.?annotations
             || object.metadata.?labels[?'component-operator.cs.sap.com/dropped'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/dropped']
-            || object.metadata.?labels[?'component-operator.cs.sap.com/parent-rollback'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/parent-rollback'])
+            || object.metadata.?labels[?'component-operator.cs.sap.com/parent-rollback'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/parent-rollback']
+            || object.metadata.?ownerReferences.orValue([]).exists(owner,
+              !oldObject.metadata.?ownerReferences.orValue([]).exists(old, old.uid == owner.uid)))
             && !authorizer.group('*').resource('*').check('*').allowed())
       variables:
         - name: writer
@@ -40,14 +44,13 @@ items:
         - name: httpSources
           expression: '["any"]'
         - name: changesSpec
-          expression: oldObject == null || object.metadata.generation != oldObject.metadata.generation
+          expression: object != null && (oldObject == null || object.metadata.generation != oldObject.metadata.generation)
         - name: account
-          expression: 'object.?spec.?serviceAccountName.orValue('''') != '''' ? object.?spec.?serviceAccountName.orValue('''')
-            : variables.defaultAccount'
+          expression: '(object == null ? oldObject : object).?spec.?serviceAccountName.orValue('''') != '''' ? (object ==
+            null ? oldObject : object).?spec.?serviceAccountName.orValue('''') : variables.defaultAccount'
         - name: oldAccount
-          expression: |-
-            oldObject == null ? variables.account :
-            oldObject.?spec.?serviceAccountName.orValue('') != '' ? oldObject.?spec.?serviceAccountName.orValue('') : variables.defaultAccount
+          expression: '(oldObject == null ? object : oldObject).?spec.?serviceAccountName.orValue('''') != '''' ? (oldObject
+            == null ? object : oldObject).?spec.?serviceAccountName.orValue('''') : variables.defaultAccount'
         - name: identityNeeds
           expression: |-
             (variables.oldAccount == variables.account ? [variables.account]
@@ -59,7 +62,7 @@ items:
               'resource': string('*'),
               'namespace': string(''),
               'name': string(''),
-              'refusal': string("may not write a Component without a ServiceAccount, because it has all permissions in the cluster. " + (oldObject != null && variables.oldAccount == '' ? 'Ask a cluster administrator to make this change' : 'Set spec.serviceAccountName'))
+              'refusal': string("may not write or delete a Component without a ServiceAccount, because it has all permissions in the cluster. " + (oldObject != null && variables.oldAccount == '' ? 'Ask a cluster administrator to make this change' : 'Set spec.serviceAccountName'))
             }
             : {
               'verb': string('impersonate'),
@@ -131,7 +134,7 @@ items:
               ? variables.writer + ' ' + need.refusal
               : 'this object names one of the ' + need.resource + ' with an invalid name or Namespace: correct it')
       validations:
-        - expression: '!(request.?dryRun.orValue(false) && object.metadata.name == ''probe.access.core.cs.sap.com'')'
+        - expression: '!(request.?dryRun.orValue(false) && object != null && object.metadata.name == ''probe.access.core.cs.sap.com'')'
           message: the policy access.core.cs.sap.com takes effect
           reason: Forbidden
         - expression: size(variables.needs) <= 23

@@ -20,19 +20,13 @@ _SECRETS = (
 
 
 def access_objects(*, default_account: str = "", http_sources: Sequence[str] = ("any",)) -> list[Raw]:
-    """Returns the policy and its binding for these values of the settings with the same names.
-
-    Each annotation starts a revision, and so may run Helm hooks. The two labels let others take the Component's objects
-    or keep it from pruning.
-    """
-    labels = "\n|| ".join(differs(f"?labels[?'{label}']") for label in (DROPPED, PARENT_ROLLBACK))
-    applies = f"({GENERATION_CHANGES}\n|| {differs('?annotations')}\n|| {labels})\n&& !{ALL_PERMISSIONS.is_held()}"
+    """Returns the policy and its binding for these values of the settings with the same names."""
     variables = {
         "defaultAccount": json.dumps(default_account),
         "httpSources": json.dumps(list(http_sources), separators=(",", ":")),
-        "changesSpec": GENERATION_CHANGES,
-        "account": _account_of("object"),
-        "oldAccount": f"oldObject == null ? variables.account :\n{_account_of('oldObject')}",
+        "changesSpec": f"object != null && ({GENERATION_CHANGES})",
+        "account": _account_of("(object == null ? oldObject : object)"),
+        "oldAccount": _account_of("(oldObject == null ? object : oldObject)"),
         "identityNeeds": _identity_needs(),
         "sourceNeeds": _source_needs(),
         "urlNeeds": _url_needs(),
@@ -43,7 +37,27 @@ def access_objects(*, default_account: str = "", http_sources: Sequence[str] = (
             "+ (variables.changesSpec ? variables.sourceNeeds + variables.urlNeeds + variables.secretNeeds : [])"
         ),
     }
-    return access_policy(ACCESS_POLICY, [writes_of(GROUP, COMPONENT.plural)], applies, variables, _MAX_SECRETS + 3)
+    rules = [writes_of(GROUP, COMPONENT.plural, with_deletions=True)]
+    return access_policy(ACCESS_POLICY, rules, _uses_identity(), variables, _MAX_SECRETS + 3)
+
+
+def _uses_identity() -> str:
+    """Returns whether the request makes the operator act as the Component, unless the writer may do that anyway.
+
+    Each annotation starts a revision, and so may run Helm hooks. The two labels let others take the Component's objects
+    or keep it from pruning. A new owner lets the garbage collector delete it. That collector, and the controller that
+    empties Namespaces, may delete everything.
+    """
+    labels = "\n|| ".join(differs(f"?labels[?'{label}']") for label in (DROPPED, PARENT_ROLLBACK))
+    has_new_owner = (
+        "object.metadata.?ownerReferences.orValue([]).exists(owner,\n"
+        "  !oldObject.metadata.?ownerReferences.orValue([]).exists(old, old.uid == owner.uid))"
+    )
+    return (
+        f"object == null ? !{ALL_PERMISSIONS._replace(verb='delete').is_held()}\n"
+        f": ({GENERATION_CHANGES}\n|| {differs('?annotations')}\n|| {labels}\n|| {has_new_owner})\n"
+        f"&& !{ALL_PERMISSIONS.is_held()}"
+    )
 
 
 def _account_of(component: str) -> str:
@@ -63,7 +77,8 @@ def _identity_needs() -> str:
         ": 'Set spec.serviceAccountName')"
     )
     administer = ALL_PERMISSIONS.refused_with(
-        f"may not write a Component without a ServiceAccount, because it has all permissions in the cluster. <{step}>"
+        "may not write or delete a Component without a ServiceAccount, because it has all permissions in the cluster. "
+        f"<{step}>"
     )
     return (
         "(variables.oldAccount == variables.account ? [variables.account]\n"

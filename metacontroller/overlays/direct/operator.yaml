@@ -454,7 +454,7 @@ spec:
   failurePolicy: Fail
   matchConditions:
   - expression: |-
-      request.?dryRun.orValue(false) && object.metadata.name == 'probe.access.arubacloud.com' ||
+      request.?dryRun.orValue(false) && object != null && object.metadata.name == 'probe.access.arubacloud.com' ||
       (object.kind == 'Namespace' ? object.metadata.?annotations[?'arubacloud.com/adoption-policy'].hasValue()
       : oldObject == null || object.metadata.generation != oldObject.metadata.generation
       ? !(authorizer.group('arubacloud.com').resource(request.resource.resource).check('adopt').allowed()
@@ -483,7 +483,8 @@ spec:
       resources:
       - namespaces
   validations:
-  - expression: '!(request.?dryRun.orValue(false) && object.metadata.name == ''probe.access.arubacloud.com'')'
+  - expression: '!(request.?dryRun.orValue(false) && object != null && object.metadata.name
+      == ''probe.access.arubacloud.com'')'
     message: the policy access.arubacloud.com takes effect
     reason: Forbidden
   - expression: size(variables.needs) <= 24

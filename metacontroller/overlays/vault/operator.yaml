@@ -459,7 +459,7 @@ spec:
   failurePolicy: Fail
   matchConditions:
   - expression: |-
-      request.?dryRun.orValue(false) && object.metadata.name == 'probe.access.arubacloud.com' ||
+      request.?dryRun.orValue(false) && object != null && object.metadata.name == 'probe.access.arubacloud.com' ||
       (object.kind == 'Namespace' ? object.metadata.?annotations[?'arubacloud.com/adoption-policy'].hasValue()
       : oldObject == null || object.metadata.generation != oldObject.metadata.generation
       ? !(authorizer.group('arubacloud.com').resource(request.resource.resource).check('adopt').allowed()
@@ -488,7 +488,8 @@ spec:
       resources:
       - namespaces
   validations:
-  - expression: '!(request.?dryRun.orValue(false) && object.metadata.name == ''probe.access.arubacloud.com'')'
+  - expression: '!(request.?dryRun.orValue(false) && object != null && object.metadata.name
+      == ''probe.access.arubacloud.com'')'
     message: the policy access.arubacloud.com takes effect
     reason: Forbidden
   - expression: size(variables.needs) <= 24
@@ -841,7 +842,7 @@ spec:
   failurePolicy: Fail
   matchConditions:
   - expression: |-
-      request.?dryRun.orValue(false) && object.metadata.name == 'probe.tenants.arubacloud.com' ||
+      request.?dryRun.orValue(false) && object != null && object.metadata.name == 'probe.tenants.arubacloud.com' ||
       ((oldObject == null || object.metadata.generation != oldObject.metadata.generation
       || object.metadata.?annotations[?'arubacloud.com/resource-tenant'] != oldObject.metadata.?annotations[?'arubacloud.com/resource-tenant'])
       && !authorizer.group('arubacloud.com').resource('tenants').check('use').allowed())
@@ -858,7 +859,8 @@ spec:
       resources:
       - '*'
   validations:
-  - expression: '!(request.?dryRun.orValue(false) && object.metadata.name == ''probe.tenants.arubacloud.com'')'
+  - expression: '!(request.?dryRun.orValue(false) && object != null && object.metadata.name
+      == ''probe.tenants.arubacloud.com'')'
     message: the policy tenants.arubacloud.com takes effect
     reason: Forbidden
   - expression: size(variables.needs) <= 2

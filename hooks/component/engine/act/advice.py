@@ -37,6 +37,10 @@ IMMUTABLE_ERRORS = ("immutable", "updates to", "may not change", "may not be cha
 DUPLICATE_KEY_ERROR = "duplicate entries for key"
 ALLOCATED_ERROR = "already allocated"
 _ADMISSION_DENIAL = re.compile(r"ValidatingAdmissionPolicy '[^']+'|admission webhook \"[^\"]+\"(?= denied)")
+_NO_CLOUD_ROLE = re.compile(
+    r'User "system:serviceaccount:(?P<account>[-a-z0-9.:]+)" cannot (?:create|update|patch) resource "\w+" '
+    r'in API group "arubacloud\.com" in the namespace "(?P<namespace>[-a-z0-9]+)"'
+)
 _GROUPS_WITHOUT_DATA = (
     *("", "apps", "batch", "policy"),
     *(f"{name}.k8s.io" for name in ("networking", "rbac.authorization", "scheduling", "storage")),
@@ -79,6 +83,8 @@ class RefusalExplainer(NamedTuple):
         assert step.dependent is not None
         if failure.needs_grant:  # it has its own next step
             return failure
+        if denied := _NO_CLOUD_ROLE.search(failure.server_message):
+            return failure._replace(text=_advise_cloud_role(**denied.groupdict()), needs_grant=True)
         dependent, text, explanation = step.dependent, failure.server_message, Message()
         if denial := _ADMISSION_DENIAL.search(text):  # its own text can look like any of the other errors
             way_out = "change the manifest as it demands, or ask an administrator for an exception"
@@ -196,6 +202,18 @@ class RefusalExplainer(NamedTuple):
                 return explain(cause, self.advisor.for_dependent(remedies.REPLACE_OBJECT, Key.of(other)))
         text = "another Service already uses its node port or cluster IP"
         return Message(f"{text}: choose another value, or delete that Service")
+
+
+def _advise_cloud_role(account: str, namespace: str) -> str:
+    """Kubernetes' roles `edit` and `admin` do not include cloud objects, and its refusal does not name our role."""
+    command = (
+        f"kubectl -n {namespace} create rolebinding cloud-by-{account.replace(':', '-')} "
+        f"--clusterrole=aruba-cloud-operator-edit --serviceaccount={account}"
+    )
+    return (
+        f"the ServiceAccount {account.replace(':', '/')} may not write cloud objects. To let it create resources that "
+        f"the cloud account pays for, a cluster administrator can run `{command}`"
+    )
 
 
 def _without_diff(failure: KubeFailure) -> str:
