@@ -104,8 +104,8 @@ def test_the_guide_names_the_kinds_with_data() -> None:
 def test_every_admission_policy_has_a_row() -> None:
     values = yaml.safe_load((REPO_ROOT / "helm/aruba-cloud-operator/values.yaml").read_text())
     always_on = {cloud_access.ACCESS_POLICY, cloud_access.TENANTS_POLICY, component_access.ACCESS_POLICY}
-    rows = first_cells(read_section("reference/installation.md", "Admission policies"))
-    assert rows == {*values["admission"], *always_on}
+    assert first_cells(read_section("reference/installation.md", "Access policies")) == always_on
+    assert first_cells(read_section("reference/installation.md", "Admission policies")) == {*values["admission"]}
 
 
 def test_the_page_on_teams_names_every_strict_value() -> None:

@@ -89,7 +89,6 @@ class ScheduleFacts(NamedTuple):
     """The region of the source; empty if it is unknown."""
     copies: tuple[ScheduledCopy, ...]
     """The newest comes first. Those that are being deleted are included."""
-    """Decides which objects count as users of the source or of a copy, as it does for their deletion."""
     rename: ScheduleRename
     neighbours: tuple[OtherObject, ...]
     """All copies in the Namespace."""

@@ -113,8 +113,8 @@ async def test_the_deletion_of_a_namespace_asks_for_data_in_a_namespace_of_the_s
 
 @pytest.mark.quick
 async def test_remove_with_delete_data_is_not_asked_again():
-    async def wait_for_the_question(method, _options):
-        if method == "PATCH":
+    async def wait_for_the_question(method, options):
+        if method == "PATCH" and "dryRun" not in str(options):
             await user.until_status("Deleting", "needs a confirmation")
 
     async with running_components(prune="confirm-deletion") as cluster:

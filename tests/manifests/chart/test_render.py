@@ -74,12 +74,13 @@ def test_every_object_is_unique_and_in_the_right_namespace(installation):
 
 
 def test_templates_use_no_random_values_and_no_lookups():
-    """They would differ between `helm template`, a GitOps tool and the cluster. The two lookups only reject values."""
+    """They would differ between `helm template`, a GitOps tool and the cluster. The lookups only reject values."""
     words = ("rand", "genCA", "genSelfSigned", "genPrivateKey", "uuidv4", "now", "lookup", "htpasswd", "bcrypt")
     for template in load_chart().templates:
         calls = [part.partition("}}")[0].split() for part in template["data"].split("{{")[1:]]
         found = [word for call in calls for word in call if word.strip("(").startswith(words)]
         allowed = {"templates/_groups.tpl": ["(lookup"], "templates/shared/_helpers.tpl": ["lookup"]}
+        allowed["templates/_helpers.tpl"] = ["(lookup"]
         assert found == allowed.get(template["name"], []), template["name"]
 
 

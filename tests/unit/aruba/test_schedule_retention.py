@@ -50,7 +50,7 @@ def cloud_copy(age, volume="blockstorage", state="Active"):
 
 def facts(*copies, source=None, **changes):
     volume = wrap_object(CATALOG["BlockStorage"], source or obj("BlockStorage"))
-    return ScheduleFacts(Policies(), volume, "", copies, None, None, (), (), ())._replace(**changes)
+    return ScheduleFacts(Policies(), volume, "", copies, None, (), (), ())._replace(**changes)
 
 
 def surplus_ages(*copies, **changes):

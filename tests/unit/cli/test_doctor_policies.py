@@ -16,7 +16,7 @@ from tests.unit.cli.installed import (
     policy_paths,
     problems,
 )
-from tests.unit.cli.test_doctor_component import ComponentInstallation
+from tests.unit.cli.installed_component import ComponentInstallation
 
 POLICY, BINDING = (f"{collection}/access.arubacloud.com" for collection in (POLICIES, POLICY_BINDINGS))
 PROBE = f"{ARUBA_API}/namespaces/default/projects"

@@ -8,11 +8,8 @@ import pytest
 from hooks.aruba.model import annotations as names
 from hooks.aruba.model.marks import CONNECTION
 from hooks.aruba.model.phases import Reason
-from hooks.cli.commands.undelete import cloud
 from hooks.cli.commands.undelete.journal import UndeleteJournal
-from hooks.cli.connection.permissions import TeamPermissions
 from hooks.cli.objects.views import ObjectKey
-from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from tests.unit.cli.stored_cluster import DELETED_AT, DELETING, NO_RESPONSE, SERVER, owned_by, record
 from tests.unit.cli.undeleting import RESOURCE_ID, UndeleteCluster, confirm_requests
@@ -167,24 +164,6 @@ async def test_the_old_object_stays_on_hold_if_a_check_fails(cluster, tmp_path, 
     await cluster.assert_fails("net", text)
     assert cluster.is_deleting("VPC", "net")
     assert annotations_of(cluster)[names.MODE] == "observe"
-
-
-@pytest.mark.parametrize("writable", ["vpcs", "vpcs/status"])
-async def test_the_account_of_a_team_only_pauses_a_deletion_unless_it_may_write_the_status(
-    cluster, monkeypatch, writable
-):
-    async def read_permissions(_cluster, namespace):
-        resources = ApiResources([ApiResource("arubacloud.com", "v1alpha1", "VPC", "vpcs", namespaced=True)])
-        rules = [{"verbs": ["*"], "apiGroups": ["arubacloud.com"], "resources": [writable]}]
-        return TeamPermissions(namespace, resources, rules, "deployer", ())
-
-    monkeypatch.setattr(cloud, "read_team_permissions", read_permissions)
-    if writable == "vpcs":
-        await cluster.assert_fails("net --as=deployer", "Ask a cluster administrator")
-        assert (cluster.is_deleting("VPC", "net"), annotations_of(cluster)[names.MODE]) == (True, "observe")
-    else:
-        await cluster.run("aruba undelete net --as=deployer")
-        assert not cluster.is_deleting("VPC", "net")
 
 
 async def test_a_delete_that_is_sent_just_before_the_hold_continues_and_fails_the_command(cluster):

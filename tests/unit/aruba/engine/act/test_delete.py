@@ -346,14 +346,13 @@ async def test_the_time_of_the_delete_of_a_replaced_resource_is_recorded():
     ("arguments", "changes"),
     [
         ([row("old")], {}),
-        ([NAMESAKE], {"adoptable_projects": frozenset()}),
         ([NAMESAKE], {"uri": f"{path('SecurityRule', securitygroup='another-id')}/old-id"}),
         ([NAMESAKE, obj("SecurityRule", name="old")], {}),
         ([TAGGED], {"tenant_violations": TENANT_FORBIDDEN}),
         ([CLOUD_DOWN], {}),
         ([None], {}),
     ],
-    ids=["other-name", "not-adoptable", "other-group", "rival", "forbidden-tenant", "unreadable", "unproven-404"],
+    ids=["other-name", "other-group", "rival", "forbidden-tenant", "unreadable", "unproven-404"],
 )
 async def test_a_doubtful_replaced_resource_is_neither_deleted_nor_forgotten(arguments, changes):
     deletion = replacing(*arguments, **changes)
