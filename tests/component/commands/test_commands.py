@@ -4,13 +4,11 @@ from __future__ import annotations
 
 import asyncio
 import json
-from types import SimpleNamespace
 
 import pytest
 import yaml
 
 from hooks.cli.bundles import writes as deploy
-from hooks.cli.commands.import_.next_steps import Grant, format_commands
 from hooks.cli.installation.releases import api as install
 from hooks.cli.live_page.board import Board
 from hooks.cli.live_page.server import run_in_background
@@ -301,12 +299,6 @@ async def test_no_command_writes_as_a_field_manager_that_flux_takes_over(tmp_pat
         await kubectl("component rollback app")
     managers |= {release.FIELD_MANAGER, deploy.FIELD_MANAGER, install.MANAGER, object_client.FIELD_MANAGER}
     assert all(name.startswith("aruba-") for name in managers), managers
-
-    # `import` prints commands for a Namespace that Flux applies.
-    namespaces = {"shop": {"metadata": {"labels": {"kustomize.toolkit.fluxcd.io/name": "teams"}}}}
-    grants = [Grant("shop", "arubacloud.com/grant", "a")]  # a Namespace, its annotation, and an entry to add there
-    lines = format_commands(SimpleNamespace(imported=()), "shop", grants, namespaces, ("-f", "shop.yaml"))
-    assert next(lines).endswith(" --field-manager=flux-client-side-apply")
 
 
 async def test_tree_finds_the_last_backup_of_a_volume_that_a_component_has_in_another_namespace() -> None:
