@@ -88,7 +88,7 @@ def _keeps_replicas(item: Item, live: Raw) -> bool:
     if wanted is None or "spec" not in live:
         return False
     manifest = live | {"spec": live["spec"] | {"replicas": wanted}}
-    return REPLICAS in find_protected_fields(manifest, live, item.statefulSet, rolls_back=False)
+    return REPLICAS in find_protected_fields(manifest, live, item.statefulSet, never_shrinks=False)
 
 
 def _revert_time(

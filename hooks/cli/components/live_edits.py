@@ -25,7 +25,7 @@ from hooks.common.text import list_first
 from hooks.common.times import format_time
 from hooks.component.engine.decide.fields.autoscaling import scale_targets
 from hooks.component.engine.decide.fields.edits import FieldEdit, describe_edits, find_edits, may_differ
-from hooks.component.engine.decide.pruning.keep_or_delete import delete_policies
+from hooks.component.engine.decide.rules import Guard, find_rules
 from hooks.component.engine.observe.kinds import read_kinds
 from hooks.component.engine.observe.ownership import owner_of
 from hooks.component.engine.read.component import Component, read_component
@@ -230,14 +230,15 @@ def _find_field_edits(
     is_applied = digest in (item.digest, None) and item.digest != ONCE_DIGEST and not is_create_only(manifest or live)
     is_applied = is_applied and not (manifest and annotations_of(manifest).get(MOVED))
     edits = find_edits(live, manifest if is_applied else None, item.lastAppliedAt, kinds.instructions)
-    return [edit for edit in edits if not _is_kept(edit, item.key, live, kinds, delete_policies(component).rolls_back)]
+    keeps_all = Guard.IRREVERSIBLE in find_rules(component.status.operation).guard
+    return [edit for edit in edits if not _is_kept(edit, item.key, live, kinds, keeps_all)]
 
 
-def _is_kept(edit: FieldEdit, key: Key, live: Raw, kinds: Kinds, rolls_back: bool) -> bool:
+def _is_kept(edit: FieldEdit, key: Key, live: Raw, kinds: Kinds, keeps_all: bool) -> bool:
     """Says whether the operator itself keeps the field of a custom object different from the manifest."""
-    if rolls_back and edit.path[0] == "f:metadata" and edit.path[-1][2:].startswith(kinds.instructions):
+    if keeps_all and edit.path[0] == "f:metadata" and edit.path[-1][2:].startswith(kinds.instructions):
         return True
-    fields = (field for field in kinds[key[:2]].irreversible if is_custom(key) and (field.grows or rolls_back))
+    fields = (field for field in kinds[key[:2]].irreversible if is_custom(key) and (field.grows or keeps_all))
     return any(edit.is_within(tuple(field.field.split(".")), live) for field in fields)
 
 

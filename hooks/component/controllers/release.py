@@ -30,6 +30,7 @@ from hooks.component.engine.act.rollout import ReadTakers, Rollout
 from hooks.component.engine.conversion.hook_records import convert_hook_records
 from hooks.component.engine.decide.applying.reapply import mark_for_reapply
 from hooks.component.engine.decide.release.hook_steps import is_settled
+from hooks.component.engine.decide.rules import Guard, Take, find_rules
 from hooks.component.engine.observe.ownership import is_foreign
 from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
 from hooks.component.engine.read.component import Component
@@ -136,7 +137,7 @@ async def _admit_new_objects(
     if not (new := _find_new_objects(component, desired)):
         return component, desired
     existing = await rollout.find_existing(component, new)
-    if desired.operation.rollback:
+    if Take.SKIP_FOREIGN in find_rules(desired.operation).take:
         # Another Component has got these objects since that revision, and a stored revision cannot be edited.
         foreign = (key for key, live in existing.live.items() if is_foreign(live, existing.owner))
         unmanaged = {key: new[key]._replace(unmanaged=True) for key in foreign if not new[key].is_chart_crd}
@@ -157,7 +158,8 @@ async def _store_run_and_finish(
         return operation
 
     last = component.status.operation
-    if last and last.rolls_back and not operation.rolls_back:
+    had_guard = Guard.IRREVERSIBLE in find_rules(last).guard
+    if had_guard and Guard.IRREVERSIBLE not in find_rules(operation).guard:
         # The rollback may have kept live values, so even the objects whose manifests are unchanged are applied again.
         component = component.with_inventory(mark_for_reapply(component.status.inventory))
     outcome = await StageRunner(component, desired, operation, rollout).run()

@@ -8,6 +8,7 @@ from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.applying.records import has_applied_changes
 from hooks.component.engine.decide.release.hook_steps import HookEvent, is_unfinished_post_hook
 from hooks.component.engine.decide.release.operation import hook_attempts
+from hooks.component.engine.decide.rules import Guard, find_rules
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.helm_hooks import HOOK_WAVE
@@ -78,7 +79,7 @@ class StageRunner:
         Such a hook holds back other hooks and the pruning, but not the objects. It runs beside them anyway, and it may
         be a smoke test that hangs because of the version that this operation replaces.
         """
-        may_pass = not self._operation.facts.gated
+        may_pass = Guard.WAITS not in find_rules(self._operation).guard
         return may_pass and any(map(is_unfinished_post_hook, self._component.hooks))
 
     async def _apply_objects(self) -> Outcome | None:

@@ -469,10 +469,6 @@ class Operation(ApiModel):
         return f"{self.processingDigest}#{self.retries}" if self.retries else self.processingDigest or ""
 
     @property
-    def rolls_back(self) -> bool:
-        return bool(self.rollback or self.parentRollback)
-
-    @property
     def release_revision(self) -> int:
         """The number that charts see as `.Release.Revision`."""
         offset = self.takeover.offset if self.takeover else 0

@@ -16,6 +16,7 @@ from hooks.component.engine.act.deletion_preview import DeletedObject, DeletionP
 from hooks.component.engine.decide.pruning.data_loss import RESOURCE_IS_KEPT, DataLoss
 from hooks.component.engine.decide.pruning.inventory_verdicts import find_mounting
 from hooks.component.engine.decide.pruning.keep_or_delete import Wait, delete_policies, token_subject
+from hooks.component.engine.decide.rules import find_rules
 from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.observe.relations import Relatives
 from hooks.component.engine.read.component import Component, read_component
@@ -70,8 +71,10 @@ def _build_request(component: Component, confirmed: Collection[Key], tokens: Col
     inventory = component.status.inventory
     if component.deleting:
         return DeletionRequest(component, inventory, policies, deleting=True)
-    if component.parent_is_rolled_back:  # the answer is a change, which then counts as a part of that rollback
-        policies = policies._replace(rolls_back=True)
+    operation = component.status.operation
+    if operation and component.parent_is_rolled_back:  # the answer is a change, and so a part of that rollback
+        following = operation.model_copy(update={"parentRollback": True})
+        policies = policies._replace(rules=find_rules(following, parent_is_rolled_back=True))
     if recreated := [item for item in inventory if item.is_needed and item.key in confirmed]:
         return DeletionRequest(component, recreated, policies, deleting=False)
     dropped = [item for item in inventory if not item.is_needed]

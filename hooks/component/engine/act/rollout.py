@@ -26,6 +26,7 @@ from hooks.component.engine.decide.pruning.late_creates import find_owned, find_
 from hooks.component.engine.decide.release.hook_steps import HookEvent, is_settled, plan_hooks
 from hooks.component.engine.decide.rollback.irreversible import READ_WHOLE, RollbackManifests
 from hooks.component.engine.decide.rollback.reverts import plan_paused_deletion, with_reverted_renames
+from hooks.component.engine.decide.rules import Guard
 from hooks.component.engine.decide.steps import Plan, Snapshot, WriteAction
 from hooks.component.engine.observe.kinds import find_kinds, read_owner_and_kinds
 from hooks.component.engine.observe.live import read_live_objects
@@ -212,13 +213,14 @@ class Rollout(NamedTuple):
         if self.absent_cache:
             self.absent_cache.clear()  # if the reply is lost, the next pass must see what this one has created
         checked_kinds = frozenset(rules_of(component.spec))
-        whole = [*checked_kinds, *(READ_WHOLE if policies.rolls_back else ())]
+        keeps_fields = Guard.IRREVERSIBLE in policies.rules.guard
+        whole = [*checked_kinds, *(READ_WHOLE if keeps_fields else ())]
         live = await read_live_objects(
             inventory, dependents, owner, resources, client, deadline, custom_kinds=whole, absent=absent
         )
         if self.listener:
             self.listener.on_read(len(live))
-        fresh = policies.rolls_back and not policies.finished
+        fresh = keeps_fields and not policies.finished
         kinds = await find_kinds(dependents, live, resources, client, deadline, fresh)
         operation = component.status.operation
         snapshot = Snapshot(
@@ -242,7 +244,7 @@ class Rollout(NamedTuple):
             waits=waits_for_readiness(component.raw),
             checked_kinds=checked_kinds,
         )
-        if for_hooks or not policies.rolls_back:
+        if for_hooks or not keeps_fields:
             return snapshot, resources, RollbackManifests(with_reverted_renames(snapshot, inventory), {})
         adapted = await prepare_rollback(snapshot, inventory, resources, client, deadline)
         return (snapshot, resources, adapted)

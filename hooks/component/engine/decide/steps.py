@@ -14,6 +14,7 @@ from hooks.component.engine.decide.handover.offers import NO_OFFERS, Offers
 from hooks.component.engine.decide.handover.takers import NO_TAKERS, Takers
 from hooks.component.engine.decide.pruning.data_loss import counts_as_data
 from hooks.component.engine.decide.pruning.keep_or_delete import DeletePolicies
+from hooks.component.engine.decide.rules import DELETION, Rules
 from hooks.component.engine.decide.volumes.volume_growth import VolumeGrowth
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, OwnerId
 from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
@@ -135,6 +136,10 @@ class Snapshot(NamedTuple):
     """The kinds that have a health check."""
     refused_ahead: frozenset[Key] = frozenset()
     """The admission rules whose write ahead of the waves the API server has refused in this pass."""
+
+    @property
+    def rules(self) -> Rules:
+        return DELETION if self.deleting else self.policies.rules
 
     def with_live(self, live: Mapping[Key, Raw]) -> "Snapshot":
         renamed = frozenset(find_successors(live, self.dependents, self.policies.kinds))

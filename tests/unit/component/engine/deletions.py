@@ -9,6 +9,7 @@ from datetime import timedelta
 
 from hooks.common.times import format_time
 from hooks.component.engine.decide.pruning.keep_or_delete import DeletePolicies
+from hooks.component.engine.decide.rules import CONVERTED, UPGRADE
 from hooks.component.engine.decide.steps import Snapshot, WriteAction
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.read.component import read_component
@@ -24,6 +25,8 @@ OURS = owner_id("c1", "home", "app")
 OTHER = owner_id("c1", "home", "other")
 CRD = "CustomResourceDefinition"
 PVC = "PersistentVolumeClaim"
+
+GATED = UPGRADE.combine(CONVERTED)
 
 KEEP = {DELETE_POLICY: "orphan"}
 DELETE = {DELETE_POLICY: "delete"}

@@ -7,7 +7,7 @@ import pytest
 from hooks.component.engine.decide.handover.offers import OFFER_TIME
 from hooks.component.engine.decide.pruning.admission_rules import find_corrections
 from hooks.component.model.status import Key
-from tests.unit.component.engine.deletions import PVC
+from tests.unit.component.engine.deletions import GATED, PVC
 from tests.unit.component.engine.rollouts import Rollouts, obj, web
 
 WEBHOOK = "ValidatingWebhookConfiguration"
@@ -45,7 +45,7 @@ def test_a_dropped_rule_is_deleted_before_the_pre_hooks():
 
 
 def test_an_operation_of_an_earlier_release_deletes_no_rule_first():
-    app = Rollouts(web(), QUOTA, is_gated=True)
+    app = Rollouts(web(), QUOTA, rules=GATED)
     app.commit(web("bad"))
     assert app.writes == ["update web"]
 

@@ -12,6 +12,7 @@ from hooks.component.engine.decide.pruning.keep_or_delete import (
     may_delete_hook,
 )
 from hooks.component.engine.decide.release.operation import RULES_VERSION
+from hooks.component.engine.decide.rules import CONVERTED, PARENT_ROLLBACK, ROLLBACK, UPGRADE, Guard
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
 from hooks.component.model import names
 from hooks.component.model.status import Key
@@ -21,6 +22,7 @@ from tests.unit.component.engine.deletions import (
     DELETE,
     DELETES_PVCS,
     EARLIER,
+    GATED,
     KEEP,
     KINDS,
     NOW,
@@ -50,7 +52,7 @@ def reasons_with(verdict, obj, item=None, manifest=None, pvcs=NO_PVCS, **setting
 
 def test_an_object_without_data_or_policy_is_deleted_for_every_reason():
     assert reasons_with(Verdict.YES, CONFIG) == ALL_REASONS
-    assert reasons_with(Verdict.YES, CONFIG, rolls_back=True, confirms_pruning=True) == ALL_REASONS
+    assert reasons_with(Verdict.YES, CONFIG, rules=ROLLBACK, confirms_pruning=True) == ALL_REASONS
 
 
 @pytest.mark.parametrize(
@@ -116,8 +118,8 @@ def test_the_object_of_a_helm_hook_is_left_behind(annotations, wave, kept):
 def test_a_rollback_does_not_prune_an_adopted_object_unless_it_has_handed_over():
     adopted = record(CONFIG, adopted=True)
     assert reasons_with(Verdict.NO, CONFIG, adopted) == set()
-    assert reasons_with(Verdict.NO, CONFIG, adopted, rolls_back=True) == {PRUNE}
-    assert reasons_with(Verdict.NO, CONFIG, adopted, rolls_back=True, renamed={adopted.key}) == set()
+    assert reasons_with(Verdict.NO, CONFIG, adopted, rules=ROLLBACK) == {PRUNE}
+    assert reasons_with(Verdict.NO, CONFIG, adopted, rules=ROLLBACK, renamed={adopted.key}) == set()
 
 
 @pytest.mark.parametrize(
@@ -157,7 +159,7 @@ class TestObjectWithData:
     def test_it_is_pruned_only_with_consent_if_nobody_has_removed_it_from_the_source(self, obj, pvcs):
         assert PRUNE in reasons_with(Verdict.AFTER_CONSENT, obj, record(obj, vanished=True), pvcs=pvcs)
         assert PRUNE in reasons_with(Verdict.AFTER_CONSENT, obj, record(obj, rolledBack=True), pvcs=pvcs)
-        assert PRUNE in reasons_with(Verdict.AFTER_CONSENT, obj, pvcs=pvcs, rolls_back=True)
+        assert PRUNE in reasons_with(Verdict.AFTER_CONSENT, obj, pvcs=pvcs, rules=ROLLBACK)
 
     def test_confirm_data_asks_before_it_is_pruned(self, obj, pvcs):
         assert reasons_with(Verdict.AFTER_CONSENT, obj, pvcs=pvcs, confirms_pruning=True) == {PRUNE, RECREATE}
@@ -166,13 +168,13 @@ class TestObjectWithData:
         settings = {"pvcs": pvcs, "keeps_history": True, "tokens": {consent_token(obj)}}
         assert reasons_with(Verdict.AFTER_UPGRADE, obj, **settings) == {PRUNE}
         assert reasons_with(Verdict.YES, obj, **settings, finished=True) == ALL_REASONS
-        assert reasons_with(Verdict.YES, obj, **settings, rolls_back=True) == ALL_REASONS
+        assert reasons_with(Verdict.YES, obj, **settings, rules=ROLLBACK) == ALL_REASONS
 
 
 def test_a_rollback_asks_before_it_prunes_a_crd_only_if_it_is_gated():
     crd = live("ConfigMap") | {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition"}
-    assert PRUNE in reasons_with(Verdict.YES, crd, rolls_back=True)
-    assert PRUNE in reasons_with(Verdict.AFTER_CONSENT, crd, rolls_back=True, is_gated=True)
+    assert PRUNE in reasons_with(Verdict.YES, crd, rules=ROLLBACK)
+    assert PRUNE in reasons_with(Verdict.AFTER_CONSENT, crd, rules=ROLLBACK.combine(CONVERTED))
 
 
 def test_a_stateful_set_whose_pvcs_remain_needs_no_confirmation_unless_the_question_is_open_already():
@@ -182,7 +184,7 @@ def test_a_stateful_set_whose_pvcs_remain_needs_no_confirmation_unless_the_quest
     assert reasons_with(Verdict.YES, live("StatefulSet"), keeps_history=True) == ALL_REASONS
 
 
-@pytest.mark.parametrize("risk", [{"confirms_pruning": True}, {"rolls_back": True}, {"pvcs": OwnedPvcs((VOLUME,))}])
+@pytest.mark.parametrize("risk", [{"confirms_pruning": True}, {"rules": ROLLBACK}, {"pvcs": OwnedPvcs((VOLUME,))}])
 def test_the_update_policy_recreate_does_not_replace_every_consent(risk):
     obj = live(PVC, "a", ASKS_FOR_RECREATION)
     assert RECREATE in reasons_with(Verdict.YES, obj, manifest=obj)
@@ -206,8 +208,8 @@ def test_the_confirmations_of_argo_cd_are_respected():
 
 def test_a_rollback_deletes_an_external_resource_only_with_consent():
     obj = live("Network")
-    assert reasons_with(Verdict.AFTER_CONSENT, obj, rolls_back=True) == {PRUNE, PURGE, RECREATE}
-    assert reasons_with(Verdict.YES, obj, rolls_back=True, renamed={Key.of(obj)}) == ALL_REASONS
+    assert reasons_with(Verdict.AFTER_CONSENT, obj, rules=ROLLBACK) == {PRUNE, PURGE, RECREATE}
+    assert reasons_with(Verdict.YES, obj, rules=ROLLBACK, renamed={Key.of(obj)}) == ALL_REASONS
 
 
 @pytest.mark.parametrize("other", [live(PVC, uid="earlier"), live(PVC, namespace="away"), live("Server")])
@@ -270,31 +272,29 @@ def test_the_policies_have_the_kinds_the_age_and_the_consents_of_the_component()
     assert found == policies(created=NOW, tokens={"one", "two"}, keeps_history=True, has_default_prune=True)
 
 
-FOLLOWS_PARENT = {"rolls_back", "follows_parent"}
+AFTER_PARENT_ROLLBACK = PARENT_ROLLBACK._replace(guard=PARENT_ROLLBACK.guard & ~Guard.CHILDREN)
 
 
 @pytest.mark.parametrize(
-    ("operation", "labels", "flags"),
+    ("operation", "labels", "rules"),
     [
-        ({}, {}, set()),
-        ({"stage": "Done"}, {}, {"finished"}),
-        ({"rulesVersion": 3}, {}, {"is_gated"}),
-        ({"rollback": {"to": 1}}, {}, {"rolls_back", "guards_children"}),
-        ({"parentRollback": True}, {}, {*FOLLOWS_PARENT, "guards_children"}),
-        ({"parentRollback": True, "stage": "Done"}, {}, {*FOLLOWS_PARENT, "finished"}),
-        (
-            {"parentRollback": True, "stage": "Done"},
-            {names.PARENT_ROLLBACK: "true"},
-            {*FOLLOWS_PARENT, "finished", "guards_children"},
-        ),
+        ({}, {}, UPGRADE),
+        ({"stage": "Done"}, {}, UPGRADE),
+        ({"rulesVersion": 3}, {}, GATED),
+        ({"rollback": {"to": 1}}, {}, ROLLBACK),
+        ({"rollback": {"to": 1}, "rulesVersion": 3}, {}, ROLLBACK.combine(CONVERTED)),
+        ({"rollback": {"to": 1}, "parentRollback": True}, {}, ROLLBACK.combine(PARENT_ROLLBACK)),
+        ({"parentRollback": True}, {}, PARENT_ROLLBACK),
+        ({"parentRollback": True, "stage": "Done"}, {}, AFTER_PARENT_ROLLBACK),
+        ({"parentRollback": True, "stage": "Done"}, {names.PARENT_ROLLBACK: "true"}, PARENT_ROLLBACK),
     ],
 )
-def test_the_policies_follow_the_stored_operation(operation, labels, flags):
+def test_the_policies_follow_the_stored_operation(operation, labels, rules):
     status = {
         "operation": {"type": "Upgrade", "revision": 2, "stage": "PostHooks", "rulesVersion": RULES_VERSION} | operation
     }
     found = delete_policies(component(status=status, labels=labels), KINDS)
-    assert found == policies(**dict.fromkeys(flags, True), has_default_prune=True)
+    assert found == policies(rules=rules, finished=operation.get("stage") == "Done", has_default_prune=True)
 
 
 @pytest.mark.parametrize(
@@ -313,7 +313,7 @@ def test_confirm_data_asks_for_each_well_known_kind_with_data(obj):
 
 
 def test_a_rollback_under_the_current_rules_asks_before_it_prunes_a_pvc():
-    assert PRUNE in reasons_with(Verdict.AFTER_CONSENT, VOLUME, rolls_back=True)
+    assert PRUNE in reasons_with(Verdict.AFTER_CONSENT, VOLUME, rules=ROLLBACK)
 
 
 def test_the_policies_have_the_setting_and_the_resources_that_were_left_behind():

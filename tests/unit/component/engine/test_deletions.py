@@ -5,6 +5,7 @@ import pytest
 from hooks.component.engine.decide.pruning.inventory_verdicts import decide_deletions
 from hooks.component.engine.decide.pruning.keep_or_delete import Verdict, Wait, has_hooks_to_run
 from hooks.component.engine.decide.release.operation import NO_OPERATION
+from hooks.component.engine.decide.rules import ROLLBACK
 from hooks.component.engine.decide.steps import RelatedState
 from hooks.component.engine.observe.ownership import OwnedPvcs
 from hooks.component.engine.observe.relations import Relatives
@@ -82,7 +83,7 @@ def test_a_kept_object_loses_nothing_and_says_why_it_is_kept(dropped, pvcs, rema
         ([VOLUME], {"confirms_pruning": True}, Wait.CONFIRMATION),
         ([VOLUME], {"keeps_history": True}, Wait.UPGRADE),
         ([live("Secret"), VOLUME], {"confirms_pruning": True}, Wait.PASSWORD),
-        ([live(CRD), VOLUME], {"rolls_back": True}, Wait.HELD),
+        ([live(CRD), VOLUME], {"rules": ROLLBACK}, Wait.HELD),
         ([live("Namespace", "home"), VOLUME], {}, Wait.OTHER_OBJECT),
     ],
 )

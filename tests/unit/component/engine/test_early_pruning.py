@@ -8,6 +8,7 @@ import pytest
 from hooks.common.times import format_time
 from hooks.component.engine.decide.pruning.keep_or_delete import consent_token
 from hooks.component.engine.decide.pruning.while_waiting import prune_while_waiting
+from hooks.component.engine.decide.rules import ROLLBACK, UPGRADE
 from hooks.component.engine.decide.steps import Plan, RelatedState
 from hooks.component.engine.observe.ownership import OwnedPvcs
 from hooks.component.engine.observe.relations import Relatives
@@ -19,6 +20,7 @@ from tests.unit.component.engine.deletions import (
     DELETES_PVCS,
     DESCRIPTIONS,
     EARLIER,
+    GATED,
     KEEP,
     NOW,
     OTHER,
@@ -111,11 +113,11 @@ def test_a_webhook_is_kept_unless_a_workload_is_replaced():
 
 def test_a_rollback_also_makes_room_for_an_older_workload():
     older = successor("StatefulSet", created=EARLIER - timedelta(days=1))
-    assert pruned_early(OLD, new=older, policies=policies(rolls_back=True)) == {"old"}
+    assert pruned_early(OLD, new=older, policies=policies(rules=ROLLBACK)) == {"old"}
 
 
 def test_an_operation_that_an_earlier_release_has_begun_prunes_nothing_early():
-    assert pruned_early(OLD, AUTOSCALER, policies=policies(is_gated=True)) == set()
+    assert pruned_early(OLD, AUTOSCALER, policies=policies(rules=GATED)) == set()
 
 
 @pytest.mark.parametrize(
@@ -236,7 +238,7 @@ OLD_SERVER = server("old", "1")
 NEW_SERVER = server("new", "2")
 
 
-def retired(old=OLD_SERVER, new=NEW_SERVER, described=None, others=(), rules=None, **options):
+def retired(old=OLD_SERVER, new=NEW_SERVER, described=None, others=(), settings=None, **options):
     """Returns what is pruned while the new server is not ready. `described` changes the description of their kind."""
     uses = [
         {"field": "spec.volume", "kind": PVC, "group": ""},
@@ -245,14 +247,14 @@ def retired(old=OLD_SERVER, new=NEW_SERVER, described=None, others=(), rules=Non
     description = json.loads(DESCRIPTIONS["Project"]) | {"data": False, "uses": uses} | (described or {})
     part = {"external": True, "data": True, "partOf": [{"field": "spec.server", "kind": "Widget", "content": True}]}
     kinds = Kinds({("x.io", "Widget"): json.dumps(description), ("x.io", "Database"): json.dumps(part)})
-    settings = policies()._replace(kinds=kinds, **(rules or {}))
+    settings = policies()._replace(kinds=kinds, **(settings or {}))
     related = RelatedState(relatives=Relatives({}))
     return pruned_early(old, *others, new=new, policies=settings, related=related, **options)
 
 
-@pytest.mark.parametrize(("is_gated", "deleted"), [(False, {"old"}), (True, set())])
-def test_an_operator_upgrade_alone_does_not_delete_a_server_whose_volume_is_needed(is_gated, deleted):
-    assert retired(rules={"is_gated": is_gated}) == deleted
+@pytest.mark.parametrize(("rules", "deleted"), [(UPGRADE, {"old"}), (GATED, set())])
+def test_an_operator_upgrade_alone_does_not_delete_a_server_whose_volume_is_needed(rules, deleted):
+    assert retired(settings={"rules": rules}) == deleted
 
 
 @pytest.mark.parametrize(
@@ -272,7 +274,7 @@ def test_an_operator_upgrade_alone_does_not_delete_a_server_whose_volume_is_need
         {"others": [live("Database", spec={"server": "old"})]},
         {"owned_pvcs": {Key.of(OLD_SERVER): OwnedPvcs((live(PVC, "kept", KEEP),))}},
         {"others": [live("Job")], "records": [record(OLD_SERVER, deleteOrder=1)]},
-        {"rules": {"rolls_back": True, "tokens": {consent_token(OLD_SERVER)}}},
+        {"settings": {"rules": ROLLBACK, "tokens": {consent_token(OLD_SERVER)}}},
     ],
 )
 def test_a_server_is_pruned_early_only_if_another_needs_its_volume_and_nothing_is_lost(case):

@@ -32,6 +32,7 @@ from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import (
     CRD,
     EARLIER,
+    GATED,
     NOW,
     OTHER,
     OURS,
@@ -183,7 +184,7 @@ def test_a_child_is_pruned_without_a_confirmation_once_it_has_handed_over(obj, p
         (child(annotations=ASKS), {}, EARLIER, ["true"]),
         (child(), {"confirms_pruning": True, "orphan": True}, EARLIER, []),
         (child(), {}, EARLIER, ["true"]),
-        (child(), {"is_gated": True}, EARLIER, []),
+        (child(), {"rules": GATED}, EARLIER, []),
         (child(labels=[DROPPED]), {}, EARLIER, []),
         (child(labels=[DROPPED]), {}, None, [None]),
         (child(labels=[DROPPED]), {"orphan": True}, EARLIER, [None]),

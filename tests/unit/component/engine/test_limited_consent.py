@@ -11,6 +11,7 @@ from hooks.component.engine.decide.pruning.consent import (
 )
 from hooks.component.engine.decide.pruning.inventory_verdicts import decide_deletions, find_mounting
 from hooks.component.engine.decide.pruning.keep_or_delete import DeleteReason, Verdict, consent_token, decide_deletion
+from hooks.component.engine.decide.rules import UPGRADE
 from hooks.component.engine.decide.steps import RelatedState
 from hooks.component.engine.observe.ownership import OwnedPvcs
 from hooks.component.engine.observe.relations import Relatives
@@ -19,6 +20,7 @@ from hooks.component.model.names import CONFIRM
 from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import (
     CONFIRM_PRUNING,
+    GATED,
     PVC,
     by_key,
     component,
@@ -174,14 +176,14 @@ def test_nothing_asks_about_a_resource_that_is_kept_anyway(dropped, outside, har
 
 
 @pytest.mark.parametrize(
-    ("annotations", "pvcs", "is_gated"),
-    [(CONFIRM_PRUNING, None, False), ({}, OWNS_VOLUME, False), ({}, None, True)],
+    ("annotations", "pvcs", "rules"),
+    [(CONFIRM_PRUNING, None, UPGRADE), ({}, OWNS_VOLUME, UPGRADE), ({}, None, GATED)],
     ids=["its annotation asks", "it owns a volume", "the operation is gated"],
 )
-def test_an_object_with_a_kept_resource_still_asks_for_other_reasons(annotations, pvcs, is_gated):
+def test_an_object_with_a_kept_resource_still_asks_for_other_reasons(annotations, pvcs, rules):
     obj = database(ORPHANED | annotations)
-    rules = policies(confirms_pruning=True, is_gated=is_gated)
-    found = decide(obj, policies=rules, owned_pvcs={Key.of(obj): pvcs} if pvcs else {})
+    settings = policies(confirms_pruning=True, rules=rules)
+    found = decide(obj, policies=settings, owned_pvcs={Key.of(obj): pvcs} if pvcs else {})
     assert verdicts(found) == {"database": Verdict.AFTER_CONSENT}
 
 

@@ -4,7 +4,7 @@ import pytest
 
 from hooks.component.engine.decide.handover.offers import OFFER_TIME
 from hooks.component.model.status import Key
-from tests.unit.component.engine.deletions import PVC
+from tests.unit.component.engine.deletions import GATED, PVC
 from tests.unit.component.engine.rollouts import Rollouts, obj, restarting_web, web
 
 POLICY = obj("NetworkPolicy", "policy")
@@ -38,7 +38,7 @@ def test_a_workload_that_was_created_again_does_not_hold_back_a_removal():
 
 
 def test_an_operation_of_an_earlier_release_waits_for_all_objects():
-    app = broken(web(), POLICY, is_gated=True)
+    app = broken(web(), POLICY, rules=GATED)
     app.commit(web())
     assert "policy" in app.names
 

@@ -5,6 +5,7 @@ import pytest
 from hooks.component.engine.decide.pruning.inventory_verdicts import find_verdicts
 from hooks.component.engine.decide.pruning.keep_or_delete import consent_token
 from hooks.component.engine.decide.pruning.related_objects import Problem, Removal, plan_removal
+from hooks.component.engine.decide.rules import ROLLBACK
 from hooks.component.engine.decide.steps import RelatedState
 from hooks.component.engine.observe.relations import Relatives
 from hooks.component.model.names import DELETE_POLICY, OWNER_ID
@@ -322,7 +323,7 @@ def test_a_postponed_object_holds_its_contents_and_what_it_needs():
 
 
 def test_a_rollback_holds_what_a_needed_object_still_uses():
-    assert "password" in names(remove(SECRET, needed=[server()], policies=policies(rolls_back=True)).held)
+    assert "password" in names(remove(SECRET, needed=[server()], policies=policies(rules=ROLLBACK)).held)
     assert remove(SECRET, needed=[server()]) == Removal()
 
 
@@ -398,7 +399,7 @@ def test_the_token_keeps_the_parts_of_a_protected_object():
 
 
 def test_a_rollback_holds_what_any_needed_object_still_uses():
-    assert "password" in names(remove(SECRET, needed=[PROJECT, server()], policies=policies(rolls_back=True)).held)
+    assert "password" in names(remove(SECRET, needed=[PROJECT, server()], policies=policies(rules=ROLLBACK)).held)
 
 
 def test_each_user_that_another_component_deletes_is_awaited():

@@ -7,6 +7,7 @@ import pytest
 
 from hooks.component.engine.decide.pruning.removal_waits import find_awaited
 from hooks.component.engine.decide.pruning.while_waiting import prune_while_waiting
+from hooks.component.engine.decide.rules import UPGRADE
 from hooks.component.engine.decide.steps import Plan, RelatedState
 from hooks.component.engine.observe.kstatus import in_progress
 from hooks.component.engine.observe.relations import Relatives
@@ -15,6 +16,7 @@ from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import (
     DESCRIPTIONS,
     EARLIER,
+    GATED,
     PROTECTED,
     PVC,
     deleted_names,
@@ -147,8 +149,8 @@ def test_before_a_hook_only_an_object_without_a_resource_is_withdrawn():
 
 def test_a_converted_operation_waits_with_everything():
     dropped = [SUBNET, live("Server", status=UNCREATED)]
-    for is_gated, deleted in ((False, {"sub", "a"}), (True, set())):
-        plan, _, state = situation(dropped, PROJECT, OLDER_CHANGE, is_gated=is_gated)
+    for rules, deleted in ((UPGRADE, {"sub", "a"}), (GATED, set())):
+        plan, _, state = situation(dropped, PROJECT, OLDER_CHANGE, rules=rules)
         assert set(deleted_names(prune_while_waiting(plan, (), state, stops_for_hooks=False))) == deleted
 
 

@@ -3,6 +3,7 @@
 import pytest
 
 from hooks.component.engine.decide.applying.records import update_records
+from hooks.component.engine.decide.rules import ROLLBACK, UPGRADE
 from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import PVC, by_key, live, policies, record, snapshot
 
@@ -10,8 +11,8 @@ VOLUME = live(PVC)
 DELETING = live(PVC, deleting=True)
 
 
-def is_marked(previous, existing, rolls_back=True):
-    state = snapshot((), [VOLUME], policies=policies(rolls_back=rolls_back)).with_live(by_key(existing))
+def is_marked(previous, existing, rules=ROLLBACK):
+    state = snapshot((), [VOLUME], policies=policies(rules=rules)).with_live(by_key(existing))
     return update_records(previous, state)[Key.of(VOLUME)].rolledBack
 
 
@@ -22,7 +23,7 @@ def is_marked(previous, existing, rolls_back=True):
 )
 def test_only_a_rollback_marks_data_that_nobody_has_asked_to_delete(previous, existing):
     assert is_marked(previous, existing)
-    assert not is_marked(previous, existing, rolls_back=False)
+    assert not is_marked(previous, existing, rules=UPGRADE)
 
 
 @pytest.mark.parametrize(

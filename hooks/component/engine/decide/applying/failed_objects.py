@@ -14,6 +14,7 @@ from collections.abc import Iterable
 
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.rollback.history import FAILURE_GRACE
+from hooks.component.engine.decide.rules import Guard, find_rules
 from hooks.component.engine.decide.steps import Plan, ReportedFailure, Snapshot
 from hooks.component.engine.observe.kstatus import ReadinessResult
 from hooks.component.model.kinds import JOB
@@ -90,4 +91,4 @@ def may_still_recover(item: Item, inventory: Iterable[Item], snapshot: Snapshot)
 def rolls_back_only_after_timeout(operation: Operation, inventory: Iterable[Item]) -> bool:
     """Says whether the upgrade keeps waiting for its failed objects, so that its conversion starts no rollback."""
     has_failed_job = any(item.key[:2] == JOB and item.status is Readiness.FAILED for item in inventory)
-    return operation.facts.gated and not has_failed_job
+    return Guard.WAITS in find_rules(operation).guard and not has_failed_job

@@ -13,7 +13,7 @@ from hooks.component.engine.decide.applying.past_readiness import (
     last_ready_digest,
     with_older_fault_noted,
 )
-from hooks.component.engine.decide.pruning.keep_or_delete import DeletePolicies
+from hooks.component.engine.decide.rules import Guard, Rules
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.decide.volumes.stateful_sets import record_stateful_set
 from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
@@ -31,6 +31,7 @@ def update_records(inventory: Sequence[Item], snapshot: Snapshot) -> dict[Key, I
     """Returns the record of each object: as the manifests say, or marked as no longer needed."""
     previous = {item.key: as_after_success(item) if snapshot.nothing_written else item for item in inventory}
     records = {key: _record_dropped(item, snapshot) for key, item in previous.items() if key not in snapshot.dependents}
+    never_shrinks = Guard.IRREVERSIBLE in snapshot.rules.guard
     for key, dependent in snapshot.dependents.items():
         # An orphaned object has lost its record, but still has the owner label.
         live = snapshot.live.get(key) if key[:2] == NAMESPACE or snapshot.policies.keeps_history else None
@@ -39,8 +40,8 @@ def update_records(inventory: Sequence[Item], snapshot: Snapshot) -> dict[Key, I
         item = records[key] = build_record(dependent, previous.get(key), adopts, snapshot.operation)
         if key in snapshot.offers.guarded and not item.received:
             item = records[key] = item.model_copy(update={"received": True})
-        seen = record_stateful_set(item.statefulSet, dependent, snapshot.live.get(key), snapshot.policies.rolls_back)
-        rolled_back = item.rolledBack or _is_brought_back(previous.get(key), snapshot.live.get(key), snapshot.policies)
+        seen = record_stateful_set(item.statefulSet, dependent, snapshot.live.get(key), never_shrinks)
+        rolled_back = item.rolledBack or _is_brought_back(previous.get(key), snapshot.live.get(key), snapshot.rules)
         names = _former_names(dependent, previous, snapshot.policies.kinds)
         if (seen, rolled_back, names) != (item.statefulSet, item.rolledBack, item.formerNames):
             changes = {"statefulSet": seen, "rolledBack": rolled_back, "formerNames": names}
@@ -56,7 +57,7 @@ def _record_dropped(item: Item, snapshot: Snapshot) -> Item:
         changes["settled"] = True
     if item.is_needed and snapshot.policies.finished and not snapshot.deleting:
         changes["vanished"] = True
-    if item.is_needed and snapshot.policies.follows_parent:  # the parent's next change can arrive in parts
+    if item.is_needed and Guard.MARK_DROPPED in snapshot.policies.rules.guard:
         changes["rolledBack"] = True
     if item.key in snapshot.unmanaged:  # recorded, so that it outlasts the manifest with the annotation `moved`
         changes["deletePolicy"] = DeletePolicy.ORPHAN
@@ -74,18 +75,20 @@ def _former_names(dependent: Dependent, previous: Mapping[Key, Item], kinds: Kin
     return tuple(dict.fromkeys((f"{old.namespace}/{old.name}", *inherited, *own)))[:_MAX_FORMER_NAMES]
 
 
-def _is_brought_back(previous: Item | None, live: Raw | None, policies: DeletePolicies) -> bool:
+def _is_brought_back(previous: Item | None, live: Raw | None, rules: Rules) -> bool:
     """Says whether a rollback applies an object that the source lacks, and whose data nobody has asked to delete.
 
     Either the rollback creates the object with new data, or only a lookup had removed it from the manifests.
     """
-    if not policies.rolls_back or (previous and previous.is_needed):
+    if Guard.MARK_RESTORED not in rules.guard or (previous and previous.is_needed):
         return False
     return live is None or is_deleting(live) or bool(previous and previous.vanished)
 
 
-def without_rollback_marks(records: dict[Key, Item]) -> dict[Key, Item]:
-    """Returns the records after a successful upgrade. Its objects are in the source again, and are pruned as usual."""
+def without_rollback_marks(records: dict[Key, Item], rules: Rules) -> dict[Key, Item]:
+    """Returns the records after a success. The objects of an upgrade are in the source, and are pruned as usual."""
+    if Guard.MARK_RESTORED in rules.guard:
+        return records
     marked = (item for item in records.values() if item.rolledBack and item.is_needed)
     return records | {item.key: item.model_copy(update={"rolledBack": False}) for item in marked}
 

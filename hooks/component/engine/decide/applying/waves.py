@@ -74,7 +74,7 @@ def _plan_writes(planner: _WavePlanner, records: dict[Key, Item], snapshot: Snap
         return prune_while_waiting(unfinished, planner.passable, snapshot, planner.stops_for_hooks)
     if planner.stops_for_hooks or snapshot.has_running_hook:
         return planner.build()._replace(waves_ready=True)
-    pruner = PrunePlanner(records if snapshot.policies.rolls_back else without_rollback_marks(records), snapshot)
+    pruner = PrunePlanner(without_rollback_marks(records, snapshot.rules), snapshot)
     pruner.remarks += (*planner.remarks, *planner.describe_crds_of_others())
     plan = pruner.plan_pruning()._replace(waves_ready=True)
     return plan._replace(edited=find_remaining_edits(plan.inventory, snapshot)) if plan.done else plan

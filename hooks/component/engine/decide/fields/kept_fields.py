@@ -9,6 +9,7 @@ from hooks.component.engine.decide.applying.restarts import with_restart_marks
 from hooks.component.engine.decide.fields.autoscaling import with_scaled_replicas
 from hooks.component.engine.decide.fields.ignored_fields import with_live_values
 from hooks.component.engine.decide.rollback.irreversible import keep_irreversible
+from hooks.component.engine.decide.rules import Guard
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.decide.volumes.stateful_sets import (
     WHEN_SCALED,
@@ -38,7 +39,8 @@ class KeptManifest(NamedTuple):
 
 def with_kept_fields(dependent: Dependent, item: Item | None, snapshot: Snapshot) -> KeptManifest:
     """Keeps ignored fields, the marks of restarts, replicas that an autoscaler decides, and what protects volumes."""
-    key, rolls_back = dependent.key, snapshot.policies.rolls_back
+    key = dependent.key
+    never_shrinks = Guard.IRREVERSIBLE in snapshot.rules.guard
     before = live = snapshot.live.get(key)
     manifest = with_restart_marks(dependent, live, snapshot.related.config)
     is_stateful_set = key[:2] == STATEFUL_SET and isinstance(manifest.body.get("spec"), dict)
@@ -46,15 +48,15 @@ def with_kept_fields(dependent: Dependent, item: Item | None, snapshot: Snapshot
         if not is_stateful_set:
             return KeptManifest(manifest)
         remains = snapshot.related.remains.get(key, UNKNOWN_REMAINS)
-        before = reconstruct_predecessor(manifest.body, item, remains, rolls_back)
+        before = reconstruct_predecessor(manifest.body, item, remains, never_shrinks)
         manifest = _as_replacement(manifest, item, before)
     wanted = with_live_values(with_scaled_replicas(manifest, before, snapshot.related.scale_targets), before)
     is_unchanged = live is None or applied_digest(live) == manifest.digest
     kept = _with_grown_fields(wanted, before, snapshot) if is_unchanged else wanted
     if not is_stateful_set:
         return KeptManifest(kept)
-    record = record_stateful_set(item.statefulSet if item else None, manifest, live, rolls_back)
-    protected = find_protected_fields(manifest.body, before, record, rolls_back)
+    record = record_stateful_set(item.statefulSet if item else None, manifest, live, never_shrinks)
+    protected = find_protected_fields(manifest.body, before, record, never_shrinks)
     fields, sizes = {*protected} - {*wanted.ignored}, size_changes(wanted.body, kept.body)
     remarks = _describe_kept(wanted, before, fields, sizes, snapshot.advisor)
     return KeptManifest(_with_protected(kept, manifest, before, protected), tuple(remarks))

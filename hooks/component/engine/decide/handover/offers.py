@@ -22,6 +22,7 @@ from hooks.component.engine.decide.applying.shared_crds import uses_shared_crd
 from hooks.component.engine.decide.handover.progress import entry_of, guards_data, is_dropped, pending_change
 from hooks.component.engine.decide.other_components.dependencies import ComponentName, qualified_source
 from hooks.component.engine.decide.other_components.parents import are_related, has_read, has_rendered
+from hooks.component.engine.decide.rules import find_rules
 from hooks.component.engine.observe.ownership import OwnerId, has_owner, is_deleting, is_foreign, owner_of
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
@@ -93,8 +94,7 @@ def find_offers(taker: Component, owners: Mapping[Key, Giver], live: Mapping[Key
     givers, guarded, expected, former_names = {}, set(), set(), {}
     changed_at = taker.status.revisedAt or taker.created
     is_patient = changed_at is not None and now < changed_at + PATIENCE
-    operation = taker.status.operation
-    takes_all = operation is None or not operation.facts.gated
+    takes_all = find_rules(taker.status.operation).takes_all_offers
     for key, (giver, ancestors) in owners.items():
         is_guarded = is_dropped(giver.raw) or guards_data(giver.raw, taker.default_prune)
         is_leaving = is_dropped(giver.raw) or (takes_all and _is_dropped_above(giver, ancestors))

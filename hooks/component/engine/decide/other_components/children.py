@@ -13,6 +13,7 @@ from collections.abc import Iterable, Iterator
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.handover.progress import is_dropped
 from hooks.component.engine.decide.pruning.keep_or_delete import DeleteReason, Verdict, decide_deletion
+from hooks.component.engine.decide.rules import Guard
 from hooks.component.engine.decide.steps import Snapshot, Step, WriteAction
 from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
 from hooks.component.engine.read.dependent import Dependent
@@ -42,12 +43,12 @@ def _needs_dropped_label(item: Item, live: Raw, snapshot: Snapshot) -> bool:
     """A label that a user has set is kept until the manifests have the child again, or the child is orphaned."""
     if item.is_needed or _is_orphaned(item, live, snapshot):
         return False
-    return is_dropped(live) or not (snapshot.deleting or snapshot.policies.is_gated)
+    return is_dropped(live) or snapshot.rules.takes_all_offers
 
 
 def _needs_rollback_label(item: Item, live: Raw, snapshot: Snapshot) -> bool:
     """A child that is about to be orphaned gets none, because nothing would remove it."""
-    if snapshot.deleting or not snapshot.policies.guards_children:
+    if Guard.CHILDREN not in snapshot.rules.guard:
         return False
     return item.is_needed or not _is_orphaned(item, live, snapshot)
 
@@ -58,7 +59,7 @@ def _is_orphaned(item: Item, live: Raw, snapshot: Snapshot) -> bool:
 
 def with_rollback_label(dependent: Dependent, snapshot: Snapshot) -> Dependent:
     """Adds the label to the manifest of a child, so that a new child has it and an update does not remove it."""
-    if dependent.key[:2] != COMPONENT_KIND or not snapshot.policies.guards_children:
+    if dependent.key[:2] != COMPONENT_KIND or Guard.CHILDREN not in snapshot.rules.guard:
         return dependent
     meta = dependent.body["metadata"]
     labels = (meta.get("labels") or {}) | {PARENT_ROLLBACK: "true"}

@@ -12,6 +12,7 @@ from hooks.component.engine.decide.applying.object_steps import ObjectPlanner
 from hooks.component.engine.decide.order import WEBHOOK_KINDS
 from hooks.component.engine.decide.pruning.inventory_verdicts import find_dropped
 from hooks.component.engine.decide.pruning.planner import PrunePlanner
+from hooks.component.engine.decide.rules import Prune
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step
 from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.dependent import Dependent
@@ -38,7 +39,7 @@ def prune_admission_rules(inventory: Sequence[Item], snapshot: Snapshot) -> tupl
 
     A quota or LimitRange needs no server, so a replacement of these kinds is written ahead of its wave too.
     """
-    if snapshot.deleting or snapshot.policies.is_gated:
+    if Prune.NOT_EARLY in snapshot.rules.prune:
         return ()
     rules = [item for item in inventory if item.key[:2] in _RULE_KINDS]
     if all(item.is_needed for item in rules):

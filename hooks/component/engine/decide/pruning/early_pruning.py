@@ -17,6 +17,7 @@ from hooks.common.text import list_first
 from hooks.common.times import parse_time
 from hooks.component.engine.decide.order import WEBHOOK_KINDS
 from hooks.component.engine.decide.pruning.inventory_verdicts import find_dropped
+from hooks.component.engine.decide.rules import Prune
 from hooks.component.engine.decide.steps import Plan, Snapshot
 from hooks.component.engine.observe.relations import Relations
 from hooks.component.engine.read.described import find_switch, resource_id
@@ -75,7 +76,7 @@ def _holds_volume(rival: _Rivals, snapshot: Snapshot) -> bool:
     new_id = resource_id(new.key, snapshot.live.get(new.key) or {}, kinds)
     has_own_resource = new_id not in ("", resource_id(old, snapshot.live[old], kinds))
     is_freed = kinds[old[:2]].external and not find_switch(kinds[old[:2]].orphanedBy, snapshot.live[old])
-    return bool(shared) and has_own_resource and is_freed and not snapshot.policies.rolls_back
+    return bool(shared) and has_own_resource and is_freed and Prune.KEEP_USED not in snapshot.rules.prune
 
 
 def _describe_rivals(rivals: Iterable[_Rivals], snapshot: Snapshot) -> Iterator[Message]:
@@ -108,7 +109,7 @@ def _succeeds(live: Raw, dropped: Item, snapshot: Snapshot) -> bool:
     """A rollback can also find its workload still there, because the failed upgrade has not pruned it."""
     created = parse_time(live["metadata"].get("creationTimestamp"))
     is_new = bool(created and dropped.since and created >= dropped.since - _CLOCK_SKEW)
-    return Key.of(live).namespace == dropped.namespace and (is_new or snapshot.policies.rolls_back)
+    return Key.of(live).namespace == dropped.namespace and (is_new or Prune.OLD_SUCCESSORS in snapshot.rules.prune)
 
 
 def _may_need_controller(dropped: Sequence[Item], snapshot: Snapshot) -> bool:

@@ -28,6 +28,7 @@ from hooks.component.engine.decide.pruning.keep_or_delete import (
     find_unlisted,
 )
 from hooks.component.engine.decide.pruning.related_objects import Removal, plan_removal
+from hooks.component.engine.decide.rules import Ask, Take
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
 from hooks.component.engine.read.described import lacks_resource
@@ -92,7 +93,7 @@ def _find_harmless(alone: Mapping[Key, Deletion], records: Mapping[Key, Item], s
     kinds = snapshot.policies.kinds
     verdicts = {key: found.verdict for key, found in alone.items() if not is_deleting(snapshot.live[key])}
     asking = [key for key, verdict in verdicts.items() if verdict is Verdict.AFTER_CONSENT]
-    if not asking or snapshot.policies.is_gated:
+    if not asking or Ask.HARMLESS in snapshot.rules.ask:
         return frozenset()
     removal = plan_removal(verdicts | dict.fromkeys(asking, Verdict.YES), records, snapshot)
     uncreated = {key for key in asking if lacks_resource(key, snapshot.live[key], kinds)}
@@ -117,7 +118,7 @@ def _has_no_data_of_its_own(key: Key, snapshot: Snapshot) -> bool:
 
     A rollback asks about every container, because it also keeps external resources that hold no data.
     """
-    if snapshot.policies.rolls_back or consent_token(snapshot.live[key]) in snapshot.policies.asked:
+    if Ask.RESOURCES in snapshot.rules.ask or consent_token(snapshot.live[key]) in snapshot.policies.asked:
         return False
     return key[:2] in (CRD, PROJECT) or key in snapshot.related.cleared
 
@@ -330,7 +331,7 @@ class _DeletionDecider:
             else:
                 has_data = bool(loss) or (item.received and key[:2] == SECRET)
                 is_offered = has_data or policies.confirms_pruning or snapshot.takers.has_other_sources
-                is_due = verdict in (Verdict.YES, Verdict.AFTER_UPGRADE) and not policies.rolls_back
+                is_due = verdict in (Verdict.YES, Verdict.AFTER_UPGRADE) and Take.OFFER_PRUNED in snapshot.rules.take
                 may_move = is_offered and is_due and key[:2] not in _REPLACED_IN_EACH_RELEASE
             if may_move and not lacks_resource(key, snapshot.live[key], policies.kinds):
                 times.add(item.since)

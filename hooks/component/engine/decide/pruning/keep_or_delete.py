@@ -5,7 +5,7 @@ Two kinds of rules apply. The delete policies can keep any object: the live spec
 current manifest and the live object each count, and the most careful one wins. The data rule then protects what no
 manifest can bring back: data is deleted only if the user has deleted the Component, has confirmed the deletion, or has
 consented in advance. A missing manifest is no consent. An object counts as data if Kubernetes would delete PVCs with
-it.
+it. The table in `rules` says what each operation asks about.
 
 `inventory_verdicts` adds what follows from the relations between objects. What a Namespace or a CRD contains is checked
 just before the write (`act.deletion_guards`).
@@ -35,6 +35,7 @@ from hooks.component.engine.decide.pruning.data_loss import (
     identify_lost,
     takes_pvcs_along,
 )
+from hooks.component.engine.decide.rules import DELETION, UPGRADE, Ask, Guard, Prune, Rules, find_rules
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
 from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.component import Component, confirms_pruning
@@ -143,16 +144,10 @@ class DeletePolicies(NamedTuple):
     """The tokens of the open question. It remains open even if it turns out that nothing would be lost."""
     tokens: frozenset[str] = frozenset()
     keeps_history: bool = False
-    rolls_back: bool = False
-    """The operation is a rollback, or the rollback of a parent has caused it."""
-    follows_parent: bool = False
-    """The latter is the case."""
-    guards_children: bool = False
-    """A change that reaches a child Component now belongs to a rollback."""
+    rules: Rules = UPGRADE
+    """The rules of the current operation."""
     finished: bool = False
     """The stored status shows that the current operation has succeeded."""
-    is_gated: bool = False
-    """See `ConvertedOperation.gated`."""
     renamed: frozenset[Key] = frozenset()
     """The objects that have handed over to a successor, so that their deletion destroys nothing."""
     left_resources: tuple[LeftResource, ...] = ()
@@ -170,9 +165,6 @@ class DeletePolicies(NamedTuple):
 def delete_policies(component: Component, kinds: Kinds | None = None) -> DeletePolicies:
     """Reads the policies from the raw Component, so that a fault elsewhere in the spec does not hide them."""
     operation = component.status.operation
-    own_rollback, follows_parent = bool(operation and operation.rollback), bool(operation and operation.parentRollback)
-    finished = bool(operation and operation.stage is OperationStage.DONE)
-    rolls_back = bool(operation and operation.rolls_back)
     spec = component.raw.get("spec") or {}
     return DeletePolicies(
         kinds or default_kinds(),
@@ -185,15 +177,12 @@ def delete_policies(component: Component, kinds: Kinds | None = None) -> DeleteP
         asked=frozenset(component.status.unconfirmed),
         tokens=frozenset(confirmed_tokens(component)),
         keeps_history=bool(component.spec and component.spec.rollback),
-        rolls_back=rolls_back,
-        follows_parent=follows_parent,
-        guards_children=own_rollback or (follows_parent and (component.parent_is_rolled_back or not finished)),
-        finished=finished,
+        rules=find_rules(operation, component.parent_is_rolled_back),
+        finished=bool(operation and operation.stage is OperationStage.DONE),
         is_deletion_confirmed=is_deletion_confirmed(component),
         deletion_limit=find_deletion_limit(component),
         token_limit=ConfirmedData.find(confirmed_tokens(component)),
         left_resources=component.status.leftResources,
-        is_gated=bool(operation and operation.facts.gated),
     )
 
 
@@ -230,7 +219,7 @@ def decide_deletion(
     )  # for the others, `inventory_verdicts` knows the loss
     if is_single and (unlisted := find_unlisted(live, identify_lost(live, loss, pvcs), policies)):
         return await_consent(loss, unlisted)
-    may_go_back = policies.keeps_history and not (policies.finished or policies.rolls_back)
+    may_go_back = Prune.REVERTIBLE in policies.rules.prune and policies.keeps_history and not policies.finished
     has_data = counts_as_data(live, policies.kinds, pvcs) and not lacks_resource(item.key, live, policies.kinds)
     if reason is DeleteReason.PRUNE and may_go_back and has_data:
         return Deletion(Verdict.AFTER_UPGRADE, loss, Wait.UPGRADE, "it is deleted after the upgrade has succeeded")
@@ -291,7 +280,8 @@ def _is_kept_as_preexisting(
     reason: DeleteReason, item: Item, live: Raw, policies: DeletePolicies, says_delete: bool
 ) -> bool:
     """Says whether the object existed before the upgrade that is rolled back, or is a Namespace that existed before."""
-    if reason is DeleteReason.PRUNE and policies.rolls_back and item.adopted and item.key not in policies.renamed:
+    keeps_adopted = reason is DeleteReason.PRUNE and Prune.KEEP_ADOPTED in policies.rules.prune
+    if keeps_adopted and item.adopted and item.key not in policies.renamed:
         return True
     return item.key[:2] == NAMESPACE and not says_delete and _existed_before(item, live, policies)
 
@@ -299,44 +289,68 @@ def _is_kept_as_preexisting(
 def _needs_confirmation(
     reason: DeleteReason, item: Item, live: Raw, policies: DeletePolicies, manifest: Raw | None, pvcs: OwnedPvcs
 ) -> bool:
-    """Says whether the deletion may lose something whose deletion the user has not asked for."""
-    explicit = _is_explicit(reason, manifest)
-    if pvcs.needed or (not explicit and requires_confirmation(live, reason is DeleteReason.DELETE)):
+    """Says whether the deletion needs a confirmation, by the column `ask` of the table of rules."""
+    ask = DELETION.ask if reason is DeleteReason.DELETE else policies.rules.ask
+    if _asks_by_itself(reason, live, policies, manifest, pvcs):
         return True
-    if reason is DeleteReason.RECREATE and has_manual_instructions(live, policies.kinds.instructions):
+    if Ask.RESOURCES in ask and policies.kinds[item.key[:2]].external:
         return True
-    if policies.rolls_back and reason is not DeleteReason.DELETE and policies.kinds[item.key[:2]].external:
-        return True
-    is_pruned_child = reason is DeleteReason.PRUNE and item.key[:2] == COMPONENT_KIND
-    if is_pruned_child and has_handed_over_data(live):
+    if not _may_destroy_data(reason, item, live, policies, pvcs):
         return False
-    if is_pruned_child and has_received_data(live):
+    # A CRD that has objects is kept in any case (`Prune.KEEP_USED`), so its pruning is harmless.
+    is_harmless = reason is DeleteReason.PRUNE and item.key[:2] == CRD
+    if Ask.ALL_DATA in ask and (Ask.HARMLESS in ask or not is_harmless):
         return True
-    has_data = counts_as_data(live, policies.kinds, pvcs) and item.key not in policies.harmless
-    always_asks = policies.confirms_pruning or item.received
+    return Ask.UNCONSENTED_DATA in ask and not _is_consented(reason, item, live, policies, manifest, pvcs)
+
+
+def _asks_by_itself(
+    reason: DeleteReason, live: Raw, policies: DeletePolicies, manifest: Raw | None, pvcs: OwnedPvcs
+) -> bool:
+    """Says whether the object needs a confirmation in every operation."""
+    if pvcs.needed:
+        return True
+    if not _is_explicit(reason, manifest) and requires_confirmation(live, reason is DeleteReason.DELETE):
+        return True
+    return reason is DeleteReason.RECREATE and has_manual_instructions(live, policies.kinds.instructions)
+
+
+def _may_destroy_data(reason: DeleteReason, item: Item, live: Raw, policies: DeletePolicies, pvcs: OwnedPvcs) -> bool:
+    """An object that is purged was meant to be temporary, so its content does not count."""
+    if reason is DeleteReason.PURGE:
+        return False
+    if reason is DeleteReason.PRUNE and item.key[:2] == COMPONENT_KIND:
+        if has_handed_over_data(live):
+            return False
+        if has_received_data(live):
+            return True
     if reason is DeleteReason.PRUNE and item.key[:2] == STATEFUL_SET and consent_token(live) in policies.asked:
-        has_data = True
-    if not has_data or reason in (DeleteReason.DELETE, DeleteReason.PURGE):
+        return True
+    return counts_as_data(live, policies.kinds, pvcs) and item.key not in policies.harmless
+
+
+def _is_consented(
+    reason: DeleteReason, item: Item, live: Raw, policies: DeletePolicies, manifest: Raw | None, pvcs: OwnedPvcs
+) -> bool:
+    """Says whether the user has consented in advance to the loss of this object's data."""
+    if policies.confirms_pruning or item.received:
         return False
-    if reason is DeleteReason.PRUNE:
-        is_left_over = is_pruned_child and ready_reason(live) == Reason.PARTLY_HANDED_OVER
-        is_accidental = item.vanished or is_left_over or _is_protected_by_rollback(item, policies)
-        return always_asks or is_accidental or _lacks_advance_consent(live, policies)
-    # The annotation names the object that has it, but not the PVCs which that object owns.
-    return not explicit or always_asks or policies.rolls_back or takes_pvcs_along(live, pvcs)
-
-
-def _lacks_advance_consent(live: Raw, policies: DeletePolicies) -> bool:
-    if not policies.has_default_prune or policies.allows_pruning:
+    if reason is DeleteReason.RECREATE:
+        # The annotation names the object that has it, but not the PVCs which that object owns.
+        return _is_explicit(reason, manifest) and not takes_pvcs_along(live, pvcs)
+    if _is_dropped_by_accident(item, live, policies):
         return False
-    return Key.of(live)[:2] != CRD and not has_advance_consent(live, policies.kinds, deleting=False)
+    if policies.allows_pruning or not policies.has_default_prune:
+        return True
+    return item.key[:2] == CRD or has_advance_consent(live, policies.kinds, deleting=False)
 
 
-def _is_protected_by_rollback(item: Item, policies: DeletePolicies) -> bool:
-    """A rollback needs no confirmation for a CRD, because it keeps a CRD that has objects."""
-    if policies.rolls_back:
-        return item.key[:2] != CRD or policies.is_gated
-    return item.rolledBack
+def _is_dropped_by_accident(item: Item, live: Raw, policies: DeletePolicies) -> bool:
+    """Says whether the object may have data that the author of the commit has not meant to delete."""
+    if item.key[:2] == COMPONENT_KIND and (has_received_data(live) or ready_reason(live) == Reason.PARTLY_HANDED_OVER):
+        return True
+    is_marked = item.rolledBack and Guard.MARK_RESTORED not in policies.rules.guard  # the mark is for later operations
+    return item.vanished or is_marked
 
 
 def may_delete_hook(

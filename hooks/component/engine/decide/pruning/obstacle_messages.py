@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from hooks.common.advice import Message
 from hooks.common.text import list_first
 from hooks.component.engine.decide.pruning.related_objects import Obstacle, Problem, Removal
+from hooks.component.engine.decide.rules import Prune
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.ownership import describe_owner, has_owner
 from hooks.component.engine.read.described import find_switch
@@ -25,7 +26,7 @@ def describe_obstacles(removal: Removal, snapshot: Snapshot) -> Message:
     assert snapshot.related.relatives is not None, "obstacles are found among the relatives"
     if first.key in snapshot.related.relatives.members and first.key not in snapshot.live:
         needs += ", which the child Component asks you to confirm too"
-    can_revert = not snapshot.deleting and not snapshot.policies.rolls_back
+    can_revert = Prune.REVERTIBLE in snapshot.rules.prune
     copies = [obstacle.key for obstacle in removal.obstacles if _is_deletable_copy(obstacle, removal, snapshot)]
     has_own_advice = first.key not in removal.hidden and first.key not in copies
     return explain(

@@ -38,6 +38,7 @@ from hooks.component.engine.decide.pruning.late_creates import SETTLE_TIME
 from hooks.component.engine.decide.pruning.obstacle_messages import describe_obstacles
 from hooks.component.engine.decide.pruning.similar_objects import describe_similar
 from hooks.component.engine.decide.rollback.left_resources import record_left_resources
+from hooks.component.engine.decide.rules import Prune
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
 from hooks.component.engine.observe.ownership import (
     describe_deletion,
@@ -233,7 +234,7 @@ class PrunePlanner(PlanBuilder):
                 f"{item.key} disappeared from the manifests although no values or files changed: check the lookups in "
                 "the templates"
             )
-        if item.rolledBack and not (self._snapshot.deleting or self._snapshot.policies.rolls_back):
+        if item.rolledBack and Prune.REVERTIBLE in self._snapshot.rules.prune:
             yield f"{item.key} is not in the source, but may have received data before or during a rollback"
         if unlisted := self._deletions.objects[item.key].unlisted:
             yield describe_unlisted(unlisted)
@@ -281,8 +282,8 @@ class PrunePlanner(PlanBuilder):
         elif deletion.wait is None:
             self._delete(item, Phase.DELETING, live)
             # A CRD with objects must not stop a rollback, or an upgrade in which Helm would leave it too.
-            is_rolled_back_crd = item.key[:2] == CRD and self._snapshot.policies.rolls_back
-            if (item.chartCrd or is_rolled_back_crd) and not self._snapshot.deleting:
+            is_kept_if_used = item.key[:2] == CRD and Prune.KEEP_USED in self._snapshot.rules.prune
+            if (item.chartCrd or is_kept_if_used) and not self._snapshot.deleting:
                 self._steps[-1] = self._steps[-1]._replace(may_keep=True)
 
     def _advise_restore(self, item: Item) -> Message:

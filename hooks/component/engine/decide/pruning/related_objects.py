@@ -16,6 +16,7 @@ from hooks.common.kube_types.confirmed_data import resource_entry
 from hooks.common.kube_types.kind_description import ObjectSwitch
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.pruning.keep_or_delete import Verdict, consent_token
+from hooks.component.engine.decide.rules import Prune
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.ownership import has_owner, have_same_owner, is_deleting, is_foreign, owner_of
 from hooks.component.engine.observe.relations import Relations
@@ -331,7 +332,7 @@ class _RemovalPlanner:
         for key in sorted(orphaned):
             if not held.keys().isdisjoint(copied_keys(key, self._objects[key], self._kinds)):
                 self._keep(key, key, held, whole, False)
-        for key in self._snapshot.dependents if self._snapshot.policies.rolls_back else ():
+        for key in self._snapshot.dependents if Prune.KEEP_USED in self._snapshot.rules.prune else ():
             held |= dict.fromkeys(self._relations.used[key], key)  # it may have kept a reference of the newer revision
         return frozenset(held)
 

@@ -10,6 +10,7 @@ from hooks.component.engine.decide.pruning.early_pruning import describe_in_the_
 from hooks.component.engine.decide.pruning.inventory_verdicts import find_dropped
 from hooks.component.engine.decide.pruning.planner import PrunePlanner
 from hooks.component.engine.decide.pruning.removal_waits import find_awaited
+from hooks.component.engine.decide.rules import Prune
 from hooks.component.engine.decide.steps import Plan, Snapshot
 from hooks.component.model.kinds import CONFIG_MAP, JOB, SECRET
 from hooks.component.model.messages import sentences
@@ -24,7 +25,7 @@ def prune_while_waiting(waiting: Plan, passable: Sequence[Item], snapshot: Snaps
 
     `passable` are the objects that it waits for, if `spec.wait: false` would end these waits.
     """
-    if snapshot.policies.is_gated:
+    if Prune.NOT_EARLY in snapshot.rules.prune:
         return waiting
     if all(item.is_needed for item in waiting.inventory) and not waiting.has_only_older_faults:
         return waiting
@@ -51,8 +52,8 @@ def prune_while_waiting(waiting: Plan, passable: Sequence[Item], snapshot: Snaps
 
 def _with_pruning(waiting: Plan, snapshot: Snapshot) -> Plan:
     records = {item.key: item for item in waiting.inventory}
-    if waiting.has_succeeded and not snapshot.policies.rolls_back:
-        records = without_rollback_marks(records)
+    if waiting.has_succeeded:
+        records = without_rollback_marks(records, snapshot.rules)
     pruning = PrunePlanner(records, snapshot).plan_pruning()
     pruning = pruning._replace(
         all_written=waiting.all_written,

@@ -33,7 +33,7 @@ MAX_GAP = 10
 
 
 def record_stateful_set(
-    last: StatefulSetRecord | None, dependent: Dependent, live: Raw | None, rolls_back: bool
+    last: StatefulSetRecord | None, dependent: Dependent, live: Raw | None, never_shrinks: bool
 ) -> StatefulSetRecord | None:
     """Returns the new record. After a rollback, neither its manifest nor the one before counts as a scale-down."""
     if live is None or dependent.key[:2] != STATEFUL_SET:
@@ -41,15 +41,15 @@ def record_stateful_set(
     replicas, start = (last.manifestReplicas, last.manifestStart) if last else (None, None)
     if applied_digest(live) == dependent.digest:
         wanted = ordinals_of(dependent.body)
-        replicas = min(replicas or 0, len(wanted)) if rolls_back else len(wanted)
-        start = None if rolls_back and start != wanted.start else wanted.start
+        replicas = min(replicas or 0, len(wanted)) if never_shrinks else len(wanted)
+        start = None if never_shrinks and start != wanted.start else wanted.start
     current, sizes = ordinals_of(live), {name: str(size) for name, size in claim_sizes(live).items()}
     return StatefulSetRecord(
         replicas=len(current), start=current.start, sizes=sizes or None, manifestReplicas=replicas, manifestStart=start
     )
 
 
-def reconstruct_predecessor(manifest: Raw, item: Item | None, remains: Remains, rolls_back: bool) -> Raw:
+def reconstruct_predecessor(manifest: Raw, item: Item | None, remains: Remains, never_shrinks: bool) -> Raw:
     """Returns the manifest with the ordinals and sizes that a StatefulSet which does not exist has left in use.
 
     If neither its Pods nor its PVCs could be listed, there may be more Pods than the record says. The predecessor then
@@ -66,7 +66,7 @@ def reconstruct_predecessor(manifest: Raw, item: Item | None, remains: Remains, 
         dig(before, *WHEN_SCALED[:-1])["whenScaled"] = "Retain"
     for template in values_at(before, *CLAIM_SIZES[:3]):
         if size := requested_size(template):
-            others = _sizes_in_use(str(dig(template, "metadata", "name")), item, remains, rolls_back)
+            others = _sizes_in_use(str(dig(template, "metadata", "name")), item, remains, never_shrinks)
             dig(template, *CLAIM_SIZES[3:-1])["storage"] = max((size, *others), key=quantity_or_zero)
     return before
 
@@ -100,16 +100,16 @@ def _without_strays(claims: Collection[int], known: Collection[int]) -> set[int]
     return {ordinal for ordinal in claims if lowest <= ordinal <= highest}
 
 
-def _sizes_in_use(template: str, item: Item | None, remains: Remains, rolls_back: bool) -> Iterator[Any]:
+def _sizes_in_use(template: str, item: Item | None, remains: Remains, never_shrinks: bool) -> Iterator[Any]:
     """A template keeps its size while it has PVCs. A rollback also keeps that of a growth which it has interrupted."""
     if item and item.statefulSet and (remains.claims is None or template in remains.sizes):
         yield (item.statefulSet.sizes or {}).get(template)
-    if rolls_back:
+    if never_shrinks:
         yield remains.sizes.get(template)
 
 
 def find_protected_fields(
-    manifest: Raw, before: Raw, record: StatefulSetRecord | None, rolls_back: bool
+    manifest: Raw, before: Raw, record: StatefulSetRecord | None, never_shrinks: bool
 ) -> tuple[Pointer, ...]:
     """Returns the fields that must keep the predecessor's values, because Kubernetes would otherwise delete PVCs.
 
@@ -123,7 +123,7 @@ def find_protected_fields(
     if not current or (wanted.start <= current.start and current.stop <= wanted.stop):
         return tuple(fields)
     is_lowered = is_moved = False
-    if record and not rolls_back and len(current) <= record.replicas:
+    if record and not never_shrinks and len(current) <= record.replicas:
         is_lowered = dig(manifest, *REPLICAS) is not None and len(wanted) < (record.manifestReplicas or 0)
         is_moved = record.manifestStart not in (None, wanted.start)
     fields += [FIRST_ORDINAL] if wanted.start != current.start and not is_moved else []
