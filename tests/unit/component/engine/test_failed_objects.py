@@ -13,7 +13,7 @@ from hooks.component.engine.decide.rollback.history import FAILURE_GRACE, _inten
 from hooks.component.engine.observe.kstatus import ReadinessResult
 from hooks.component.engine.observe.readiness import assess_readiness
 from hooks.component.engine.read.component import read_component
-from hooks.component.engine.report.outcome import rollout_outcome
+from hooks.component.engine.report.outcome import StatusChanges, rollout_outcome
 from hooks.component.model.kinds import DEPLOYMENT, JOB
 from hooks.component.model.status import Key, Operation, OperationType, Readiness, Reason, State
 from tests.unit.component.engine.rollouts import Rollouts, obj, web
