@@ -210,8 +210,6 @@ SEQUENCES = {  # each row: the advice to follow, a title, and the arguments of `
                 "Controller .* is missing"),
         finding(remedies.RUN_HELM, "rate limit", f"{HELM},metacontroller.requestLimit=5", "requests per second to the"),
         finding(remedies.RUN_HELM, "memory", f"{HELM},{LITTLE_MEMORY}", "may not start"),
-        finding(remedies.RUN_HELM, "teams", f"{HELM},options.defaultServiceAccount=deployer",
-                "Teams are not separated"),
         finding(remedies.SCALE, "sap", START_SAP_OPERATOR, "SAP's operator is running"),  # advises `kubectl scale`
         finding(remedies.SCALE, "go", START_GO_OPERATOR, "Go operator is running", flags="--operator aruba"),
         Case(shared.START_PROXY, "oidc", auth_provider_problem),

@@ -394,6 +394,13 @@ MINIFY_KUBECONFIG = Remedy(
     "kubectl config view --minify --flatten",
     first="switch kubectl to that cluster",
 )
+GRANT_CLOUD_ROLE = Remedy(
+    "grant-cloud-role",
+    "A Component has cloud objects, and its ServiceAccount has no role that includes them.",
+    "To let it create resources that the cloud account pays for",
+    "kubectl create rolebinding cloud-by-{name} -n {namespace} --clusterrole=aruba-cloud-operator-edit "
+    "--serviceaccount={account}",
+)
 ALLOW_NAMESPACE = Remedy(
     "allow-namespace",
     "The operator is restricted to certain Namespaces, and the Component is in another Namespace.",

@@ -34,6 +34,7 @@ from tests.advice.component import OTHER_CLUSTER, Row, as_cases
 from tests.advice.follow.component_objects import HISTORY, NEW, OLD, VOLUME, Problem, has_text
 from tests.advice.harness import follow, parameters
 from tests.advice.shell import run_line
+from tests.support import rbac
 from tests.support.artifacts import ArtifactServer, FakeSourceController, pack
 from tests.support.component import deploying
 from tests.support.component.app import WIDGET_GROUP, deployment, job, manifest, widget
@@ -668,6 +669,21 @@ async def other_cluster(problem: Problem) -> None:  # an installed Component get
     await problem.edit({"spec": await problem.use_other_cluster()})
 
 
+async def account_without_cloud_role(problem: Problem) -> None:
+    """The kind stands for any cloud object. It is ready without an operator."""
+    version = {"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": {"type": "object"}}}
+    spec = {"group": "arubacloud.com", "scope": "Namespaced", "names": {"kind": "Disk", "plural": "disks"}}
+    crd = rbac.bare_object("CustomResourceDefinition", "disks.arubacloud.com", api_version="apiextensions.k8s.io/v1")
+    await problem.user.apply(
+        crd | {"spec": spec | {"versions": [version]}},
+        rbac.role("aruba-cloud-operator-edit", "", rbac.rule("disks", group="arubacloud.com")),
+        rbac.role("deployer", "default", rbac.rule("disks", "get list", "arubacloud.com")),
+        rbac.binding("deployer", "default"),
+    )
+    disk = "{apiVersion: arubacloud.com/v1, kind: Disk, metadata: {name: data}}"
+    await problem.deploy(disk, serviceAccountName="deployer")
+
+
 async def large_kubeconfig(problem: Problem) -> None:
     spec = await problem.use_other_cluster()
     config = yaml.safe_load(kubeconfig(f"http://{OTHER_CLUSTER}"))
@@ -890,6 +906,7 @@ CASES = as_cases(  # each row: remedy, what produces the problem, what the advic
         Row(remedies.REPLACE_OBJECT, job_of_a_rolled_back_parent),
         Row(remedies.CANCEL_ROLLBACK, unknown_revision),
         Row(remedies.CONFIRM_MOVE, other_cluster, solved=has_text("old")),
+        Row(remedies.GRANT_CLOUD_ROLE, account_without_cloud_role),
         Row(remedies.MINIFY_KUBECONFIG, large_kubeconfig, run=store_output),
         Row(remedies.CONFIRM_DELETION, dropped_volume, solved=has_no_advice),
         Row(remedies.CONFIRM_DELETION, recreated_database),

@@ -79,18 +79,3 @@ async def test_confirm_answers_for_no_component_if_it_may_not_answer_for_all(clu
     result = await Commands(user).run("component confirm app other --yes")
     assert f"`{GRANT}`" in result.stderr
     assert not (await user.live("Component", "app"))["metadata"].get("annotations")
-
-
-async def test_an_account_that_may_not_write_cloud_objects_learns_the_role(cluster, user) -> None:
-    await user.install(config_map("a"))
-    denial = (
-        'vpcs.arubacloud.com "a" is forbidden: User "system:serviceaccount:blue:deployer" cannot patch resource '
-        '"vpcs" in API group "arubacloud.com" in the namespace "net"'
-    )
-    refuse(cluster, "PATCH", "/configmaps", 403, denial)
-    await user.set_manifests(config_map("a", text="new"))
-    command = (
-        "kubectl -n net create rolebinding cloud-by-blue-deployer --clusterrole=aruba-cloud-operator-edit "
-        "--serviceaccount=blue:deployer"
-    )
-    await user.until_status("Error", f"can run `{command}`")

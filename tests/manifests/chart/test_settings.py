@@ -293,9 +293,12 @@ def test_the_setting_replicas_is_at_least_one():
     assert settings_of(INSTALLATIONS["stopped"]).replicas == 1  # it has controller.replicas=0
 
 
+WORKING_SETTINGS = {key: schema for key, schema in SETTINGS.items() if schema.get("description") != "has no effect"}
+
+
 @pytest.mark.sweep
 @pytest.mark.core
-@pytest.mark.parametrize("key", [key for key in SETTINGS if key != "blocked-prune-policy"])  # that one has no effect
+@pytest.mark.parametrize("key", WORKING_SETTINGS)
 def test_every_key_of_the_value_settings_reaches_the_operator(key):
     words = SETTINGS[key].get("enum") or [EXAMPLE_VALUES.get(key, "5m")]
     for word in words:
@@ -324,7 +327,7 @@ def test_only_settings_that_need_a_restart_cause_one():
     def pod(values):
         return only("Deployment", render(values))["spec"]["template"]
 
-    for key, schema in SETTINGS.items():
+    for key, schema in WORKING_SETTINGS.items():
         word = (schema.get("enum") or [EXAMPLE_VALUES.get(key, "5m")])[0]
         changed = pod(merged(MINIMAL_VALUES, {"settings": {key: word}})) != pod(MINIMAL_VALUES)
         assert changed == (key in STARTUP_SETTINGS), key

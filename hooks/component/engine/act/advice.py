@@ -84,7 +84,7 @@ class RefusalExplainer(NamedTuple):
         if failure.needs_grant:  # it has its own next step
             return failure
         if denied := _NO_CLOUD_ROLE.search(failure.server_message):
-            return failure._replace(text=_advise_cloud_role(**denied.groupdict()), needs_grant=True)
+            return RefusedWrite(failure, _advise_cloud_role(**denied.groupdict()))
         dependent, text, explanation = step.dependent, failure.server_message, Message()
         if denial := _ADMISSION_DENIAL.search(text):  # its own text can look like any of the other errors
             way_out = "change the manifest as it demands, or ask an administrator for an exception"
@@ -204,16 +204,10 @@ class RefusalExplainer(NamedTuple):
         return Message(f"{text}: choose another value, or delete that Service")
 
 
-def _advise_cloud_role(account: str, namespace: str) -> str:
+def _advise_cloud_role(account: str, namespace: str) -> Message:
     """Kubernetes' roles `edit` and `admin` do not include cloud objects, and its refusal does not name our role."""
-    command = (
-        f"kubectl -n {namespace} create rolebinding cloud-by-{account.replace(':', '-')} "
-        f"--clusterrole=aruba-cloud-operator-edit --serviceaccount={account}"
-    )
-    return (
-        f"the ServiceAccount {account.replace(':', '/')} may not write cloud objects. To let it create resources that "
-        f"the cloud account pays for, a cluster administrator can run `{command}`"
-    )
+    advice = remedies.GRANT_CLOUD_ROLE.advise(namespace=namespace, account=account, name=account.replace(":", "-"))
+    return Message("its ServiceAccount may not write cloud objects", (advice,))
 
 
 def _without_diff(failure: KubeFailure) -> str:
