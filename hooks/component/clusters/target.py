@@ -17,7 +17,7 @@ from hooks.component.clusters.remotes import RemoteCluster, RemoteClusterCache, 
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.location import LOCAL, ClusterLocation, is_cluster_secret
 from hooks.component.model import remedies
-from hooks.component.model.faults import Fault, FaultCause, format_value, refused
+from hooks.component.model.faults import Fault, FaultCause, FaultError, format_value, refused, require
 from hooks.component.model.gojson import checksum
 from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.options import Options
@@ -41,8 +41,8 @@ class TargetCluster(NamedTuple):
     digests: dict[str, str]
     """The kubeconfig's part of the Component's digest."""
 
-    async def run(self, work: Awaitable[T]) -> T | Fault:
-        """Awaits work in this cluster. A temporary failure of a remote cluster becomes a fault of the Component.
+    async def run(self, work: Awaitable[T]) -> T:
+        """Awaits work in this cluster. A temporary failure of a remote cluster raises `FaultError`.
 
         Any other failure raises `RequestFailed`.
         """
@@ -52,7 +52,7 @@ class TargetCluster(NamedTuple):
         result = await catch_malformed(or_failure(work))
         if isinstance(result, KubeFailure) and not result.permanent and not result.throttled:
             text = f"cannot continue in cluster {server}: {result.text}"
-            return Fault(FaultCause.CLUSTER_UNAVAILABLE, text, code=result.code)
+            raise FaultError(Fault(FaultCause.CLUSTER_UNAVAILABLE, text, code=result.code))
         return checked(result)
 
 
@@ -76,31 +76,27 @@ class ClusterResolver(NamedTuple):
     remotes: RemoteClusterCache
     options: Callable[[], Options]
 
-    async def resolve(self, component: Component, deadline: Deadline) -> TargetCluster | Fault:
+    async def resolve(self, component: Component, deadline: Deadline) -> TargetCluster:
         """Returns the clients for a Component."""
         await self.remotes.close_unused()
         try:
             spec = _ClusterFields.model_validate(component.raw.get("spec") or {})
         except ValidationError:
-            return refused(component.fault)
+            raise FaultError(refused(component.fault)) from None
         account = spec.serviceAccountName or self.options().default_service_account
-        if fault := check_service_account(account):
-            return fault
+        require(check_service_account(account))
         user = f"system:serviceaccount:{component.namespace}:{account}"
         local = self.own_client.impersonating(user) if account else self.own_client
         if spec.kubeConfig is None:
             cluster_id = checked(await self.kube.cluster_id(deadline))
             return TargetCluster(local, local, ClusterLocation(LOCAL, cluster_id), {})
         if not self.options().remote_clusters:
-            return refused(f"spec.kubeConfig is set, but {_NO_REMOTE_CLUSTERS}")
+            raise FaultError(refused(f"spec.kubeConfig is set, but {_NO_REMOTE_CLUSTERS}"))
         ref = spec.kubeConfig.secretRef
-        found = await read_kubeconfig(component.namespace, ref, self.own_client, deadline)
-        if isinstance(found, Fault):
-            return found
-        text, uid = found
+        text, uid = require(await read_kubeconfig(component.namespace, ref, self.own_client, deadline))
         component.redactor.learn_kubeconfig(text)
         target = await self._resolve_remote(text, component.namespace, ref.name, local)
-        if isinstance(target, TargetCluster) and spec.kubeConfig.clusterGoesWithSecret:
+        if spec.kubeConfig.clusterGoesWithSecret:
             return target._replace(location=target.location._replace(secret=f"{ref.name}/{uid}"))
         return target
 
@@ -125,21 +121,19 @@ class ClusterResolver(NamedTuple):
         server = target.location.server
         return nullcontext(True) if server == LOCAL else self.remotes.slot(server, component.namespace)
 
-    async def _resolve_remote(
-        self, kubeconfig: str, namespace: str, name: str, local: ClusterClient
-    ) -> TargetCluster | Fault:
+    async def _resolve_remote(self, kubeconfig: str, namespace: str, name: str, local: ClusterClient) -> TargetCluster:
         secret = f"Secret {namespace}/{name}"
         try:
             remote = await self.connect(kubeconfig, namespace)
         except KubeconfigError as fault:
             text = f"cannot use {secret} of spec.kubeConfig: {str(fault).removeprefix('kubeconfig: ')}"
             advice = (remedies.MINIFY_KUBECONFIG.advise(),) if isinstance(fault, KubeconfigTooLarge) else ()
-            return refused(Message(text, advice))
+            raise FaultError(refused(Message(text, advice))) from None
         cluster_id = await remote.cluster_id()
         if isinstance(cluster_id, KubeFailure):
             if cluster_id.throttled:
                 raise RequestFailed(cluster_id)
             text = f"cluster {remote.server} is not available: {cluster_id.text}. Check the cluster and {secret}"
-            return Fault(FaultCause.CLUSTER_UNAVAILABLE, text, code=cluster_id.code)
+            raise FaultError(Fault(FaultCause.CLUSTER_UNAVAILABLE, text, code=cluster_id.code))
         digests = {"spec.kubeConfig": checksum(kubeconfig.encode())}
         return TargetCluster(remote.new_client(), local, ClusterLocation(remote.server, cluster_id), digests)

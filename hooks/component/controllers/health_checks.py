@@ -24,7 +24,7 @@ from hooks.component.engine.read.digest import digest
 from hooks.component.engine.read.status_hints import HintFault
 from hooks.component.engine.report.outcome import RETRY_DELAY
 from hooks.component.fair_share import NamespaceBusyError
-from hooks.component.model.faults import Fault, refused
+from hooks.component.model.faults import Fault, FaultError, refused
 from hooks.component.model.health_checks import Rule, rules_of
 from hooks.component.model.status import Key
 from hooks.component.render.job import health_check_job
@@ -45,9 +45,7 @@ class HealthChecker:
         self._valid_rules: LRUCache[str, None] = LRUCache(CACHE_SIZE)
         self._faults: TTLCache[tuple[str, str], Fault] = TTLCache(CACHE_SIZE, FAILURE_TTL, clock.monotonic)
 
-    async def build_check(
-        self, component: Component, deadline: Deadline, live: Mapping[Key, Raw]
-    ) -> ReadinessCheck | Fault:
+    async def build_check(self, component: Component, deadline: Deadline, live: Mapping[Key, Raw]) -> ReadinessCheck:
         """Returns the readiness check for these live objects. Even without objects, it validates the syntax."""
         rules = rules_of(component.spec)
         own = [rule for rule in rules.values() if rule.field]
@@ -56,16 +54,18 @@ class HealthChecker:
             return assess_readiness
         own_digest = digest(own)
         if fault := self._faults.get((component.uid, own_digest)):
-            return fault
+            raise FaultError(fault)
         texts = {key: check_input(live[key]) for key in checked}
         cache_keys = {key: digest([checked[key], text]) for key, text in texts.items()}
         found = {key: self._results[name] for key, name in cache_keys.items() if name in self._results}
         uncached = [key for key in texts if key not in found]
         if uncached or own_digest not in self._valid_rules:
-            results = await self._evaluate(component, own, [(checked[key], texts[key]) for key in uncached], deadline)
-            if isinstance(results, Fault):
-                self._faults[component.uid, own_digest] = results
-                return results
+            objects = [(checked[key], texts[key]) for key in uncached]
+            try:
+                results = await self._evaluate(component, own, objects, deadline)
+            except FaultError as error:
+                self._faults[component.uid, own_digest] = error.fault
+                raise
             self._valid_rules[own_digest] = None
             for key, result in zip(uncached, results, strict=True):
                 found[key] = self._results[cache_keys[key]] = result
@@ -73,7 +73,7 @@ class HealthChecker:
 
     async def _evaluate(
         self, component: Component, own: Sequence[Rule], objects: Sequence[tuple[Rule, str]], deadline: Deadline
-    ) -> list[ReadinessResult] | Fault:
+    ) -> list[ReadinessResult]:
         """Sends the bundled rules that are in use. The Component's own rules are always sent, to validate them."""
         rules = list(own)
         for rule, _ in objects:
@@ -87,7 +87,7 @@ class HealthChecker:
             text = "the render workers are too busy to evaluate the health checks"
             raise RequestFailed(KubeFailure(text, RETRY_DELAY / 2)) from None
         if result.fault:
-            return refused(result.fault if result.expires is None else TOO_COSTLY)
+            raise FaultError(refused(result.fault if result.expires is None else TOO_COSTLY))
         return [check_result(reply) for reply in result.objects]
 
 

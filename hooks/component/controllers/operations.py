@@ -14,7 +14,6 @@ from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.dependencies import LiveDependencies, check_dependencies
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.passwords import Question
-from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.desired.state import render_or_ask
 from hooks.component.controllers.handover.offers import check_handed_over
 from hooks.component.controllers.handover.takers import TakerReader
@@ -40,7 +39,7 @@ from hooks.component.engine.report.outcome import (
     fault_result,
     not_started,
 )
-from hooks.component.model.faults import Fault
+from hooks.component.model.faults import FaultError
 from hooks.component.model.names import ROLLBACK
 from hooks.component.model.remedies import MANIFEST_EDITS
 from hooks.component.model.status import PendingChange, SourceStatus
@@ -101,8 +100,11 @@ async def wait(
     if any(record and record.processingDigest == inputs.digest for record in known):
         return waiting
     announcement = _announce_change(component, waiting, inputs, stored, target, ports, deadline)
-    announced = await or_failure(_run_in_cluster(announcement, component, target, ports))
-    return announced if isinstance(announced, Outcome) and announced.changes.pending_change else waiting
+    try:
+        announced = await _run_in_cluster(announcement, component, target, ports)
+    except RequestFailed:
+        return waiting
+    return announced if announced.changes.pending_change else waiting
 
 
 async def release(
@@ -118,8 +120,11 @@ async def repair(
 ) -> Outcome:
     """Creates the missing objects of the running version. If that fails, the outcome of the blocked release remains."""
     work = repair_running_version(component, blocked, stored, target, ports, deadline)
-    repaired = await or_failure(_run_in_cluster(work, component, target, ports))
-    return repaired if isinstance(repaired, Outcome) and repaired.progress.cannot_start else blocked
+    try:
+        repaired = await _run_in_cluster(work, component, target, ports)
+    except RequestFailed:
+        return blocked
+    return repaired if repaired.progress.cannot_start else blocked
 
 
 async def _run_in_cluster(
@@ -132,30 +137,32 @@ async def _run_in_cluster(
         async with ports.clusters.slot(component, target) as has_slot:
             if not has_slot:
                 raise RequestFailed(no_slot_failure(target.location.server))
-            result = await target.run(work)
-    return fault_result(result) if isinstance(result, Fault) else result
+            try:
+                return await target.run(work)
+            except FaultError as error:
+                return fault_result(error.fault)
 
 
 async def _render_and_apply(
     component: Component, inputs: Inputs, stored: Release, target: TargetCluster, ports: Ports, deadline: Deadline
 ) -> Outcome:
-    desired = await render_or_ask(component, inputs, stored, target, ports, deadline)
-    if isinstance(desired, Desired):
+    # Marks the rollback annotation as handled. With a pending request, this pass would have rolled back instead.
+    handled = StatusChanges(handled_rollback=component.annotations.get(ROLLBACK, ""))
+    try:
+        desired = await render_or_ask(component, inputs, stored, target, ports, deadline)
+    except FaultError as error:
+        return await remediate(component, not_started(error.fault).merge(handled), ports, deadline)
+    if isinstance(desired, Question):
+        result = await ask_about_values(component, desired, target, ports, deadline)
+    else:
         takers = TakerReader(component, inputs.source, ports, deadline)
         result = await roll_out(component, desired, stored, target, ports, deadline, takers.read)
         await takers.wake_claimants()
         result = await record_revision(component, desired, inputs, result, ports, deadline)
         if desired.operation.parentRollback and component.parent_is_rolled_back:
             result = result.without_advice(*MANIFEST_EDITS)
-    elif isinstance(desired, Question):
-        result = await ask_about_values(component, desired, target, ports, deadline)
-    else:
-        result = not_started(desired)
-    if not isinstance(desired, Fault):
-        change = find_pending_change(desired.objects, result.inventory_of(component), inputs.digest)
-        result = result.merge(StatusChanges(pending_change=change))
-    # Marks the rollback annotation as handled. With a pending request, this pass would have rolled back instead.
-    result = result.merge(StatusChanges(handled_rollback=component.annotations.get(ROLLBACK, "")))
+    change = find_pending_change(desired.objects, result.inventory_of(component), inputs.digest)
+    result = result.merge(StatusChanges(pending_change=change), handled)
     has_received = any(item.received and item.is_unwritten for item in component.status.inventory)
     if isinstance(desired, Question) and has_received:  # a rollback would prune what the question is about
         return result
@@ -175,8 +182,9 @@ async def _announce_change(
 
     It is tried once for each version, because the templates may need what the dependency creates.
     """
-    desired = await or_failure(render_or_ask(component, inputs, stored, target, ports, deadline))
-    if not isinstance(desired, Desired | Question):
+    try:
+        desired = await render_or_ask(component, inputs, stored, target, ports, deadline)
+    except (FaultError, RequestFailed):
         return waiting.merge(StatusChanges(pending_change=PendingChange(processingDigest=inputs.digest)))
     change = find_pending_change(desired.objects, component.status.inventory, inputs.digest)
     return waiting.merge(StatusChanges(pending_change=change))

@@ -18,7 +18,6 @@ from hooks.component.controllers.wake_labels import LabelWriter
 from hooks.component.engine.observe.readiness import ReadinessCheck
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import Outcome
-from hooks.component.model.faults import Fault
 from hooks.component.model.options import Options
 from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.spec import ComponentSpec
@@ -33,7 +32,7 @@ from hooks.component.stored.manifests import StoredManifests
 from hooks.kube.dynamic import ClusterClient
 
 ReadDependencies = Callable[[Component, Deadline, Subscribe | None], Awaitable[LiveDependencies | Outcome]]
-StoredRevision = tuple[str, str] | Fault
+StoredRevision = tuple[str, str]
 PrepareStored = Callable[[Deadline], Awaitable[StoredManifests]]
 
 
@@ -41,7 +40,7 @@ class PassSteps(NamedTuple):
     """The steps of a pass that the command `plan` wraps or replaces. A pass calls them only through this tuple."""
 
     read_dependencies: ReadDependencies
-    resolve_cluster: Callable[[Component, Deadline], Awaitable[TargetCluster | Fault]]
+    resolve_cluster: Callable[[Component, Deadline], Awaitable[TargetCluster]]
     resolve_source: Callable[
         [str, ComponentSpec, Deadline, SourceStatus | None, SourceStatus | None], Awaitable[ResolveResult]
     ]

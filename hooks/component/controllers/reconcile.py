@@ -10,9 +10,11 @@ release    Renders the source (`desired`), looks for a Helm release (`takeover`)
 repair     A release or rollback has failed before its first object, so the missing objects of the running version are
            created (`repair`).
 
-A pass does not wait for objects to become ready. It returns an outcome, from which `webhook` builds the reply. A failed
-request raises `RequestFailed`: `backoff` retries a temporary failure, and reports a permanent one. All progress is
-stored in the status, so that any replica can continue with the next pass.
+A pass does not wait for objects to become ready. It returns an outcome, from which `webhook` builds the reply. All
+progress is stored in the status, so that any replica can continue with the next pass.
+
+A failure is raised. What the user must correct is a `FaultError`, which becomes the outcome where the operation ends. A
+failed request is a `RequestFailed`: `backoff` retries a temporary failure, and reports a permanent one.
 """
 
 from hooks.common.advice import Message
@@ -45,6 +47,7 @@ from hooks.component.engine.report.outcome import (
     with_reported_state,
     with_stale_source,
 )
+from hooks.component.model.faults import FaultError, or_fault
 from hooks.component.model.status import State
 from hooks.component.sources.registry import source_objects
 from hooks.component.sources.source import Fetch
@@ -69,15 +72,25 @@ async def apply_component(
         return failed(component.fault)
     if component.spec.suspend:
         return SUSPENDED
-    component = _with_settings(component, ports)
+    try:
+        return await _run_operations(_with_settings(component, ports), ports, deadline, subscribe)
+    except FaultError as error:
+        return fault_result(error.fault)
 
+
+async def _run_operations(
+    component: Component, ports: Ports, deadline: Deadline, subscribe: Subscribe | None
+) -> Outcome:
     dependencies = await ports.steps.read_dependencies(component, deadline, subscribe)
     if not isinstance(dependencies, dict):
         return dependencies
-    target = await or_failure(ports.steps.resolve_cluster(component, deadline))
-    if not isinstance(target, TargetCluster):
+    try:
+        target = await ports.steps.resolve_cluster(component, deadline)
+    except (FaultError, RequestFailed):
         # A dependency may create the cluster, or the Secret with its kubeconfig.
-        return check_dependencies(component, dependencies, None) or fault_result(checked(target))
+        if waiting := check_dependencies(component, dependencies, None):
+            return waiting
+        raise
     if is_dropped(component.raw) and (handed_over := await operations.hand_over(component, target, ports, deadline)):
         return handed_over
 
@@ -107,7 +120,7 @@ async def _roll_back_or_release(
 ) -> Outcome:
     """Fetches the source, and runs the operations that depend on what it contains."""
     # While the source fails, these are the files of the last version, as long as they are available.
-    inputs = await or_failure(fetch_inputs(component, target, ports, deadline))
+    inputs = await or_failure(or_fault(fetch_inputs(component, target, ports, deadline)))
 
     # A rollback continues while the source is unavailable. An edit of the spec or of the annotation ends it, and so do
     # new inputs that render something other than the rejected manifests (`is_superseded`).

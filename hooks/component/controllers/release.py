@@ -46,7 +46,7 @@ from hooks.component.engine.report.outcome import (
     not_started,
     rollout_outcome,
 )
-from hooks.component.model.faults import Fault
+from hooks.component.model.faults import FaultError, require
 from hooks.component.model.status import HOOKS_PENDING, HookResult, Key, Operation, OperationStage, State
 from hooks.component.render.text_warnings import describe_warnings
 from hooks.component.stored.release import digest_of, pack_hooks
@@ -63,8 +63,10 @@ async def roll_out(
 ) -> Outcome:
     """Runs the steps of a release, and wakes the Components that its writes concern."""
     component = component._replace(is_chart=desired.rendered.crds is not None)
-    if isinstance(fault := await _build_readiness(component, ports, deadline, {}), Fault):  # before a hook runs
-        return not_started(fault)
+    try:
+        await _build_readiness(component, ports, deadline, {})  # validates the health checks before a hook runs
+    except FaultError as error:
+        return not_started(error.fault)
     ports.note_manifests(desired.prepare_stored)
     offers = OfferReader(component, ports, deadline)
     rollout = _new_rollout(component, desired, target, ports, deadline)
@@ -76,7 +78,10 @@ async def roll_out(
     component, desired = admitted
 
     writer = ReleaseWriter(component, desired, release, ports, deadline)
-    result = await or_failure(_store_run_and_finish(component, desired, rollout, writer))
+    try:
+        result = await or_failure(_store_run_and_finish(component, desired, rollout, writer))
+    except FaultError as error:
+        result = not_started(error.fault)
     await offers.wake_givers()  # also after a failure, because objects may have been taken over before it
     outcome = checked(result).with_sentences(after=describe_warnings(desired.rendered.warnings))
     if (inventory := outcome.changes.inventory) is None:
@@ -120,9 +125,8 @@ def _new_rollout(
 
 async def _build_readiness(
     component: Component, ports: Ports, deadline: Deadline, live: Mapping[Key, Raw]
-) -> ReadinessCheck | Fault:
-    found = await ports.health.build_check(component, deadline, live)
-    return found if isinstance(found, Fault) else ports.wrap_readiness(found)
+) -> ReadinessCheck:
+    return ports.wrap_readiness(await ports.health.build_check(component, deadline, live))
 
 
 def _find_new_objects(component: Component, desired: Desired) -> dict[Key, Dependent]:
@@ -202,9 +206,7 @@ async def _store_with_hooks(component: Component, desired: Desired, writer: Rele
     hooks = list({digest(hook.body): hook.body for group in desired.hooks.values() for hook in group}.values())
     delete_namespaces = sorted({hook.key.namespace for event in DELETE_EVENTS for hook in desired.hooks.get(event, ())})
     uses_lookup = any(query[0] in ("object", "list") for query in desired.rendered.queries)
-    packed = pack_hooks(hooks) if delete_namespaces or (hooks and uses_lookup) else None
-    if isinstance(packed, Fault):
-        return not_started(packed)
+    packed = require(pack_hooks(hooks)) if delete_namespaces or (hooks and uses_lookup) else None
     is_unnamed = operation.storedHooks in (None, HOOKS_PENDING)
     changes = {"storedHooks": packed and digest_of(packed), "deleteHooksIn": tuple(delete_namespaces)}
     operation = operation.model_copy(update=changes)

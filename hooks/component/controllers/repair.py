@@ -4,6 +4,7 @@ It applies only stored manifests whose digest is in the status. It changes and p
 """
 
 from collections.abc import Sequence
+from contextlib import suppress
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import checked
@@ -20,7 +21,7 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.helm_hooks import SplitManifests, read_objects
 from hooks.component.engine.read.validation import read_defaults
 from hooks.component.engine.report.outcome import Outcome, StatusChanges
-from hooks.component.model.faults import Fault
+from hooks.component.model.faults import FaultError, require
 from hooks.component.model.kinds import RUN_KINDS
 from hooks.component.model.messages import join_messages
 from hooks.component.model.status import HookResult, Item, Key, Phase, StoredRelease
@@ -98,10 +99,11 @@ async def _read_dependents(
     for digest, is_unwritten in ((stored.target, False), (stored.applied, True)):
         keys = {item.key for item in missing if (item.phase is Phase.SCHEDULED_FOR_APPLICATION) == is_unwritten}
         manifests = await ports.releases.read_manifests(component, release, digest, deadline) if keys else None
-        if manifests is None or isinstance(defaults, Fault):
+        if manifests is None:
             continue
-        own = defaults._replace(namespace=manifests.namespace, stored=True)
-        parts = SplitManifests(manifests.objects, [])
-        objects = read_objects(parts, manifests.crds or (), bool(component.spec.skipCrds), own, resources)
-        found |= {} if isinstance(objects, Fault) else {obj.key: obj for obj in objects if obj.key in keys}
+        with suppress(FaultError):  # the caller names the objects that have no usable manifest
+            own = require(defaults)._replace(namespace=manifests.namespace, stored=True)
+            parts = SplitManifests(manifests.objects, [])
+            objects = require(read_objects(parts, manifests.crds or (), bool(component.spec.skipCrds), own, resources))
+            found |= {obj.key: obj for obj in objects if obj.key in keys}
     return {key: obj for key, obj in found.items() if not obj.unmanaged}

@@ -18,8 +18,7 @@ from hooks.common.webhook_api.controller import finalizer_name
 from hooks.common.webhook_api.replies import FinalizeReply, Reply, RetryLater
 from hooks.common.webhook_api.requests import SyncCall
 from hooks.component.clusters.target import TargetCluster
-from hooks.component.controllers.desired.inputs import Inputs, fetch_inputs
-from hooks.component.controllers.desired.rendering import Desired
+from hooks.component.controllers.desired.inputs import fetch_inputs
 from hooks.component.controllers.desired.state import render_desired
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.release import pending_hooks
@@ -28,7 +27,7 @@ from hooks.component.engine.conversion.hook_records import convert_hook_records
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.read.component import Component, UnreadableComponent, read_component
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.model.faults import Fault
+from hooks.component.model.faults import FaultError
 from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Key
@@ -119,7 +118,10 @@ async def _forecast_message(
     if isinstance(component, UnreadableComponent):
         return f"Would stop: {component.text}"
     async with recorder.redactor.redact_exceptions(component):
-        message = await or_failure(_describe_pass(component, ports, deadline))
+        try:
+            message = await or_failure(_describe_pass(component, ports, deadline))
+        except FaultError as error:
+            message = f"Would stop: {error}"
     if isinstance(message, KubeFailure):
         return message._replace(text=await recorder.redactor.redact(component, message.text))
     return message if message == NO_CHANGES else await recorder.redactor.redact(component, message)
@@ -129,16 +131,10 @@ async def _describe_pass(component: Component, ports: Ports, deadline: Deadline)
     if not component.deleting and (component.spec is None or component.fault or component.spec.suspend):
         return f"Would stop: {component.fault or 'spec.suspend is true'}"
     target = await ports.steps.resolve_cluster(component, deadline)
-    if not isinstance(target, TargetCluster):
-        return _describe_fault(target)
     async with ports.clusters.slot(component, target) as has_slot:
         if not has_slot:
             raise RequestFailed(KubeFailure("its cluster is busy"))
         return await _describe_changes(target, component, ports, deadline)
-
-
-def _describe_fault(fault: Fault) -> str:
-    return f"Would stop: {fault.text}"
 
 
 async def _describe_changes(target: TargetCluster, component: Component, ports: Ports, deadline: Deadline) -> str:
@@ -146,12 +142,8 @@ async def _describe_changes(target: TargetCluster, component: Component, ports: 
     parts = []
     if not component.deleting:
         inputs = await fetch_inputs(component, target, ports, deadline)
-        if not isinstance(inputs, Inputs):
-            return _describe_fault(inputs)
         release = await ports.releases.load(component, deadline)
         desired = await render_desired(component, inputs, release, target, ports, deadline)
-        if not isinstance(desired, Desired):
-            return _describe_fault(desired)
         objects = desired.objects
         component = convert_hook_records(component, desired.hook_names, objects)
         if inputs.digest != component.status.processingDigest:

@@ -4,8 +4,10 @@ Around the pass, this module reads the live Component, keeps the Leases and labe
 (`wakeups`), redacts secrets, and builds the reply. A failed request becomes a retry (`backoff`).
 """
 
+from contextlib import suppress
+
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.results import KubeFailure, or_failure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, or_failure
 from hooks.common.webhook_api.controller import decorated_plurals
 from hooks.common.webhook_api.replies import FinalizeReply, Reply, RetryLater, SyncReply
 from hooks.common.webhook_api.requests import Parent, SyncCall
@@ -26,6 +28,7 @@ from hooks.component.engine.decide.pruning.keep_or_delete import has_hooks_to_ru
 from hooks.component.engine.read.component import Component, UnreadableComponent, read_component
 from hooks.component.engine.report.outcome import DELETED, REQUEUE_NOW, RETRY_DELAY, Outcome, Result, failed, undeleting
 from hooks.component.engine.report.status import build_reply
+from hooks.component.model.faults import FaultError
 from hooks.component.model.names import UNDELETE
 from hooks.component.model.resources import COMPONENT
 from hooks.component.monitoring.recorder import Recorder
@@ -105,7 +108,8 @@ async def _reconcile_redacted(
     async with recorder.redactor.redact_exceptions(component):
         if call.finalizing and (component.status.inventory or has_hooks_to_run(component)):
             # A deletion needs no Secrets, but an API error can quote a live object or a Helm hook.
-            await or_failure(load_secrets(component, ports, deadline))
+            with suppress(FaultError, RequestFailed):
+                await load_secrets(component, ports, deadline)
         result = await or_failure(reconcile_component(component, ports, deadline, subscribe, deletes=call.finalizing))
     return await recorder.redactor.redact_result(component, result)
 

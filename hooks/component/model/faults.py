@@ -1,14 +1,20 @@
-"""`Fault` says why a pass cannot continue. Sources, Secrets, clusters and manifests all return this type."""
+"""`Fault` says why a pass cannot continue. The controllers raise it as `FaultError`, and catch it where the pass ends.
+
+Sources and validators return a fault instead, because caches keep it and the commands list it. `require` raises such a
+fault, as `checked` raises the failure of a request.
+"""
 
 import json
+from collections.abc import Awaitable
 from enum import Enum, auto
-from typing import NamedTuple
+from typing import NamedTuple, TypeVar
 
 from hooks.common.advice import Advice, Message, ObjectName
 from hooks.common.text import MAX_LISTED, one_line
 from hooks.component.model.messages import as_message, sentences
 
 _MAX_VALUE_LENGTH = 60
+_T = TypeVar("_T")
 
 
 class FaultCause(Enum):
@@ -41,6 +47,29 @@ class Fault(NamedTuple):
     @property
     def message(self) -> Message:
         return Message(self.text, self.advice, self.objects)
+
+
+class FaultError(Exception):
+    """Carries a `Fault` up to the code that ends the pass, or that can do without the result."""
+
+    def __init__(self, fault: Fault) -> None:
+        super().__init__(fault.text)
+        self.fault = fault
+
+
+def require(result: _T | Fault) -> _T:
+    """Returns the result of a check or a read. Raises `FaultError` if it is a fault."""
+    if isinstance(result, Fault):
+        raise FaultError(result)
+    return result
+
+
+async def or_fault(work: Awaitable[_T]) -> _T | Fault:
+    """Returns the result of the work, or the fault that has ended it."""
+    try:
+        return await work
+    except FaultError as error:
+        return error.fault
 
 
 def missing(text: str) -> Fault:

@@ -21,7 +21,7 @@ from hooks.component.engine.observe.readiness import ReadinessCheck
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.read.status_hints import HintFault
-from hooks.component.model.faults import Fault, FaultCause
+from hooks.component.model.faults import Fault, FaultCause, FaultError
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.redaction import Redactor, is_secret
@@ -205,11 +205,14 @@ class PlannedHistory(HistoryStore):
         super().__init__(ReleaseSecrets(own), key)
         self._own = own
 
-    async def read(self, component: Component, entry: Revision, deadline: Deadline) -> StoredManifests | Fault:
-        found = await super().read(component, entry, deadline)
-        if isinstance(found, Fault) and entry.encrypted and self._own.has_fake_key:
-            raise NoPlanError(f"revision {entry.revision} is encrypted, and you may not read Secret {self._key}")
-        return found
+    async def read(self, component: Component, entry: Revision, deadline: Deadline) -> StoredManifests:
+        try:
+            return await super().read(component, entry, deadline)
+        except FaultError:
+            if entry.encrypted and self._own.has_fake_key:
+                text = f"revision {entry.revision} is encrypted, and you may not read Secret {self._key}"
+                raise NoPlanError(text) from None
+            raise
 
 
 @dataclass
@@ -222,16 +225,18 @@ class PlannedSteps:
     planned_sources: PlannedSources
     renderer: Renderer
 
-    async def resolve_cluster(self, component: Component, deadline: Deadline) -> TargetCluster | Fault:
+    async def resolve_cluster(self, component: Component, deadline: Deadline) -> TargetCluster:
         """Wraps the clients of the Component's cluster in a `ShadowCluster`."""
-        error = ""
+        cause = ""
         for _ in range(CONNECT_ATTEMPTS):
-            found = await self.clusters.resolve(component, deadline)
-            if not isinstance(found, Fault) or found.cause is not FaultCause.CLUSTER_UNAVAILABLE:
-                return await self._with_shadows(found, deadline) if isinstance(found, TargetCluster) else found
-            error = found.text
+            try:
+                return await self._with_shadows(await self.clusters.resolve(component, deadline), deadline)
+            except FaultError as error:
+                if error.fault.cause is not FaultCause.CLUSTER_UNAVAILABLE:
+                    raise
+                cause = error.fault.text
             await self.own.transport.time.sleep(1)
-        raise NoPlanError(error)
+        raise NoPlanError(cause)
 
     async def _with_shadows(self, target: TargetCluster, deadline: Deadline) -> TargetCluster:
         own, server = self.own, target.location.server

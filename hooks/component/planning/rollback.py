@@ -17,7 +17,7 @@ from hooks.component.controllers.rollback.messages import describe_unusable_sour
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.report.outcome import Outcome
 from hooks.component.model import remedies
-from hooks.component.model.faults import Fault, FaultCause, missing
+from hooks.component.model.faults import Fault, FaultCause, FaultError, missing
 from hooks.component.model.kinds import COMPONENT_KIND, RUN_KINDS
 from hooks.component.model.messages import describe_rolling_back
 from hooks.component.model.names import ROLLBACK
@@ -58,7 +58,7 @@ class ReachedRun(ComponentRun):
         steps = ports.steps._replace(resolve_cluster=self._resolve_cluster)
         return await super()._run_pass(component, ports._replace(steps=steps))
 
-    async def _resolve_cluster(self, component: Component, deadline: Deadline) -> TargetCluster | Fault:
+    async def _resolve_cluster(self, component: Component, deadline: Deadline) -> TargetCluster:
         own = self._context.own
         target = await self._find_target_for_own_login(component, deadline)
         if target is None:
@@ -67,8 +67,7 @@ class ReachedRun(ComponentRun):
             shadow = UserShadow(own.real, own.state, own.redactor, self._unread)
             self._observed.target = shadow
             found = target._replace(client=shadow, local_client=shadow)
-        if isinstance(found, TargetCluster):
-            self._target = found
+        self._target = found
         return found
 
     async def _find_target_for_own_login(self, component: Component, deadline: Deadline) -> TargetCluster | None:
@@ -76,8 +75,6 @@ class ReachedRun(ComponentRun):
         if component.raw["spec"].get("kubeConfig"):
             return None
         target = await self._context.ports.clusters.resolve(component, deadline)
-        if not isinstance(target, TargetCluster):
-            return None
         if target.client is self._context.own:
             return target
         answer = await target.client.version(deadline)
@@ -114,7 +111,7 @@ class RollbackRun(ReachedRun):
 
     async def _skip_source(self, component: Component, *_: object) -> Fault:
         """Lets the redactor learn the Secrets of the spec, because the live objects can contain their values."""
-        with suppress(NoPlanError):
+        with suppress(NoPlanError, FaultError):
             await load_secrets(component, self._context.ports, self._context.deadline())
         return _SOURCE_NOT_READ
 
@@ -211,9 +208,11 @@ class RollbackRun(ReachedRun):
         if operation is None or operation.rollback is None:
             return None
         deadline = self._context.deadline()
-        checked = await or_failure(
-            validate_stored(component, operation, self._stored, PrivateState(), self._target, deadline)
-        )
-        if isinstance(checked, Fault) and checked.cause is FaultCause.REFUSED:
-            return checked.message
+        try:
+            await or_failure(
+                validate_stored(component, operation, self._stored, PrivateState(), self._target, deadline)
+            )
+        except FaultError as error:
+            if error.fault.cause is FaultCause.REFUSED:
+                return error.fault.message
         return None

@@ -13,6 +13,7 @@ from hooks.component.controllers.health_checks import TOO_COSTLY, HealthChecker
 from hooks.component.engine.decide.fields.ignored_fields import with_live_values
 from hooks.component.engine.read.component import read_component
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.faults import or_fault
 from hooks.component.model.names import DRIFT, SAP_OPERATOR_NAME  # the latter is also our field manager
 from hooks.component.model.policies import UpdatePolicy
 from hooks.component.render.process import RenderResult
@@ -265,5 +266,5 @@ async def test_a_health_expression_that_has_timed_out_does_not_run_again_at_once
     parsed = read_component(
         {"metadata": {"namespace": "a", "uid": "b"}, "spec": {"sourceRef": {}} | health_check(current="true")}
     )
-    messages = [(await health.build_check(parsed, Deadline(1e9), live={})).text for _ in range(2)]
+    messages = [(await or_fault(health.build_check(parsed, Deadline(1e9), live={}))).text for _ in range(2)]
     assert (messages, len(jobs)) == ([TOO_COSTLY] * 2, 1)

@@ -15,7 +15,7 @@ from hooks.component.controllers.stores.cascade import Propagation
 from hooks.component.engine.read.confirmation import Confirmation
 from hooks.component.engine.read.location import LOCAL, ClusterLocation
 from hooks.component.engine.report.outcome import DELETED, deletion_blocked
-from hooks.component.model.faults import refused
+from hooks.component.model.faults import refused, require
 from hooks.component.model.names import CONFIRM, DELETE_POLICY, DROPPED, HOOK, HOOK_RUN, RESULT_FINALIZER
 from hooks.component.model.status import Reason
 from tests.unit.component.engine.deletions import CRD, KEEP, NOW, OTHER, OURS, PROTECTED, PVC, component, live, record
@@ -63,7 +63,7 @@ class Finalization:
     def _answer_or_raise(self, request, result=None):
         async def call(*arguments, **options):
             self.options[request] = options
-            return checked(self.cluster.respond(request, result))
+            return require(checked(self.cluster.respond(request, result)))
 
         return call
 

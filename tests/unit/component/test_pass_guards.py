@@ -17,7 +17,7 @@ from hooks.component.engine.decide.other_components.dependencies import check_de
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.observe.readiness import assess_readiness
 from hooks.component.engine.report.outcome import failed
-from hooks.component.model.faults import refused
+from hooks.component.model.faults import refused, require
 from hooks.component.model.names import DROPPED, HOOK
 from hooks.component.model.status import Key, Reason
 from hooks.component.stored.manifests import StoredManifests
@@ -32,7 +32,7 @@ TAKEN = live("Secret", "login", owner=OTHER)
 
 def returning(result):
     async def call(*arguments):
-        return result
+        return require(result)
 
     return call
 

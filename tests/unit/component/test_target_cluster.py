@@ -9,7 +9,7 @@ from hooks.common.http import AsyncClient
 from hooks.component.clusters.remotes import RemoteClusterCache
 from hooks.component.clusters.target import ClusterResolver
 from hooks.component.engine.read.location import LOCAL
-from hooks.component.model.faults import Fault, FaultCause
+from hooks.component.model.faults import FaultCause, FaultError, or_fault
 from hooks.kube.kubeconfig import KubeconfigError
 from tests.support.component.cluster import KUBE, FakeCluster
 from tests.support.faults import inject, respond_with_status
@@ -78,19 +78,21 @@ async def test_a_remote_component_keeps_its_account_for_local_lookups_and_redact
     ],
 )
 async def test_an_unusable_account_or_kubeconfig_does_not_fall_back_to_the_operator(spec, stored):
-    assert isinstance(await resolver(stored).resolve(component(spec=spec), DEADLINE), Fault)
+    with pytest.raises(FaultError):
+        await resolver(stored).resolve(component(spec=spec), DEADLINE)
 
 
 async def test_a_cluster_that_cannot_be_identified_during_an_outage_is_not_used():
     remote = FakeCluster()
     with inject(remote.net, KUBE, respond_with_status(500, "InternalError")):
-        fault = await resolver(FAR, remote=remote).resolve(component(spec=REMOTE), DEADLINE)
+        fault = await or_fault(resolver(FAR, remote=remote).resolve(component(spec=REMOTE), DEADLINE))
     assert fault.cause is FaultCause.CLUSTER_UNAVAILABLE
 
 
 async def test_the_setting_forbids_kubeconfigs_in_the_spec_and_in_lookups():
     clusters = resolver(FAR, remote_clusters=False)
-    assert isinstance(await clusters.resolve(component(spec=REMOTE), DEADLINE), Fault)
+    with pytest.raises(FaultError):
+        await clusters.resolve(component(spec=REMOTE), DEADLINE)
     with pytest.raises(KubeconfigError):
         await clusters.connect(kubeconfig(), "home")
 

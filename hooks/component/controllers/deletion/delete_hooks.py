@@ -17,30 +17,28 @@ from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.helm_hooks import SplitManifests, read_hooks
 from hooks.component.engine.read.validation import read_defaults
-from hooks.component.model.faults import Fault, refused
+from hooks.component.model.faults import FaultError, refused, require
 from hooks.component.model.resources import COMPONENT, NAMESPACES
 from hooks.component.model.status import Operation, OperationStage
 from hooks.component.stored.release import release_secret_name
 
 
-async def run_delete_hooks(component: Component, operation: Operation, rollout: Rollout, ports: Ports) -> Plan | Fault:
+async def run_delete_hooks(component: Component, operation: Operation, rollout: Rollout, ports: Ports) -> Plan:
     """Runs the Helm hooks of the operation's stage. Even without any, it cleans up the runs of earlier operations."""
     event_name = operation.hook_event("pre" if operation.stage is OperationStage.PRE_HOOKS else "post")
     hooks = await _load_hooks(component, operation, event_name, rollout, ports) if has_hooks_to_run(component) else ()
-    if isinstance(hooks, Fault):
-        return hooks
     event = HookEvent(event_name, operation.revision, hooks, component.uid, component.timeout)
     try:
         return await rollout.run_hooks(component, event)
     except RequestFailed as error:
         if not (error.failure.permanent and hooks):
             raise
-        return refused(error.failure.text)
+        raise FaultError(refused(error.failure.text)) from None
 
 
 async def _load_hooks(
     component: Component, operation: Operation, event: str, rollout: Rollout, ports: Ports
-) -> tuple[Dependent, ...] | Fault:
+) -> tuple[Dependent, ...]:
     terminating = await _find_terminating(operation.deleteHooksIn, rollout)
     if terminating:
         return _skip_hooks(component, event, terminating, ports)
@@ -49,12 +47,12 @@ async def _load_hooks(
     except RequestFailed as error:
         if not error.failure.permanent:
             raise
-        return refused(f"cannot read the {event} hooks: {error.failure.text}")
+        raise FaultError(refused(f"cannot read the {event} hooks: {error.failure.text}")) from None
     if stored is None and await namespace_is_terminating(component, ports, rollout.deadline):
         return _skip_hooks(component, event, component.namespace, ports)
     if stored is None:
         secret = find_hooks_secret(component) or release_secret_name(component.name)
-        return refused(f"the Secret {secret} with the {event} hooks is missing or changed: restore it")
+        raise FaultError(refused(f"the Secret {secret} with the {event} hooks is missing or changed: restore it"))
     return await _validate_hooks(component, stored, event, rollout)
 
 
@@ -67,15 +65,15 @@ async def _read_stored_hooks(
 
 async def _validate_hooks(
     component: Component, stored: list[Raw], event: str, rollout: Rollout
-) -> tuple[Dependent, ...] | Fault:
+) -> tuple[Dependent, ...]:
     if component.spec is None:
-        return refused(component.fault)
-    defaults = read_defaults(component.spec, component.namespace, rollout.attempt_id, advisor=component.advisor)
-    if isinstance(defaults, Fault):
-        return defaults
+        raise FaultError(refused(component.fault))
+    defaults = require(
+        read_defaults(component.spec, component.namespace, rollout.attempt_id, advisor=component.advisor)
+    )
     resources = checked(await rollout.client.resources(rollout.deadline, fresh=True))
     hooks = read_hooks(SplitManifests([], stored), (event,), defaults._replace(stored=True), resources)
-    return hooks if isinstance(hooks, Fault) else hooks.get(event, ())
+    return require(hooks).get(event, ())
 
 
 def _skip_hooks(component: Component, event: str, namespace: str, ports: Ports) -> tuple[()]:

@@ -23,7 +23,6 @@ from hooks.component.engine.decide.pruning.keep_or_delete import delete_policies
 from hooks.component.engine.decide.release.hook_steps import is_settled
 from hooks.component.engine.decide.release.operation import NO_OPERATION
 from hooks.component.engine.decide.rollback.reverts import is_paused
-from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import component_digest
 from hooks.component.engine.report.outcome import (
@@ -42,7 +41,7 @@ from hooks.component.engine.report.outcome import (
     fault_result,
 )
 from hooks.component.model import remedies
-from hooks.component.model.faults import Fault
+from hooks.component.model.faults import FaultError
 from hooks.component.model.kinds import covers_kind, is_custom
 from hooks.component.model.messages import explain, sentences
 from hooks.component.model.policies import DeletePolicy
@@ -119,11 +118,12 @@ async def delete_inventory(component: Component, propagation: Propagation, ports
         return deletion_blocked(Message(f"the Component still has the finalizers {finalizers} of other controllers"))
     if not (component.status.inventory or has_hooks_to_run(component) or not all(map(is_settled, component.hooks))):
         return DELETED
-    target = await ports.steps.resolve_cluster(component, deadline)
-    if not isinstance(target, TargetCluster):
+    try:
+        target = await ports.steps.resolve_cluster(component, deadline)
+    except FaultError as error:
         if await ports.clusters.is_gone(component, deadline):
             return DELETED
-        return deletion_pending(sentences(target.message, _abandon_advice(component)), RETRY_DELAY)
+        return deletion_pending(sentences(error.fault.message, _abandon_advice(component)), RETRY_DELAY)
     unless_started = None if started else propagation
     return check_cluster_change(component, target.location) or await _delete_in_cluster(
         target, component, unless_started, ports, deadline
@@ -136,10 +136,13 @@ async def _delete_in_cluster(
     async with ports.clusters.slot(component, target) as has_slot:
         if not has_slot:
             raise RequestFailed(no_slot_failure(target.location.server))
-        result = await or_failure(target.run(_run_stages(component, propagation, target, ports, deadline)))
-    if isinstance(result, Fault):
-        return fault_result(result)
-    return await _handle_failure(result, component, ports, deadline) if isinstance(result, KubeFailure) else result
+        try:
+            return await target.run(_run_stages(component, propagation, target, ports, deadline))
+        except FaultError as error:
+            return fault_result(error.fault)
+        except RequestFailed as error:
+            failure = error.failure
+    return await _handle_failure(failure, component, ports, deadline)
 
 
 async def _handle_failure(failure: KubeFailure, component: Component, ports: Ports, deadline: Deadline) -> Outcome:
@@ -174,10 +177,10 @@ async def _run_stages(
         return stopped
     operation = _delete_operation(component.status.operation)
     if operation.stage is OperationStage.PRE_HOOKS:
-        plan = await run_delete_hooks(component, operation, rollout, ports)
-        if not isinstance(plan, Plan) or not plan.done:
-            return _with_progress(_hooks_result(component, plan), operation)
-        component = _protect_hook_crds(component._replace(hooks=plan.inventory))
+        hooks, unfinished = await _run_hooks(component, operation, rollout, ports)
+        if unfinished:
+            return _with_progress(unfinished, operation)
+        component = _protect_hook_crds(component._replace(hooks=hooks))
         operation = operation.with_stage(OperationStage.OBJECTS)
     if operation.stage is OperationStage.OBJECTS:
         result = await _delete_objects(component, rollout)
@@ -185,14 +188,14 @@ async def _run_stages(
             started = _has_started(result, component)
             return _with_progress(result, operation if started else None, component)
         component, operation = component.with_inventory(()), operation.with_stage(OperationStage.POST_HOOKS)
-    plan = await run_delete_hooks(component, operation, rollout, ports)
-    if not isinstance(plan, Plan) or not plan.done:
-        return _with_progress(_hooks_result(component, plan), operation, component)
+    hooks, unfinished = await _run_hooks(component, operation, rollout, ports)
+    if unfinished:
+        return _with_progress(unfinished, operation, component)
     if not has_hooks_to_run(component):
         return DELETED
     # Stored first: the next pass removes the manifests of the hooks.
     done = operation.with_stage(OperationStage.DONE)
-    return DELETED.merge(AT_ONCE, StatusChanges(inventory=(), hooks=plan.inventory, operation=done))
+    return DELETED.merge(AT_ONCE, StatusChanges(inventory=(), hooks=hooks, operation=done))
 
 
 async def _check_deletion(
@@ -262,12 +265,17 @@ def _protect_hook_crds(component: Component) -> Component:
     return component.with_inventory((*inventory, *added))._replace(hooks=hooks)
 
 
-def _hooks_result(component: Component, plan: Plan | Fault) -> Outcome:
+async def _run_hooks(
+    component: Component, operation: Operation, rollout: Rollout, ports: Ports
+) -> tuple[tuple[Item, ...], Outcome | None]:
+    """Runs the hooks of the operation's stage. Returns their records, and an outcome unless all have succeeded."""
     patch = {"spec": {"skipHooks": True}}
     skip = component.advisor.for_component(remedies.SKIP_HOOKS, patch, verb="delete the Component")
-    if isinstance(plan, Fault):
-        return deletion_blocked(Message.join((plan.message, skip)))
-    return delete_hook_outcome(plan, skip)
+    try:
+        plan = await run_delete_hooks(component, operation, rollout, ports)
+    except FaultError as error:
+        return component.hooks, deletion_blocked(Message.join((error.fault.message, skip)))
+    return plan.inventory, None if plan.done else delete_hook_outcome(plan, skip)
 
 
 def _with_progress(result: Outcome, operation: Operation | None, component: Component | None = None) -> Outcome:

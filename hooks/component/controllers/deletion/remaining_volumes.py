@@ -6,12 +6,12 @@ from collections.abc import Iterable, Iterator
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.workloads import claim_sizes
+from hooks.component.model.faults import FaultError
 from hooks.component.model.kinds import PVC, deletes_pvcs
 from hooks.component.model.resources import PVCS
 
@@ -26,8 +26,9 @@ async def leaves_volumes(component: Component, ports: Ports, deadline: Deadline)
     claims = list(_find_claims(stored.objects, stored.namespace))
     if not claims:
         return False
-    target = await ports.steps.resolve_cluster(component, deadline)
-    if not isinstance(target, TargetCluster):
+    try:
+        target = await ports.steps.resolve_cluster(component, deadline)
+    except FaultError:
         return not await ports.clusters.is_gone(component, deadline)
     for namespace in sorted({namespace for namespace, _ in claims}):
         listed = await target.client.list(PVCS, deadline, namespace=namespace, metadata_only=True)

@@ -7,7 +7,7 @@ from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.conversion.digests import effective_digest, is_only_resumed, keep_sap_source_digest
 from hooks.component.engine.read.component import Component
-from hooks.component.model.faults import Fault, invalid, missing
+from hooks.component.model.faults import FaultError, invalid, missing, require
 from hooks.component.sources.registry import source_objects
 from hooks.component.sources.secrets import ReferencedData, read_secrets
 from hooks.component.sources.source import FetchedSource
@@ -22,7 +22,7 @@ class Inputs(NamedTuple):
     """Only `spec.suspend` has changed, so the last operation continues although it has no digest to prove that."""
 
 
-async def fetch_inputs(component: Component, target: TargetCluster, ports: Ports, deadline: Deadline) -> Inputs | Fault:
+async def fetch_inputs(component: Component, target: TargetCluster, ports: Ports, deadline: Deadline) -> Inputs:
     """Reads the source and the Secrets with the operator's own permissions."""
     assert component.spec is not None, "the caller has checked the spec"
     sticky = component.sticky_source(ports.clock.now())
@@ -30,26 +30,23 @@ async def fetch_inputs(component: Component, target: TargetCluster, ports: Ports
     source = await ports.steps.resolve_source(component.namespace, component.spec, deadline, sticky, last)
     objects = source_objects(component.namespace, component.spec.sourceRef)
     if not isinstance(source, FetchedSource):
-        return source._replace(objects=objects)
+        raise FaultError(source._replace(objects=objects))
     component.redactor.learn_texts(source.sensitive)
     secrets = await load_secrets(component, ports, deadline)
-    if not isinstance(secrets, ReferencedData):
-        return secrets
     if component.spec.sourceRef.httpRepository:
         source = source._replace(status=keep_sap_source_digest(component.status, source.status))
     references = {"source": source.status.digest or "", **secrets.digests, **target.digests}
     digest = effective_digest(component.raw, component.status, references)
     if source.stale and source.stale.outdated and digest != component.status.processingDigest:
         # The change may be meant for the files that are still to come.
-        return missing(source.stale.text)._replace(objects=objects)
+        raise FaultError(missing(source.stale.text)._replace(objects=objects))
     return Inputs(source, secrets, digest, is_only_resumed(component.raw, references))
 
 
-async def load_secrets(component: Component, ports: Ports, deadline: Deadline) -> ReferencedData | Fault:
+async def load_secrets(component: Component, ports: Ports, deadline: Deadline) -> ReferencedData:
     """Reads the Secrets that the spec names, and registers their values with the redactor."""
     if component.spec is None:
-        return invalid(component.fault)
-    secrets = await read_secrets(component.namespace, component.spec, ports.client, deadline)
-    if isinstance(secrets, ReferencedData):
-        component.redactor.learn_texts(secrets.sensitive)
+        raise FaultError(invalid(component.fault))
+    secrets = require(await read_secrets(component.namespace, component.spec, ports.client, deadline))
+    component.redactor.learn_texts(secrets.sensitive)
     return secrets

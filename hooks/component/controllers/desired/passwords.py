@@ -15,7 +15,7 @@ from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.confirmation import Confirmation
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import remedies
-from hooks.component.model.faults import Fault, refused
+from hooks.component.model.faults import Fault, FaultError, refused
 from hooks.component.model.messages import explain, sentences
 from hooks.component.model.status import Key
 from hooks.component.render.generated.calls import Place
@@ -23,7 +23,7 @@ from hooks.component.render.generated.check import Change, Effect, Stored, find_
 from hooks.component.render.remedies import KEEP_GENERATING
 from hooks.component.stored.release import release_secret_name
 
-RenderWith = Callable[[Mapping[str, str]], Awaitable[Desired | Fault]]
+RenderWith = Callable[[Mapping[str, str]], Awaitable[Desired]]
 """Renders with these existing values in place of the results of calls."""
 _ANOTHER_VALUE = "the upgrade would generate another value for {new}, because "
 _LOST_RELEASE = "the Secret {release} is missing or damaged: restore it if you can"
@@ -71,7 +71,11 @@ class ValueKeeper(NamedTuple):
         if changes and self._is_confirmed(desired, changes):
             return _with_confirmed(desired, changes)
         found = {change.call: change.keepable for change in changes if change.keepable}
-        while found and isinstance(keeping := await render(found), Desired):
+        while found:
+            try:
+                keeping = await render(found)
+            except FaultError:
+                break
             remaining = self._check(keeping)
             if not (unhelpful := found.keys() & {change.call for change in remaining}):
                 desired, changes = keeping, remaining

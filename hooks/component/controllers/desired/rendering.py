@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
+from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked
 from hooks.common.parsing.documents import merge_values
@@ -52,7 +53,7 @@ from hooks.component.engine.read.limits import check_status_size
 from hooks.component.engine.read.validation import DependentDefaults, check_argo_hooks, check_pruning, read_defaults
 from hooks.component.engine.report.outcome import RETRY_DELAY
 from hooks.component.fair_share import NamespaceBusyError
-from hooks.component.model.faults import Fault, invalid, missing
+from hooks.component.model.faults import FaultError, invalid, missing, require
 from hooks.component.model.helm import TEST, annotations_of
 from hooks.component.model.names import TEST_AT
 from hooks.component.model.spec import ComponentSpec, PostBuild, SourceRef
@@ -135,7 +136,7 @@ class RenderRequest(NamedTuple):
 
 async def render_and_validate(
     component: Component, request: RenderRequest, target: TargetCluster, ports: Ports, deadline: Deadline
-) -> Desired | Fault:
+) -> Desired:
     assert component.spec is not None, "the caller has checked the spec"
     owner = await read_owner(component, ports.kube, deadline)
     status = _status_without_inventory(component.raw["status"])
@@ -149,9 +150,9 @@ async def render_and_validate(
     rendered, own_writes, unhidden = await render_one_result(component, status, stored_writes, render_in_view)
     if rendered.fault and rendered.retry_after is not None:
         delay = max(rendered.retry_after or component.retry_after, MIN_RETRY_DELAY)
-        return missing(rendered.fault)._replace(retry_after=delay)
+        raise FaultError(missing(rendered.fault)._replace(retry_after=delay))
     if rendered.fault:
-        return invalid(Message(rendered.fault, rendered.advice))
+        raise FaultError(invalid(Message(rendered.fault, rendered.advice)))
     operation = current_operation(status, rendered.inputs, component.parent_is_rolled_back)
     parts = split_hooks(rendered.objects, chart=rendered.crds is not None)
     stored = await _read_stored_hooks(component, operation, request.release, ports, deadline)
@@ -161,14 +162,8 @@ async def render_and_validate(
     elif operation.stage is OperationStage.DONE:
         events = DELETE_EVENTS
     hooks = [] if component.spec.skipHooks else parts.hooks if stored is None else stored
-    defaults = read_defaults(
-        component.spec, component.namespace, request.inputs.digest, component.annotations, component.advisor
-    )
-    if isinstance(defaults, Fault):
-        return defaults
+    defaults = _read_defaults(component, request.inputs.digest)
     validated = await _validate(component, parts._replace(hooks=hooks), events, rendered, defaults, target, deadline)
-    if isinstance(validated, Fault):
-        return validated
     objects = await mark_irreplaceable(component, rendered, validated[0], render_live)
     if operation.takeover:
         objects = objects | {key: obj._replace(continues_helm=True) for key, obj in objects.items() if obj.is_chart_crd}
@@ -198,6 +193,11 @@ async def render_and_validate(
     return await _with_other_hooks(component, desired, request.release, parts, defaults, target, deadline)
 
 
+def _read_defaults(component: Component, digest: str) -> DependentDefaults:
+    assert component.spec is not None, "the caller has checked the spec"
+    return require(read_defaults(component.spec, component.namespace, digest, component.annotations, component.advisor))
+
+
 def _stays_in_namespace(component: Component, keys: Iterable[Key], hooks: Sequence[Raw], default: str) -> bool:
     places = {(key.kind, key.namespace) for key in keys}
     places |= {(hook["kind"], hook["metadata"].get("namespace") or default) for hook in hooks}
@@ -213,7 +213,7 @@ async def _with_other_hooks(
     defaults: DependentDefaults,
     target: TargetCluster,
     deadline: Deadline,
-) -> Desired | Fault:
+) -> Desired:
     """Adds the tests and `data_hooks`. An invalid one is left out, because it matters only when it must run."""
     assert component.spec is not None, "the caller has checked the spec"
     has_tests = wants_tests(component.raw) and not component.spec.skipHooks
@@ -225,11 +225,12 @@ async def _with_other_hooks(
     if not (has_tests or holders):
         return desired
     resources = checked(await target.client.resources(deadline))
-    if isinstance(tests := read_hooks(parts, (TEST,) if has_tests else (), defaults, resources), Fault):
-        return tests
-    results = (read_hooks(parts._replace(hooks=[hook]), events_of(hook), defaults, resources) for hook in holders)
-    groups = (group for result in results if not isinstance(result, Fault) for group in result.values())
-    data_hooks = {hook.key: hook for group in groups for hook in group}
+    tests = require(read_hooks(parts, (TEST,) if has_tests else (), defaults, resources))
+    data_hooks: dict[Key, Dependent] = {}
+    for holder in holders:
+        with suppress(FaultError):
+            by_event = require(read_hooks(parts._replace(hooks=[holder]), events_of(holder), defaults, resources))
+            data_hooks |= {hook.key: hook for group in by_event.values() for hook in group}
     return desired._replace(tests=tests.get(TEST, ()), data_hooks=tuple(data_hooks.values()))
 
 
@@ -245,16 +246,12 @@ async def validate_stored(
     private: PrivateState,
     target: TargetCluster,
     deadline: Deadline,
-) -> Desired | Fault:
+) -> Desired:
     """Validates the manifests of an earlier revision for a rollback. The policies are those of the current spec."""
     assert component.spec is not None, "the caller has checked the spec"
     rendered = RenderResult(stored.objects, crds=stored.crds)
     parts = split_hooks(stored.objects, chart=stored.crds is not None)
-    defaults = read_defaults(
-        component.spec, component.namespace, operation.version, component.annotations, component.advisor
-    )
-    if isinstance(defaults, Fault):
-        return defaults
+    defaults = _read_defaults(component, operation.version)
     defaults = defaults._replace(namespace=stored.namespace, stored=True)
 
     is_foreign = stored.has_foreign_secrets or has_foreign_secrets(component, rendered, stored.namespace)
@@ -266,8 +263,6 @@ async def validate_stored(
     events = () if done else (operation.hook_event("pre"), operation.hook_event("post"))
     enabled = parts._replace(hooks=[]) if component.spec.skipHooks else parts
     validated = await _validate(component, enabled, (*events, *DELETE_EVENTS), rendered, defaults, target, deadline)
-    if isinstance(validated, Fault):
-        return validated
     return Desired(
         rendered,
         operation,
@@ -371,30 +366,37 @@ async def _validate(
     defaults: DependentDefaults,
     target: TargetCluster,
     deadline: Deadline,
-) -> tuple[dict[Key, Dependent], HooksByEvent] | Fault:
+) -> tuple[dict[Key, Dependent], HooksByEvent]:
     """Returns the dependents by key, and the hooks of these events."""
+    resources = checked(await target.client.resources(deadline, fresh=False))
+    try:
+        objects, hooks = await _read_manifests(component, parts, events, rendered, defaults, resources)
+    except FaultError:  # a kind that is unknown may have been installed a moment ago
+        resources = checked(await target.client.resources(deadline, fresh=True))
+        with suppress(RequestFailed):
+            defaults = defaults._replace(kinds=await read_kinds(resources, target.client, deadline))
+        objects, hooks = await _read_manifests(component, parts, events, rendered, defaults, resources)
+    inventory = component.status.inventory
+    prunable = without_hook_records(inventory, _kinds_and_names(parts.hooks))
+    require(check_pruning(prunable, objects, component.namespace, component.advisor))
+    require(check_argo_hooks(inventory, objects, rendered.crds is not None, defaults))
+    hook_objects = {hook.key: hook for group in hooks.values() for hook in group}
+    require(check_status_size(component.raw, (*inventory, *component.hooks), (*objects, *hook_objects.values())))
+    return inherit_digests(objects, inventory, defaults.component_digest), hooks
+
+
+async def _read_manifests(
+    component: Component,
+    parts: SplitManifests,
+    events: Sequence[str],
+    rendered: RenderResult,
+    defaults: DependentDefaults,
+    resources: ApiResources,
+) -> tuple[tuple[Dependent, ...], HooksByEvent]:
     assert component.spec is not None, "the caller has checked the spec"
-    fault, inventory = invalid(), component.status.inventory
-    for fresh in (False, True):  # a kind that is unknown may have been installed a moment ago
-        resources = checked(await target.client.resources(deadline, fresh))
-        if fresh:
-            with suppress(RequestFailed):
-                defaults = defaults._replace(kinds=await read_kinds(resources, target.client, deadline))
-        read = partial(read_objects, parts, rendered.crds or (), bool(component.spec.skipCrds), defaults, resources)
-        objects = await asyncio.to_thread(read) if len(parts.objects) > MAX_INLINE_OBJECTS else read()
-        hooks = objects if isinstance(objects, Fault) else read_hooks(parts, events, defaults, resources)
-        if isinstance(hooks, Fault) or isinstance(objects, Fault):
-            fault = hooks if isinstance(hooks, Fault) else fault
-            continue
-        hook_names = _kinds_and_names(parts.hooks)
-        prunable = without_hook_records(inventory, hook_names)
-        hook_objects = {hook.key: hook for group in hooks.values() for hook in group}
-        problem = check_pruning(prunable, objects, component.namespace, component.advisor)
-        problem = problem or check_argo_hooks(inventory, objects, rendered.crds is not None, defaults)
-        records = (*inventory, *component.hooks)
-        problem = problem or check_status_size(component.raw, records, (*objects, *hook_objects.values()))
-        return problem or (inherit_digests(objects, inventory, defaults.component_digest), hooks)
-    return fault
+    read = partial(read_objects, parts, rendered.crds or (), bool(component.spec.skipCrds), defaults, resources)
+    objects = await asyncio.to_thread(read) if len(parts.objects) > MAX_INLINE_OBJECTS else read()
+    return require(objects), require(read_hooks(parts, events, defaults, resources))
 
 
 def _status_without_inventory(status: Raw) -> ComponentStatus:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from contextlib import suppress
 from functools import partial
 from types import MappingProxyType
 
@@ -28,7 +29,7 @@ from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import short_digest
 from hooks.component.engine.report.outcome import Attempt
 from hooks.component.engine.report.status import attempt_fields
-from hooks.component.model.faults import Fault
+from hooks.component.model.faults import Fault, FaultError, require
 from hooks.component.model.status import Operation, OperationResult
 from hooks.component.render.files import files_below, resolve_path
 from hooks.component.render.generated.check import Reason, Stored
@@ -44,7 +45,7 @@ async def render_desired(
     ports: Ports,
     deadline: Deadline,
     compared_as: Operation | None = None,
-) -> Desired | Fault:
+) -> Desired:
     """Renders and validates the manifests. Refuses them if they may be incomplete or damaged, or change passwords.
 
     With `compared_as`, the templates see that operation. Such a result is only for a comparison, and is never applied.
@@ -52,31 +53,31 @@ async def render_desired(
     result = await _render_checked(
         _Renders(component, inputs, release, target, ports, deadline, compared_as), component
     )
-    return result.fault if isinstance(result, Question) else result
+    if isinstance(result, Question):
+        raise FaultError(result.fault)
+    return result
 
 
 async def render_or_ask(
     component: Component, inputs: Inputs, release: Release, target: TargetCluster, ports: Ports, deadline: Deadline
-) -> Desired | Question | Fault:
-    """Works like `render_desired`, but tells a question about passwords from other faults."""
+) -> Desired | Question:
+    """Works like `render_desired`, but returns a question about passwords instead of raising it."""
     return await _render_checked(_Renders(component, inputs, release, target, ports, deadline), component)
 
 
-async def _render_checked(renders: _Renders, component: Component) -> Desired | Question | Fault:
-    desired = await renders.render_operation()
-    if isinstance(desired, Desired):
+async def _render_checked(renders: _Renders, component: Component) -> Desired | Question:
+    try:
+        desired = await renders.render_operation()
         desired = await renders.render_as_successor(desired)
-    if isinstance(desired, Desired):
         desired = await renders.render_with_trusted_values(desired)
-    if isinstance(desired, Fault):
-        return desired._replace(advice=(*desired.advice, *renders.seed.advice.advice))
-    if fault := check_complete(component, desired.rendered, desired.objects, desired.hook_names):
-        return fault
+    except FaultError as error:
+        advice = (*error.fault.advice, *renders.seed.advice.advice)
+        raise FaultError(error.fault._replace(advice=advice)) from None
+    require(check_complete(component, desired.rendered, desired.objects, desired.hook_names))
     result = await renders.check_values(desired)
-    if not isinstance(result, Desired):
+    if isinstance(result, Question):
         return result
-    if fault := await renders.check_text(result):  # the kept values decide whether an object changes
-        return fault
+    require(await renders.check_text(result))  # the kept values decide whether an object changes
     return renders.with_result(result)._replace(seed_fingerprint=renders.seed.fingerprint)
 
 
@@ -119,7 +120,7 @@ class _Renders:
         found_values: Mapping[str, str] = MappingProxyType({}),
         *,
         is_comparison: bool = False,
-    ) -> Desired | Fault:
+    ) -> Desired:
         """Renders once. `continued` is an operation that continues even if the values or files have changed."""
         component, self._continued = self._component, continued
         digest_field = {"processingDigest": self._inputs.digest}
@@ -130,24 +131,25 @@ class _Renders:
         )
         return await render_and_validate(for_templates, request, self._target, self._ports, self._deadline)
 
-    async def render_operation(self) -> Desired | Fault:
+    async def render_operation(self) -> Desired:
         if self._compared_as:
             return await self._render(self._compared_as)
         if last := last_operation(self._component.status):
             desired = await self._render(last if self._inputs.only_resumed else None)
-            return await self._continue_if_same(desired, last) if isinstance(desired, Desired) else desired
+            return await self._continue_if_same(desired, last)
         return await self._render_first_operation()
 
-    async def _continue_if_same(self, desired: Desired, last: Operation) -> Desired | Fault:
+    async def _continue_if_same(self, desired: Desired, last: Operation) -> Desired:
         """Continues the last operation if the new files have its result, as after an edit of another environment."""
         if desired.operation.revision == last.revision or last.rollback or last.result is None:
             return desired
         result = self._result_of(desired)
         if result.values != last.result.values or (result != last.result and not desired.rendered.follows_operation):
             return desired
-        continued = await self._render(last, is_comparison=True)
-        if isinstance(continued, Desired) and self._result_of(continued) == last.result:
-            return continued
+        with suppress(FaultError):
+            continued = await self._render(last, is_comparison=True)
+            if self._result_of(continued) == last.result:
+                return continued
         self._continued = None
         return desired
 
@@ -166,7 +168,7 @@ class _Renders:
         values = short_digest(rendered.values, rendered.defaults, *map(spec.get, ("name", "namespace", "postBuild")))
         return OperationResult(values=values, objects=objects, hooks=hooks or "")
 
-    async def _render_first_operation(self) -> Desired | Fault:
+    async def _render_first_operation(self) -> Desired:
         """Renders for an install, or for an upgrade if the chart is already installed."""
         component, revision, deadline = self._component, self._status["revision"], self._deadline
         assert component.spec is not None, "the caller has checked the spec"
@@ -176,20 +178,20 @@ class _Renders:
         name = component.spec.name or component.name
         release = await ReplacedReader(component, self._target, self._ports, deadline).find_release(name, files)
         if release and release.installed:
-            desired = (
-                await self._render(takeover_operation(release, revision, unchanged=True)) if release.values else None
-            )
-            if isinstance(desired, Desired) and desired.rendered.values == release.values:
-                return desired
+            if release.values:
+                with suppress(FaultError):
+                    desired = await self._render(takeover_operation(release, revision, unchanged=True))
+                    if desired.rendered.values == release.values:
+                        return desired
             return await self._render(takeover_operation(release, revision, unchanged=False))
         desired = await self._render(None)
-        if release or not isinstance(desired, Desired):
+        if release:
             return desired
         owner = await read_owner(component, self._ports.kube, deadline)
         installed = await is_installed(desired.objects.values(), name, owner, self._target.client, deadline)
         return await self._render(takeover_operation(None, revision, unchanged=False)) if installed else desired
 
-    async def render_as_successor(self, desired: Desired) -> Desired | Fault:
+    async def render_as_successor(self, desired: Desired) -> Desired:
         """Renders again if the Component is the new name of another, so that it continues that release and its values.
 
         The new Component stores its own release only in the pass after it has recorded the objects.
@@ -213,7 +215,7 @@ class _Renders:
         is_first = not component.status.inventory
         return await self._render(continue_release(predecessor.status, desired.operation) if is_first else None)
 
-    async def render_with_trusted_values(self, desired: Desired) -> Desired | Fault:
+    async def render_with_trusted_values(self, desired: Desired) -> Desired:
         """Renders again if the stored values must not be used.
 
         Whoever can write the Secret must not choose the passwords of other Namespaces. And the fingerprint of a backup

@@ -1,7 +1,9 @@
 """Records the revisions that have become ready, and deletes those that are too old."""
 
+from contextlib import suppress
+
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.results import KubeFailure, or_failure
+from hooks.common.kube_types.results import RequestFailed, or_failure
 from hooks.common.text import one_line
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.rendering import Desired
@@ -16,7 +18,7 @@ from hooks.component.engine.decide.rollback.history import (
 )
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import AT_ONCE, Outcome, StatusChanges, retry_soon
-from hooks.component.model.faults import Fault
+from hooks.component.model.faults import FaultError
 from hooks.component.model.status import Operation, OperationStage, Revision, State
 from hooks.component.stored.manifests import StoredManifests
 
@@ -45,8 +47,8 @@ async def record_revision(
     existing = find_revision(history, operation.revision)
     # A lookup can change the objects within one revision.
     if existing and existing.manifests == manifests_digest:
-        found = await or_failure(ports.history.read_packed(component, existing, deadline))
-        if not isinstance(found, Fault):
+        with suppress(FaultError):  # a revision whose Secret is lost is stored again
+            await or_failure(ports.history.read_packed(component, existing, deadline))
             return outcome
     content = await desired.prepare_stored(deadline)
     values, artifact = digest_values(spec, inputs), inputs.source.status.artifact
@@ -62,14 +64,15 @@ async def record_revision(
     contents = {"objects": len(digests), "manifests": manifests_digest, "content": content_digest}
     unstored = {"secret": None, "digest": None, "message": None, "encrypted": content.has_foreign_secrets or None}
     entry = entry.model_copy(update=contents | unstored)
-    stored = await or_failure(ports.steps.store_revision(component, content, values, entry, deadline))
-    if isinstance(stored, Fault | KubeFailure):
-        entry = entry.model_copy(update={"message": one_line(stored.text, _MAX_TEXT_LENGTH)})
+    try:
+        secret, digest = await ports.steps.store_revision(component, content, values, entry, deadline)
+    except (FaultError, RequestFailed) as error:
+        entry = entry.model_copy(update={"message": one_line(str(error), _MAX_TEXT_LENGTH)})
         outcome = outcome.with_sentences(after=f"This revision cannot be stored for a rollback: {entry.message}")
-        if isinstance(stored, KubeFailure):
+        if isinstance(error, RequestFailed):
             outcome = retry_soon(outcome)
     else:
-        entry = entry.model_copy(update={"secret": stored[0], "digest": stored[1]})
+        entry = entry.model_copy(update={"secret": secret, "digest": digest})
     return outcome.merge(StatusChanges(history=add_revision(history, entry)))
 
 

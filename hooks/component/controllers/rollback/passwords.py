@@ -12,7 +12,7 @@ from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.rollback.passwords import Passwords, select_passwords, with_current_passwords
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import digest
-from hooks.component.sources.secrets import ReferencedData
+from hooks.component.model.faults import FaultError
 from hooks.component.stored.manifests import StoredManifests
 
 
@@ -20,8 +20,10 @@ async def keep_passwords(
     component: Component, stored: StoredManifests, release: Release, ports: Ports, deadline: Deadline
 ) -> StoredManifests:
     """Returns the revision with the current passwords. While their Secret is missing, the applied ones count."""
-    secrets = await load_secrets(component, ports, deadline)
-    values = await read_secret_values(component, secrets) if isinstance(secrets, ReferencedData) else None
+    try:
+        values = await read_secret_values(component, await load_secrets(component, ports, deadline))
+    except FaultError:
+        values = None
     if values == {}:
         return stored
     target = component.status.release.target if component.status.release else None

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.results import or_failure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.applying.failed_objects import rolls_back_only_after_timeout
 from hooks.component.engine.decide.rollback.history import (
@@ -17,6 +17,7 @@ from hooks.component.engine.decide.rollback.history import (
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import AT_ONCE, NextPass, Outcome, Progress, StatusChanges
 from hooks.component.engine.report.status import stored_message
+from hooks.component.model.faults import FaultError
 from hooks.component.model.messages import describe_rolling_back, sentences
 from hooks.component.model.status import Item, Operation, OperationType, Phase, Reason, State
 
@@ -83,9 +84,10 @@ async def _roll_back(
     history = component.status.history
     if not history:
         return outcome.with_sentences(after=_NO_HISTORY)
-    stored = await or_failure(ports.history.read_packed(component, history[-1], deadline))
-    if not isinstance(stored, bytes):
-        return outcome.with_sentences(after=f"No rollback is possible: {stored.text}")
+    try:
+        await ports.history.read_packed(component, history[-1], deadline)
+    except (FaultError, RequestFailed) as error:
+        return outcome.with_sentences(after=f"No rollback is possible: {error}")
     # The advice for the upgrade is omitted, because the rollback ends the situation that it is for.
     target = history[-1]
     progress = describe_rolling_back(target.revision, is_requested=False)

@@ -4,6 +4,8 @@ The old revision is not rendered again, because its source, its values and the r
 The current source is rendered only to see whether a change ends the rollback.
 """
 
+from contextlib import suppress
+
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure, checked, or_failure
@@ -38,12 +40,13 @@ from hooks.component.engine.decide.rollback.history import (
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import AT_ONCE, Outcome, StatusChanges, failed, fault_result, retry_soon
 from hooks.component.model import remedies
-from hooks.component.model.faults import Fault, refused
+from hooks.component.model.faults import Fault, FaultError, or_fault, refused
 from hooks.component.model.messages import describe_rolling_back, explain, sentences
 from hooks.component.model.status import Operation, OperationStage, Reason, State
 from hooks.component.stored.manifests import StoredManifests
 
 FetchResult = Inputs | Fault | KubeFailure
+"""A rollback continues if the source fails, and only reports that failure."""
 
 
 def wants_rollback(component: Component) -> bool:
@@ -75,7 +78,10 @@ async def continue_rollback(
         if is_changed and not await _is_only_rotated(component, operation, inputs, release, target, ports, deadline):
             return None
         operation = with_rejected(_with_inputs(operation, rendered, component), digests)
-    outcome = await _apply_revision(component, operation, rendered, release, target, ports, deadline)
+    try:
+        outcome = await _apply_revision(component, operation, rendered, release, target, ports, deadline)
+    except FaultError as error:
+        outcome = fault_result(error.fault)
     outcome = with_rollback_status(outcome, outcome.changes.operation or operation, component)
     is_finished = outcome.reason is Reason.ROLLED_BACK
     if isinstance(source, Fault | KubeFailure):
@@ -107,8 +113,9 @@ async def _is_only_rotated(
     if earlier is None:
         return False
     compared_as = comparison_operation(operation) if _compares_manifests(operation) else None
-    result = await render_desired(component, earlier, release, target, ports, deadline, compared_as)
-    if not isinstance(result, Desired):
+    try:
+        result = await render_desired(component, earlier, release, target, ports, deadline, compared_as)
+    except FaultError:
         return False
     return not is_superseded(operation, component, result.rendered.inputs, _digest_render(result))
 
@@ -138,7 +145,9 @@ async def _render_source(
     if not (has_changed or (compares and operation.stage is OperationStage.DONE)):
         return None
     compared_as = comparison_operation(operation) if compares else None
-    result = await or_failure(render_desired(component, inputs, release, target, ports, deadline, compared_as))
+    result = await or_failure(
+        or_fault(render_desired(component, inputs, release, target, ports, deadline, compared_as))
+    )
     return result if has_changed or isinstance(result, Desired) else None
 
 
@@ -171,9 +180,10 @@ async def _start_rollback(
     cancel = component.advisor.for_component(remedies.CANCEL_ROLLBACK)
     if isinstance(entry, str):
         return failed(explain(entry, cancel))
-    stored = await ports.history.read(component, entry, deadline)
-    if isinstance(stored, Fault):
-        return failed(explain(stored.text, cancel))
+    try:
+        stored = await ports.history.read(component, entry, deadline)
+    except FaultError as error:
+        return failed(explain(error.fault.text, cancel))
     operation = rollback_operation(entry, last, component)
     rejected: ManifestDigests | None
     if rendered:
@@ -201,9 +211,8 @@ async def _digest_last_operation(
     if last.rollback:
         return ManifestDigests(last.rollback.rejected, last.rollback.rejectedHooks) if last.rollback.rejected else None
     if entry := find_revision(component.status.history, last.revision):
-        recorded = await ports.history.read(component, entry, deadline)
-        if isinstance(recorded, StoredManifests):
-            return _digest_stored(recorded)
+        with suppress(FaultError):
+            return _digest_stored(await ports.history.read(component, entry, deadline))
     target_digest = component.status.release.target if component.status.release else None
     applied = await ports.releases.read_manifests(component, release, target_digest, deadline)
     return _digest_stored(applied)._replace(hooks=None) if applied else None
@@ -221,18 +230,15 @@ async def _apply_revision(
     rollback = operation.rollback
     assert rollback is not None, "without a request, `wants_rollback` has checked that"
     entry = find_revision(component.status.history, rollback.to)
-    stored: StoredManifests | Fault = refused(
-        f"revision {rollback.to} is no longer in status.history, as after a restore without its Secret. The source is "
-        "not applied, because it was rolled back: revert or correct it"
-    )
-    if entry:
-        stored = await ports.history.read(component, entry, deadline)
-    if not isinstance(stored, StoredManifests):
-        return fault_result(stored)
+    if entry is None:
+        text = (
+            f"revision {rollback.to} is no longer in status.history, as after a restore without its Secret. The source "
+            "is not applied, because it was rolled back: revert or correct it"
+        )
+        raise FaultError(refused(text))
+    stored = await ports.history.read(component, entry, deadline)
     updated = await keep_passwords(component, stored, release, ports, deadline)
     desired = await validate_stored(component, operation, updated, release.private, target, deadline)
-    if not isinstance(desired, Desired):
-        return fault_result(desired)
     in_source = rendered.objects if rendered else None
     operation = with_removed(operation, desired.objects.values(), in_source, component.status.inventory)
     outcome = await roll_out(component, desired._replace(operation=operation), release, target, ports, deadline)

@@ -20,11 +20,11 @@ from itertools import count, islice
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import checked, failure_of, none_if_refused, or_failure
+from hooks.common.kube_types.results import RequestFailed, checked, failure_of, none_if_refused, or_failure
 from hooks.component.controllers.stores.random_key import KEY_BYTES, RandomKey
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.read.component import Component
-from hooks.component.model.faults import Fault, refused
+from hooks.component.model.faults import FaultError, refused, require
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.status import Revision
 from hooks.component.sources.secrets import SECRET
@@ -55,32 +55,33 @@ class HistoryStore:
         self._client = client
         self._key = key
 
-    async def read(self, component: Component, entry: Revision, deadline: Deadline) -> StoredManifests | Fault:
+    async def read(self, component: Component, entry: Revision, deadline: Deadline) -> StoredManifests:
         packed = await self.read_packed(component, entry, deadline)
-        return unpack_manifests(packed, component.redactor) if isinstance(packed, bytes) else packed
+        return unpack_manifests(packed, component.redactor)
 
     async def read_with_values(
         self, component: Component, entry: Revision, deadline: Deadline
     ) -> tuple[StoredManifests, dict[str, str] | None] | None:
         """Returns the manifests and the digests of the values, as far as they can be read."""
         found = await self._client.get(SECRET, component.namespace, entry.secret, deadline) if entry.secret else None
-        packed = await or_failure(self._open(component, found, entry, deadline)) if isinstance(found, dict) else None
-        if not isinstance(found, dict) or not isinstance(packed, bytes):
+        if not isinstance(found, dict):
+            return None
+        try:
+            packed = await self._open(component, found, entry, deadline)
+        except (FaultError, RequestFailed):
             return None
         return await asyncio.to_thread(unpack_manifests, packed, component.redactor), read_value_digests(found)
 
-    async def read_packed(self, component: Component, entry: Revision, deadline: Deadline) -> bytes | Fault:
+    async def read_packed(self, component: Component, entry: Revision, deadline: Deadline) -> bytes:
         """Returns the compressed manifests, if the Secret still matches the digest in the status."""
         if not entry.secret:
-            return refused(f"revision {entry.revision} was not stored: {entry.message}")
+            raise FaultError(refused(f"revision {entry.revision} was not stored: {entry.message}"))
         found = checked(await self._client.get(SECRET, component.namespace, entry.secret, deadline))
         return await self._open(component, found, entry, deadline)
 
-    async def _open(
-        self, component: Component, secret: Raw | None, entry: Revision, deadline: Deadline
-    ) -> bytes | Fault:
+    async def _open(self, component: Component, secret: Raw | None, entry: Revision, deadline: Deadline) -> bytes:
         key = await self._key.read(deadline) if is_sealed(secret) else None
-        return open_revision(secret, entry, revision_owner(component.namespace, component.name), key)
+        return require(open_revision(secret, entry, revision_owner(component.namespace, component.name), key))
 
     async def write(
         self,
@@ -89,14 +90,15 @@ class HistoryStore:
         values: dict[str, str],
         entry: Revision,
         deadline: Deadline,
-    ) -> tuple[str, str] | Fault:
+    ) -> tuple[str, str]:
         """Stores the manifests of a new entry. Returns the name of the Secret and the digest of its content."""
         packed = await asyncio.to_thread(pack_manifests, manifests, component.redactor)
         if len(packed) > MAX_PACKED_BYTES:
-            return refused(
+            text = (
                 f"its manifests take {len(packed) >> 10} KiB when compressed, but the limit is "
                 f"{MAX_PACKED_BYTES >> 10} KiB: divide them among several Components"
             )
+            raise FaultError(refused(text))
         if manifests.has_foreign_secrets:
             packed = seal(
                 await self._key.require(deadline), revision_owner(component.namespace, component.name), packed

@@ -37,7 +37,7 @@ from hooks.component.engine.read.component import Component, waits_for_readiness
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import remedies
 from hooks.component.model.descriptions import may_hold_data
-from hooks.component.model.faults import Fault
+from hooks.component.model.faults import FaultError
 from hooks.component.model.health_checks import rules_of
 from hooks.component.model.kinds import CRD, NAMESPACE
 from hooks.component.model.messages import about, join_messages, sentences, without_advice
@@ -52,7 +52,7 @@ MAX_REPEATED_WRITES = 5
 """How often one pass may make the same write to an object."""
 REVERTED_MESSAGE = "is modified again after each write: exclude it from the webhook or controller that modifies it"
 
-ReadinessEvaluator = Callable[[Mapping[Key, Raw]], Awaitable[ReadinessCheck | Fault]]
+ReadinessEvaluator = Callable[[Mapping[Key, Raw]], Awaitable[ReadinessCheck]]
 """Returns the readiness check for these live objects."""
 ReadOffers = Callable[[Mapping[Key, Dependent], Mapping[Key, Raw], OwnerId], Awaitable[Offers]]
 """Returns what other Components offer of these dependents, given the live objects."""
@@ -168,9 +168,10 @@ class Rollout(NamedTuple):
         checker = WaveChecker(writer)
         write_counts: Counter[tuple[Key, WriteAction]] = Counter()
         while True:
-            planned = await self._next_plan(partial(planner, inventory), snapshot, build_check, pvc_finder, related)
-            if isinstance(planned, Fault):
-                return Plan(tuple(inventory), faults=(planned.message,))
+            try:
+                planned = await self._next_plan(partial(planner, inventory), snapshot, build_check, pvc_finder, related)
+            except FaultError as error:  # the records of the writes so far must still be stored
+                return Plan(tuple(inventory), faults=(error.fault.message,))
             planned = _with_description_faults(planned, snapshot)._replace(remarks=(*adapted.remarks, *planned.remarks))
             if planned.faults:
                 return _with_workloads(await _note_deleted_owner(planned, snapshot, self), snapshot)
@@ -256,11 +257,9 @@ class Rollout(NamedTuple):
         build_check: ReadinessEvaluator | None,
         pvc_finder: PvcFinder,
         related_reader: RelatedReader,
-    ) -> Plan | Fault:
+    ) -> Plan:
         """Returns the next plan. It is made again if its steps need the PVCs of an object, or other related objects."""
         readiness = await build_check(snapshot.live) if build_check else self.readiness
-        if isinstance(readiness, Fault):
-            return readiness
         offers = await self.read_offers(snapshot.dependents, snapshot.live, snapshot.owner)
         snapshot = snapshot._replace(readiness=readiness, owned_pvcs=pvc_finder.found, offers=offers)
         planned: Plan | None = None

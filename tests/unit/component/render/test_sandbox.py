@@ -16,6 +16,7 @@ from hooks.common.clock import SystemClock
 from hooks.common.deadline import Deadline
 from hooks.component.controllers.health_checks import TOO_COSTLY, HealthChecker
 from hooks.component.engine.read.component import read_component
+from hooks.component.model.faults import or_fault
 from hooks.component.model.status import Key
 from hooks.component.monitoring.collectors import sandbox_warning
 from hooks.component.render.pool import WorkerPool
@@ -193,7 +194,8 @@ async def test_a_health_check_expression_runs_inside_the_sandbox_and_a_costly_on
         spec = {"sourceRef": {}, "healthCheckExprs": rules}
         component = read_component({"metadata": {"namespace": "a", "uid": "b"}, "spec": spec})
         live = {"apiVersion": "v1", "kind": "Thing", "metadata": {"name": "c"}, "all": list(range(1000))}
-        found = await HealthChecker(pool, SystemClock()).build_check(component, Deadline(inf), {Key.of(live): live})
+        checker = HealthChecker(pool, SystemClock())
+        found = await or_fault(checker.build_check(component, Deadline(inf), {Key.of(live): live}))
         # The result is a function that checks an object's readiness, or else an error with a `text`.
         return found(live, None).ready if callable(found) else found.text
 

@@ -4,7 +4,7 @@ import pytest
 
 from hooks.common.kube_types.results import RequestFailed
 from hooks.component.controllers.stores.revisions import SECRET_TYPE, HistoryStore
-from hooks.component.model.faults import Fault
+from hooks.component.model.faults import FaultError
 from hooks.component.model.status import Revision
 from hooks.component.stored.manifests import StoredManifests
 from tests.unit.component.engine.deletions import component
@@ -27,7 +27,8 @@ async def test_a_revision_whose_secret_was_changed_or_deleted_is_refused():
     entry = await write_revision(changed, login())
     await write_revision(changed, login("changed"))
     for stores in (changed, PreparedStores()):
-        assert isinstance(await stores.history.read(component(), entry, DEADLINE), Fault)
+        with pytest.raises(FaultError):
+            await stores.history.read(component(), entry, DEADLINE)
         assert await stores.history.read_with_values(component(), entry, DEADLINE) is None
 
 
