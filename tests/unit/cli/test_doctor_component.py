@@ -108,7 +108,7 @@ async def test_doctor_understands_the_objects_that_the_chart_renders():
         f"{namespace_path}/services/https:{ACCOUNT}:{port}/proxy/readyz": installed.readiness(),
     }
     problems = (await installation.problems()).splitlines()
-    expected = ("is missing, but Deployment", "Teams are not separated")  # the user's Secrets and choices
+    expected = ("is missing, but Deployment",)  # the user's Secrets
     assert [line for line in problems if not any(text in line for text in expected)] == []
     settings, notes = await read_installed_settings(installation.cluster)
     assert (settings["COMPONENT_DEFAULT_SERVICE_ACCOUNT"], notes) == ("deployer", [])
