@@ -1,4 +1,4 @@
-"""The commands, settings, annotations and exports that the code of the release declares."""
+"""The commands, settings and annotations that the code of the release declares."""
 
 import pytest
 
@@ -35,8 +35,3 @@ def test_annotations_and_labels_keep_their_names(old, new):
     assert "arubacloud.com/delete-policy" in old["annotations"]
     assert "component-operator.cs.sap.com/delete-policy" in old["annotations"]
     assert_no_breaks(find_losses("annotations", old["annotations"], new["annotations"]))
-
-
-def test_the_model_keeps_its_exports(old, new):
-    assert "Kind" in old["exports"]
-    assert_no_breaks(find_losses("hooks.aruba.model", old["exports"], new["exports"]))

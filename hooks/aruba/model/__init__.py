@@ -1,8 +1,6 @@
 """The public API for declaring a kind, and the internal types that the packages of the Aruba operator share. No I/O.
 
-The names in `__all__` stay compatible between releases; `hooks.aruba.kinds` uses them. Start with `kind.Kind`, then
-`marks` for the fields of a spec. The other contents of the modules are internal, but their released import paths keep
-working: a renamed one has an alias at the end of its module. `released_options` does the same for options.
+`hooks.aruba.kinds` uses the names in `__all__`. Start with `kind.Kind`, then `marks` for the fields of a spec.
 """
 
 from hooks.aruba.model.by_name import ByName
@@ -41,7 +39,6 @@ from hooks.aruba.model.marks import (
     Confidential,
     DefaultFrom,
     Exclusive,
-    Follows,
     Grows,
     Ignored,
     Inherited,
@@ -54,7 +51,6 @@ from hooks.aruba.model.marks import (
     Remote,
     Seed,
     SeedMinimum,
-    Seen,
     Source,
     Supplies,
     To,
@@ -106,7 +102,6 @@ __all__ = [
     "DefaultFrom",
     "Download",
     "Exclusive",
-    "Follows",
     "From",
     "Grows",
     "Holder",
@@ -149,7 +144,6 @@ __all__ = [
     "SecretKey",
     "Seed",
     "SeedMinimum",
-    "Seen",
     "Sibling",
     "Source",
     "States",

@@ -328,6 +328,3 @@ def go_finalizer(singular: str) -> str:
 
 def resource_name(meta: ObjectMeta) -> str:
     return meta.annotations.get(RESOURCE_NAME) or meta.name
-
-
-WRITTEN, KNOWN, Place = OPERATOR_ANNOTATIONS, ALL_ANNOTATIONS, ResourceLocation  # released names

@@ -18,6 +18,3 @@ class Requester(NamedTuple):
     namespace: str
     path: str
     activity: Activity
-
-
-Asker, Standing = Requester, Activity  # released names

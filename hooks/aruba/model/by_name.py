@@ -50,7 +50,3 @@ class ByName(NamedTuple):
 def strip_id_suffix(text: str) -> str:
     """Returns an ID or a path as the API knows it, without the suffixes that `ByName` adds to names."""
     return _SUFFIX.sub("", text)
-
-
-unstamped = strip_id_suffix  # released name
-dig = raw_at  # released name

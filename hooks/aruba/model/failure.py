@@ -79,6 +79,3 @@ def incomplete_list(path: str) -> Failure:
     text = f"the list at {path} is incomplete: the number of its `values` differs from its `total`, or is changing"
     advice = "Wait for the next attempt. If the list stays incomplete, the command `probe` shows its response"
     return Failure(Cause.TECHNICAL, text, sent=False, advice=advice)
-
-
-CONCERNS_ALL = AFFECT_ALL_REQUESTS  # released name

@@ -36,7 +36,6 @@ from hooks.aruba.model.marks import (
     Version,
     Within,
 )
-from hooks.common.kube_types import objects
 from hooks.common.kube_types.objects import Raw
 
 
@@ -213,6 +212,3 @@ def set_at(body: Raw, path: str, value: Any) -> None:
         body[step] = dict(inner) if isinstance(inner, Mapping) else {}
         body = body[step]
     body[last] = value
-
-
-Seen, Follows, raw_at = ReadBy, DefaultFrom, objects.raw_at  # released names

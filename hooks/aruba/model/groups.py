@@ -19,6 +19,3 @@ def parse_groups(text: str) -> tuple[str, ...]:
 
 def missing_group_hint(group: str) -> str:
     return f"it needs the group {group} in the setting kind-groups (chart value enableGroups.{group}=true)"
-
-
-needs = missing_group_hint  # released name

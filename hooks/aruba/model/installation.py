@@ -39,6 +39,3 @@ class Installation(NamedTuple):
         if self.name and name != "-":
             return self.name == name
         return not (self.cluster and cluster) or self.cluster == cluster
-
-
-LONGEST = MAX_RECORD_LENGTH  # released name

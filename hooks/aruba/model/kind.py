@@ -14,7 +14,6 @@ from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.marks import UsedBy
 from hooks.aruba.model.output import Output
 from hooks.aruba.model.paths import is_id, segment
-from hooks.aruba.model.released_options import released_options
 from hooks.aruba.model.resize import Resize
 from hooks.aruba.model.schema import BaseSpec, CommonStatus
 from hooks.aruba.model.states import States
@@ -87,7 +86,6 @@ class Collection(NamedTuple):
         return self.path.format_map({name: segment(ids[name]) for name in self.placeholders})
 
 
-@released_options(doubtful="may_be_ignored")
 class Put(NamedTuple):
     """Changes `fields` with a PUT whose body has the members `metadata` and the properties `body`.
 
@@ -210,7 +208,6 @@ class Impossible(NamedTuple):
     text: str
 
 
-@released_options(early="temporary_for")
 class Refusal(NamedTuple):
     """Advice for a create that the cloud calls invalid with a text that `pattern` finds.
 
@@ -324,7 +321,6 @@ class Translation(NamedTuple):
     plain: Callable[[dict[str, Any]], dict[str, Any]]
 
 
-@released_options(precious="irreplaceable", patience="max_job_duration", goes_last="deleted_last")
 @dataclass(frozen=True)
 class Kind:
     """One kind. Its owner, the order of deletions, the CRD, RBAC rules and reference pages are derived from this."""

@@ -127,6 +127,3 @@ def in_use(live: Live) -> bool | None:
 def holders(live: Live) -> list[str]:
     """Returns the resources that this one is bound to, as `<collection>/<id>`."""
     return ["/".join(uri.rstrip("/").rsplit("/", 2)[-2:]) for uri in linked(live)]
-
-
-dig = raw_at  # released name

@@ -74,6 +74,3 @@ def source_of(kind: Kind, field: FieldSpec, spec: Mapping[str, Any]) -> str:
     while field.inherited is not None and spec.get(field.name) is None:
         field = kind.by_name[field.inherited.source]
     return field.name
-
-
-LONGEST_LIST, Named = MAX_LIST_LENGTH, ReferencedName  # released names

@@ -256,6 +256,3 @@ CONNECTION = "arubacloud.com/connection"
 """The type of the Secrets that the operator writes."""
 SECRETS_ROLE = "aruba-cloud-operator-secrets"
 """The ClusterRole that a Namespace binds to let the operator read passwords and write connection Secrets."""
-
-
-Seen, Follows = ReadBy, DefaultFrom  # released names

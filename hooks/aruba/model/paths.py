@@ -23,6 +23,3 @@ def segment(text: str) -> str:
     if not _SEGMENT.fullmatch(text):
         raise InvalidPath(f"{text!r} is not valid in the path of a request")
     return text
-
-
-LONGEST_ID = MAX_ID_LENGTH  # released name

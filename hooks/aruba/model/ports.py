@@ -95,6 +95,3 @@ class Ports(NamedTuple):
     outputs: Outputs | None = None
     """A plan has none, so it neither downloads nor writes a Secret."""
     log_kept: Callable[[KeptResource], None] = lambda resource: None
-
-
-Asker, Clock = Requester, PassClock  # released names

@@ -66,6 +66,3 @@ def _refused_fields(refusal: str) -> list[str]:
 def _list_examples(near: list[str], values: list[str]) -> str:
     shown = list(dict.fromkeys([*near, *values]))
     return ", ".join(shown[:3]) + " and others" * (len(shown) > 3)
-
-
-advice, repeats = correction_advice, repeats_refused_value  # released names

@@ -86,6 +86,3 @@ def mark_all_replaced(meta: ObjectMeta, records: Collection[Replaced]) -> dict[s
     gone = [record for record in records if not record.collection][-MAX_DELETED_IDS:]
     entries = " ".join(map(str, (*gone, *(record for record in records if record.collection))))
     return {REPLACED: f"{entries} {meta.uid}"}
-
-
-REMEMBERED, MOST = MAX_DELETED_IDS, MAX_RECORDS  # released names

@@ -63,11 +63,3 @@ def mark_attachments(meta: ObjectMeta, fields: Mapping[str, AttachmentRecord]) -
     plain = {name: record._asdict() if record.unsure else record.after for name, record in fields.items()}
     text = json.dumps(plain, default=sorted, sort_keys=True, separators=(",", ":"))
     return {ATTACHMENTS: f"{text} {meta.uid}"} if fields else {}
-
-
-Sent, read_sent, mark_sent = AttachmentRecord, read_attachments, mark_attachments  # released names
-LONGEST_LIST = MAX_LIST_LENGTH
-stamp_of = state_changed_at
-
-
-dig = raw_at  # released name

@@ -9,6 +9,3 @@ TENANT = r"^([A-Za-z0-9_][A-Za-z0-9._-]{0,126})?$"
 def is_valid_tenant(tenant: str) -> bool:
     """Whether the name is safe as a segment of a path. Checked again because the schema can be bypassed."""
     return re.fullmatch(TENANT.strip("^$"), tenant) is not None and ".." not in tenant
-
-
-fits = is_valid_tenant  # released name

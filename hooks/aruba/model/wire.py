@@ -42,7 +42,6 @@ class ProjectVisibility(Enum):
     """The resource was the only project, and it has shown no contents recently."""
     NOTHING_VISIBLE = auto()
     """No project is visible, as behind a misconfigured gateway."""
-    PROJECT_ANSWERS = PROJECT_EXISTS  # released name
 
 
 class Listing(NamedTuple):

@@ -14,7 +14,7 @@ from hooks.component.model.flux import KUSTOMIZATION
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Key
 
-_ALERT_GUIDE = "docs/operate/monitor.md#send-notifications"
+_ALERT_GUIDE = "docs/operate/monitor.md#send-notifications-to-slack-teams-or-a-pager"
 
 
 def note_selectors(key: Key, setup: FluxSetup, staying: Collection[Key]) -> Iterator[ImportNote]:

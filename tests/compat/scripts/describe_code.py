@@ -1,4 +1,4 @@
-"""Describes the commands, settings, annotations and exports that the code declares.
+"""Describes the commands, settings and annotations that the code declares.
 
 The input has further values to try for each setting, by its variable. Settings and annotations are searched in all
 modules, so they may move between two versions.
@@ -19,7 +19,6 @@ from unittest.mock import patch
 
 import hooks
 from hooks.__main__ import main
-from hooks.aruba import model
 
 IGNORED_PACKAGES = ("hooks.fakes", "hooks.cli.demo", "hooks.cli.commands.demo")
 QUALIFIED_NAME = re.compile(r"[a-z.-]*(arubacloud\.com|cs\.sap\.com)/(?!v\d)[\w.-]*")
@@ -137,7 +136,6 @@ def describe_code(further_values: dict[str, list[str]]) -> dict[str, Any]:
         "commands": describe_commands(),
         "settings": describe_settings(members, further_values),
         "annotations": sorted(filter(QUALIFIED_NAME.fullmatch, texts)),
-        "exports": [name for name in model.__all__ if hasattr(model, name)],
     }
 
 

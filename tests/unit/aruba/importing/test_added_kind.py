@@ -9,7 +9,7 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Collection, Kind, Names, Translation
 from hooks.aruba.model.live import Live
-from hooks.aruba.model.marks import At, Seen, To  # `To` names the kind that a reference points to
+from hooks.aruba.model.marks import At, ReadBy, To  # `To` names the kind that a reference points to
 from hooks.aruba.model.schema import CommonStatus, Ref, RegionalSpec, Schema
 from tests.unit.aruba.importing.shop import TARGET, found_resource, imported_spec, shop, skip_reasons
 
@@ -17,7 +17,7 @@ API_SIZES = {"Small": "S1", "Large": "L9", "Default": "D0"}
 TOYS = "/projects/p1/providers/Aruba.Toys/vpcs/v1/toys"
 
 
-def read_key_ids(live):  # for `Seen`, which reads a field from a response
+def read_key_ids(live):  # for `ReadBy`, which reads a field from a response
     shown = live.get("keys")
     return None if shown is None else frozenset(shown)
 
@@ -44,7 +44,7 @@ class ToySpec(RegionalSpec):
     """The wheels of a toy."""
     vpcReference: Annotated[Ref, To("VPC")]  # noqa: N815 - field names are Kubernetes'
     """VPC of the toy."""
-    keyReferences: Annotated[tuple[Ref, ...] | None, To("KeyPair"), At("keys"), Seen(read_key_ids)] = None  # noqa: N815 - field names are Kubernetes'
+    keyReferences: Annotated[tuple[Ref, ...] | None, To("KeyPair"), At("keys"), ReadBy(read_key_ids)] = None  # noqa: N815 - field names are Kubernetes'
     """Keys of the toy."""
 
 

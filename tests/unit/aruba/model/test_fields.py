@@ -8,7 +8,7 @@ import pytest
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.kind import Action, Collection, Kind, Names, Put
-from hooks.aruba.model.marks import At, AtMeta, Ignored, Seen, To
+from hooks.aruba.model.marks import At, AtMeta, Ignored, ReadBy, To
 from hooks.aruba.model.schema import CommonSpec, CommonStatus, Ref, Schema
 from tests.aruba.kinds.data import kind_data, update_advice
 
@@ -81,7 +81,7 @@ class ValidSpec(CommonSpec):
 
     size: Annotated[int, At("size")] = 1  # in the API's properties
     word: Annotated[str, AtMeta("word")] = ""  # in its metadata
-    shown: Annotated[str, Seen(lambda live: live.get("other"))] = ""  # read by a function
+    shown: Annotated[str, ReadBy(lambda live: live.get("other"))] = ""  # read by a function
     secret: Annotated[str, At("secret"), Ignored("the cloud never shows it")] = ""
     userReference: Annotated[Ref | None, To("User")] = None  # noqa: N815 - as Kubernetes spells it
 
