@@ -82,6 +82,6 @@ SCENARIOS = {
     "cost_at_rest": Scenario(cost_at_rest, (11,), needs=(*REAL, *FLUX)),
     "replicas": Scenario(comparisons.replicas, (50,), needs=REAL),
     "cloud_policies": Scenario(cloud_policies, (20,), needs=REAL),
-    "component_policies": Scenario(component_policies, (200,), needs=REAL),
+    "component_policies": Scenario(component_policies, (50,), needs=REAL),
     "go_operator": Scenario(go_operator.compare, (20,), needs=(*REAL, "GO_OPERATOR", "GO_OPERATOR_CRDS")),
 }
