@@ -41,7 +41,7 @@ def test_generate_creates_all_files(generated_root, capsys):
     samples = sum(len(stack_samples(discover(), kind)) for kind in discover())  # objects of the sample stack
     # For each operator, in the order of its FOLDERS: CRDs, controllers, pages, samples and two folders of the chart.
     # The Component operator also has a folder with the NetworkPolicy for Flux.
-    files_per_folder = [(core_kinds + 2, 5, all_kinds + 3, samples, 6, 14), (5, 5, 4, 4, 4, 14, 1)]
+    files_per_folder = [(core_kinds + 2, 6, all_kinds + 3, samples, 7, 14), (5, 6, 4, 4, 5, 14, 1)]
     for operator, expected in zip(generate.MANIFEST_PACKAGES, files_per_folder, strict=True):
         folders = [(generated_root / folder).iterdir() for folder in operator.FOLDERS]
         assert tuple(sum(path.is_file() for path in folder) for folder in folders) == expected

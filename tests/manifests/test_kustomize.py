@@ -27,6 +27,8 @@ def test_the_folder_of_the_component_operator_has_its_crds_controllers_and_rbac(
         "ServiceAccount": 1,
         "ClusterRole": 2,
         "ClusterRoleBinding": 1,
+        "ValidatingAdmissionPolicy": 1,
+        "ValidatingAdmissionPolicyBinding": 1,
     }
 
 
@@ -35,6 +37,8 @@ def test_the_folder_metacontroller_has_the_crds_controllers_and_rbac_of_the_arub
         "CustomResourceDefinition": len(kinds.CORE_KINDS),  # the kinds that are in no optional group
         "CompositeController": len(kinds.CORE_KINDS),
         "ServiceAccount": 1,
-        "ClusterRole": 2,
+        "ClusterRole": 4,
         "ClusterRoleBinding": 1,
+        "ValidatingAdmissionPolicy": 2,
+        "ValidatingAdmissionPolicyBinding": 2,
     }

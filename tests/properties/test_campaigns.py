@@ -77,7 +77,8 @@ def test_every_planted_fault_targets_existing_code_and_every_deletion_guard_has_
     for fault in PLANTED.values():
         with plant(fault.target, fault.replace):
             pass  # `plant` raises if the target is missing
-    assert VARIANTS["data"].planted_faults().keys() >= {guard.__name__ for guard in GUARDS}
+    unplanted = {guard.__name__ for guard in GUARDS} - VARIANTS["data"].planted_faults().keys()
+    assert unplanted == {"check_tenant"}  # the schema refuses its case, which tests/aruba/tenancy stores directly
 
 
 @pytest.mark.core

@@ -14,6 +14,7 @@ import pytest
 from hooks.aruba.credentials.credential import Credential
 from hooks.aruba.credentials.tenant_cache import CacheAges, TenantCredentialCache
 from hooks.aruba.credentials.vault_reader import LookupOutcome, VaultLookup
+from hooks.aruba.model.annotations import RESOURCE_TENANT
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.tenant import is_valid_tenant
 from tests.support import kinds
@@ -84,6 +85,18 @@ async def test_an_invalid_tenant_that_bypassed_the_schema_is_not_used(kind: str,
         await system.until(system.all_gone)
         assert system.vault.all_calls == []
         assert await requests_since(system, n=0) == []
+
+
+@pytest.mark.quick
+async def test_a_deletion_names_the_invalid_tenant_of_a_resource_that_exists() -> None:
+    async with two_tenants() as system:
+        await system.apply(kinds.subject("Project"))
+        item = await until_subject_has_reason(system, "Project", "Available")
+        del item["metadata"]["annotations"][RESOURCE_TENANT]
+        store_without_validation(system, item, tenant="a..b")
+        await system.delete("Project", kinds.name("Project"))
+        blocked = await until_subject_has_reason(system, "Project", "DeletionBlocked")
+        assert "the tenant 'a..b' is invalid" in blocked["status"]["message"]
 
 
 @pytest.mark.field_case(3)

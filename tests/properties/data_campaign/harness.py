@@ -16,7 +16,7 @@ from hooks.fakes.aruba_cloud.quirks import Quirks
 from tests.properties.campaign.plan import Plan
 from tests.properties.data_campaign.cluster import DataCluster, running_cluster
 from tests.properties.data_campaign.observer import CloudObserver
-from tests.properties.data_campaign.repository import NAMED_IN_SPEC, Change, Entry, identity
+from tests.properties.data_campaign.repository import NAMED_IN_SPEC, TENANT, Change, Entry, identity
 from tests.properties.data_campaign.stacks import repository_of
 from tests.properties.driver.result import Result, ViolationError, until_no_problem
 from tests.support.checks import condition, is_active_and_ready
@@ -49,6 +49,8 @@ class DataHarness:
         self.cloud.world.set_quirks(Quirks(unsafe_defaults=True))  # a flag that a request omits counts as true
         self.observer = CloudObserver(self.cloud.world)
         self.git = repository_of(plan.objects, self.rng)
+        if self.sometimes(0.1):  # a stored annotation that has no meaning for this release
+            self.git.namespace_annotations["tenants"] = TENANT
         self.cluster_stack = AsyncExitStack()
         self.numbers = count(2)
         """For names that the seed has not used yet."""

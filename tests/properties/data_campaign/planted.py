@@ -11,8 +11,6 @@ OWNER_MUST_WAIT = "destroyed .* the deletion of .* has to wait"
 ENDANGERS_OTHER = "destroyed .* may be lost with it"
 NEEDED_COPY = "destroyed .* newer copies and keep is"
 _SEEDS_BY_GUARD = {
-    # Without this rule, the operator still has no credentials for the DELETE. Only the explanation is lost.
-    "check_tenant": (736, "not explained"),
     "check_own_protection": (341, "destroyed .* it is protected"),
     "check_deletion_delay": (592, STILL_WANTED),
     "check_data_of_kept_owner": (60, OWNER_IS_GUARDED),

@@ -67,6 +67,7 @@ async def move_namespace(harness: DataHarness, namespace_deletion_share: float =
     await harness.create_namespace()
     is_protected = any(git.policy(entry, "deletion-protection") for entry in git)
     sets_moved_to = is_protected or harness.sometimes(0.4) or harness.prunes_last
+    checks_after_commit = not sets_moved_to and harness.sometimes(0.5)
     for entry, old in zip(git.managed(), before, strict=False):  # the manifests of schedules come last
         _pin_cloud_name(entry)
         entry.former_name = None
@@ -80,6 +81,8 @@ async def move_namespace(harness: DataHarness, namespace_deletion_share: float =
             await harness.cluster.delete_namespace(old_namespace)
         else:
             await _commit(harness, changes)
+    if checks_after_commit:
+        await harness.wait_and_check()
     await _finish_hand_over(harness, since)
 
 

@@ -44,7 +44,7 @@ class User(Waiting):
                 if resource.namespaced:
                     manifest["metadata"].setdefault("namespace", "default")
                 live = await self._objects.apply(resource, manifest, self._deadline())
-                assert isinstance(live, dict), live
+                assert isinstance(live, dict), str(live)  # pytest would shorten any other message
         return live
 
     async def get(self, kind: str, name: str, namespace: str = "default") -> Object | None:

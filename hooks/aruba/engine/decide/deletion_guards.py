@@ -65,7 +65,7 @@ def _would_destroy(ctx: Context, facts: DeletionFacts) -> bool:
 
 
 def check_tenant(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
-    """Blocks the deletion if the Namespace may not use the credentials that the DELETE needs."""
+    """Blocks the deletion if the tenant's name is invalid, so that there are no credentials for the DELETE."""
     if ctx.goal is Goal.DELETE and facts.may_exist:
         yield from (Objection(violation.text, advice=violation.advice) for violation in ctx.tenant_violations)
 
