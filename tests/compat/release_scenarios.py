@@ -15,11 +15,10 @@ from enum import Enum, auto
 from pathlib import Path
 from typing import Any
 
-from hooks.component.model.names import CONFIRM, RECONCILE_AT
+from hooks.component.model.names import RECONCILE_AT
 from hooks.fakes.kubernetes.registry.store import StoreEvent
 from tests.compat.trees import Tree
 from tests.compat.upgrade import UpgradeCluster, upgrade_cluster
-from tests.support.component.app import advised_confirmation
 from tests.support.component.user import blueprint, component
 from tests.support.rendering import chart
 from tests.support.types import Object
@@ -105,24 +104,9 @@ class App:
 
         await self.until(is_done)
 
-    async def until_stored(self) -> None:
-        """The release of an operation that the older operator has begun is stored with the next reapply."""
-        await self.until_reconciled()
-        if not (await self.status()).get("release"):
-            await self.user.annotate("Component", self.name, {RECONCILE_AT: "store"})
-        await self.until(lambda status: status.get("release", {}).get("target"))
-
     async def passwords(self) -> dict[str, str]:
         secret = await self.user.live("Secret", f"{self.name}-db")
         return {key: b64decode(value).decode() for key, value in secret["data"].items()}
-
-    async def until_asked(self, subject: str) -> str:
-        """Returns the confirmation that the status advises."""
-        await self.until(lambda status: advised_confirmation(status).startswith(f"{subject}:"))
-        return advised_confirmation(await self.status())
-
-    async def confirm(self, confirmation: str) -> None:
-        await self.user.annotate("Component", self.name, {CONFIRM: confirmation})
 
     async def delete(self) -> None:
         await self.user.delete("Component", self.name)

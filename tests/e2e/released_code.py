@@ -8,13 +8,9 @@ from __future__ import annotations
 
 import json
 from collections import Counter
-from collections.abc import Iterable
 from pathlib import Path
 
-import pytest
-
 from tests.e2e.install_environment import InstallEnvironment
-from tests.support.releases import LATEST_RELEASE
 from tests.support.types import Object
 
 RELEASE_BANNER = "This process runs the code of a release."
@@ -23,15 +19,6 @@ import sys
 if "serve" in sys.argv:
     print({RELEASE_BANNER!r}, file=sys.stderr, flush=True)
 """
-
-
-def upgrade_cases(commits: Iterable[str]) -> list:
-    """Returns one test case for each release. The case of the latest release runs in every run of the CI.
-
-    The older releases are sampled, so that a new release does not make the CI slower.
-    """
-    older = [pytest.param(commit, marks=pytest.mark.sample(3)) for commit in commits if commit != LATEST_RELEASE]
-    return [*older, pytest.param(LATEST_RELEASE, marks=pytest.mark.core)]
 
 
 def prepare_released_code(folder: Path) -> Object:

@@ -13,16 +13,10 @@ from tests.e2e.component_installation import WITH_HELM, _adapt_to_cluster, prepa
 from tests.e2e.helm_installation import HELM_GUIDE, INSTALL_GUIDE, UNINSTALL_GUIDE, upgrade_with_helm
 from tests.e2e.install_environment import InstallEnvironment, install_environment, install_metacontroller
 from tests.e2e.pages import follow_page, skip_command
-from tests.e2e.released_code import (
-    count_passes,
-    prepare_released_code,
-    running_versions,
-    until_only_checkout_runs,
-    upgrade_cases,
-)
+from tests.e2e.released_code import count_passes, prepare_released_code, running_versions, until_only_checkout_runs
 from tests.support.component.app import advised_commands
 from tests.support.pages import REPO_ROOT
-from tests.support.releases import RELEASES_WITH_COMPONENTS, extract_release
+from tests.support.releases import LATEST_RELEASE, extract_release
 
 pytestmark = pytest.mark.real_time
 
@@ -139,10 +133,10 @@ spec: {sourceRef: {blueprint: {name: chart}}}
 """
 
 
-@pytest.mark.parametrize("commit", upgrade_cases(RELEASES_WITH_COMPONENTS))
-async def test_the_released_version_is_upgraded_in_place(tmp_path: Path, commit: str) -> None:
+@pytest.mark.core
+async def test_the_latest_release_is_upgraded_in_place(tmp_path: Path) -> None:
     """A release installs two Components. The current code continues both, and writes to no dependent."""
-    old = extract_release(commit, tmp_path / "old", "helm", "hooks")
+    old = extract_release(LATEST_RELEASE, tmp_path / "old", "helm", "hooks")
     versions = "kubectl -n shop get secrets,configmaps -o jsonpath='{..metadata.resourceVersion}'"
     operations = "kubectl -n shop get components -o jsonpath='{..status.operation.stage}'"
     async with install_environment(tmp_path) as env:

@@ -24,14 +24,8 @@ from tests.e2e.helm_installation import (
 from tests.e2e.install_environment import InstallEnvironment, install_environment
 from tests.e2e.loose_schemas import remove_checks
 from tests.e2e.pages import follow_page  # runs the commands in the given sections of a page of the manual
-from tests.e2e.released_code import (
-    count_passes,
-    prepare_released_code,
-    running_versions,
-    until_only_checkout_runs,
-    upgrade_cases,
-)
-from tests.support.releases import RELEASES, extract_release
+from tests.e2e.released_code import count_passes, prepare_released_code, running_versions, until_only_checkout_runs
+from tests.support.releases import LATEST_RELEASE, extract_release
 from tests.support.stacks import stack_of
 from tools.charts import CHART
 
@@ -94,10 +88,10 @@ async def test_an_upgrade_keeps_the_stored_objects(tmp_path: Path) -> None:
         assert await env.cloud_resources() == []
 
 
-@pytest.mark.parametrize("commit", upgrade_cases(RELEASES))
-async def test_a_released_version_is_upgraded_in_place(tmp_path: Path, commit: str) -> None:
+@pytest.mark.core
+async def test_the_latest_release_is_upgraded_in_place(tmp_path: Path) -> None:
     """The old release creates a set of objects. The upgrade writes nothing to the cloud; one command deletes them."""
-    old = extract_release(commit, tmp_path / "old", "helm", "hooks", "crds")
+    old = extract_release(LATEST_RELEASE, tmp_path / "old", "helm", "hooks", "crds")
     async with install_environment(tmp_path) as env:
         await install_with_helm(env, skip=INSTALLING_COMMANDS)  # only prepares Metacontroller, Secrets and values
         env.write("old.yaml", prepare_released_code(old))

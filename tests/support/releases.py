@@ -25,20 +25,15 @@ RELEASES = (
 )
 """The commits of all releases, oldest first. After a release, append its commit, and run `make freeze`."""
 LATEST_RELEASE = RELEASES[-1]
-RELEASES_WITH_COMPONENTS = RELEASES[1:]
 
-# For tests that need one specific release. `BEFORE_` names a release without a feature.
-BEFORE_BACKUPS = RELEASES[0]
+# For tests of the CRDs and chart values that a cluster has stored. `BEFORE_` names a release without a feature.
 BEFORE_COMPONENTS = RELEASES[0]
 BEFORE_ATOMIC_STATUS = RELEASES[1]
 BEFORE_HTTP_SOURCES_OPTION = RELEASES[1]
 BEFORE_KIND_GROUPS = RELEASES[1]
-WITH_HELM_HOOKS_AS_WAVES = RELEASES[1]
 BEFORE_GROUP_SWITCHES = RELEASES[2]
 BEFORE_INSTALL_COMMAND = RELEASES[2]
-BEFORE_RELEASE_SECRETS = RELEASES[4]
 BEFORE_SPEC_DEFAULT = RELEASES[5]
-BEFORE_SEPARATE_TENANTS = RELEASES[5]
 BEFORE_ACCESS_POLICIES = RELEASES[7]
 
 

@@ -9,12 +9,6 @@ DELETE_DUPLICATE = Remedy(
     "kubectl delete compositecontroller {name}",
     first="{source}",
 )
-SUSPEND = Remedy(
-    "suspend-for-downgrade",
-    "`doctor --back-to` finds a Component whose Helm hooks the older operator would run.",
-    "To suspend it before the downgrade",
-    "kubectl component suspend {name} -n {namespace}",
-)
 ADD_QUOTA = Remedy(
     "add-quota",
     "`doctor` finds a team's Namespace in which no quota limits the number of Components.",

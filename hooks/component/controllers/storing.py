@@ -135,7 +135,6 @@ class ReleaseWriter:
         lasting = _lasting_operation(operation)
         # Many revisions change nothing that is rendered, and are not worth a write.
         is_same = old is not None and (old.uid, old.operation) == (component.uid, lasting)
-        follows_positions = desired.rendered.generated.follows_positions
         # Learning this about an operation that is already stored is not worth a write either.
         is_unknown = operation.rollback or (old and is_same and old.looks_up_secrets is None)
         looks_up_secrets = None if is_unknown else looks_up_own_secret(desired.rendered, component)
@@ -149,7 +148,6 @@ class ReleaseWriter:
             service=component.status.releaseService,
             fingerprint=desired.seed_fingerprint or component.status.keyFingerprint,
             operation=lasting,
-            follows_positions=old.follows_positions if old and operation.rollback else follows_positions,
             withholds_notes=bool(desired.rendered.notes) and not may_store_notes(component, desired),
             looks_up_secrets=looks_up_secrets,
             history=old.history if old and is_same else history,

@@ -57,8 +57,6 @@ class ReleaseRecord(BaseModel):
     fingerprint: str | None = None
     """`status.keyFingerprint`."""
     operation: Operation
-    follows_positions: bool = True
-    """The same values would be generated without this Secret."""
     withholds_notes: bool = False
     """The chart has notes, but the Secret's readers must not see them."""
     looks_up_secrets: bool | None = None

@@ -14,12 +14,9 @@ import pytest
 from hooks.aruba.kinds import discover
 from hooks.aruba.names import operator_names
 from hooks.cli.commands import release
-from hooks.cli.commands.doctor import _read_older_crds
 from hooks.cli.commands.doctor.component_objects import check_components
-from hooks.cli.commands.doctor.downgrade import check_downgrade
 from hooks.cli.commands.probe.remedies import CLEAN_UP
 from hooks.cli.connection.cluster import ApiClient
-from hooks.cli.inspection import remedies as doctor
 from hooks.cli.installation.operators import ARUBA  # describes the Aruba operator's chart
 from hooks.cli.installation.releases.helm import metacontroller_crds
 from hooks.cli.objects.releasing.remedies import STOP_CONTROLLERS
@@ -27,17 +24,15 @@ from hooks.cli.remedies import EXPLAIN  # the advice to run `why`
 from hooks.cli.usage import usage_of
 from hooks.common.advice import Message, Tool
 from hooks.common.advice.remedies import SHOW_OPTIONS
-from hooks.component.manifests import crds
 from hooks.manifests import composite_controllers
 from tests.advice.follow.command_output import output_of
 from tests.advice.harness import Case, follow, parameters
 from tests.advice.scripted import ScriptedProblem, parse_advice
 from tests.advice.shell import run_line
 from tests.advice.sources import ManifestSource, apply_as_tool
-from tests.support.component.runs import hook_job, running_operator_and_job_recorder
+from tests.support.component.runs import running_operator_and_job_recorder
 from tests.support.component.user import config_map
 from tests.support.probing import ProbedCloud
-from tests.support.releases import WITH_HELM_HOOKS_AS_WAVES, extract_release
 from tests.unit.cli.released_objects import system_without_operator, vpc_with_operator_metadata
 
 CHART = {"Chart.yaml": "name: a\nversion: 1.0.0\n", "templates/a.yaml": config_map("a")}
@@ -89,24 +84,6 @@ async def unfinished_probe(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
 
 
 @asynccontextmanager
-async def upgraded_chart(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
-    with TemporaryDirectory() as folder:
-        # The CRDs of an earlier version of the operator, which would run the Helm hook again after a downgrade.
-        extract_release(WITH_HELM_HOOKS_AS_WAVES, Path(folder), "component-operator/crds")
-        older = _read_older_crds(folder)
-    async with running_operator_and_job_recorder() as (user, _):
-        await user.install_files(CHART | {"templates/migrate.yaml": hook_job("migrate", "pre-upgrade")})
-        await user.patch("Component", "app", {"spec": {"values": {"tag": "2"}}})
-        await user.until_ready(revision=2)
-
-        async def message() -> Message:
-            findings = check_downgrade(ApiClient(user.client, user.clock), crds(), older)  # `steps` is their advice
-            return Message.join([finding.message async for finding in findings if finding.steps])
-
-        yield ScriptedProblem(message, lambda line: run_line(line, user.client))
-
-
-@asynccontextmanager
 async def stuck_component(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     async with running_operator_and_job_recorder() as (user, _):
         await user.deploy_files({"a.yaml": config_map("a").replace("ConfigMap", "ConfigMop")})  # an unknown kind
@@ -144,7 +121,6 @@ CASES = [
     Case(SHOW_OPTIONS, "an object exists already", status_with_further_advice),
     Case(STOP_CONTROLLERS, "controllers still active", release_with_active_controllers, (Tool.HAND, Tool.FLUX)),
     Case(CLEAN_UP, "probe timed out", unfinished_probe),
-    Case(doctor.SUSPEND, "a downgrade would run a Helm hook", upgraded_chart),
     Case(EXPLAIN, "unknown kind", stuck_component),
 ]
 

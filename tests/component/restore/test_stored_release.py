@@ -16,7 +16,6 @@ from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import ROLLBACK
 from hooks.component.model.redaction import Redactor
 from hooks.component.names import KEY_SECRET
-from hooks.component.stored import read_record
 from hooks.component.stored.manifests import StoredManifests, pack_manifests
 from tests.support.component.app import AppUser, deployment, manifest
 from tests.support.component.backups import back_up, restore
@@ -192,12 +191,6 @@ async def test_planted_values_do_not_choose_a_password_in_another_namespace(user
     await user.deploy_files(chart(db=ELSEWHERE), suspend=False)
     await user.until_status("Ready")
     assert b64decode((await user.live("Secret", "db", "other"))["data"]["word"]) != b"x" * 20
-
-
-async def test_the_release_notes_when_an_older_operator_would_generate_other_values(user) -> None:
-    for revision, name, follows_positions in ((1, "a", True), (2, "b", False)):
-        await user.install_files(chart(**{name: PASSWORD}), as_revision=revision)
-        assert read_record(await user.live("Secret", RELEASE)).follows_positions is follows_positions
 
 
 def full_chart(version: int) -> dict[str, str]:

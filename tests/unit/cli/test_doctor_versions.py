@@ -12,15 +12,10 @@ import pytest
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.cli.commands.doctor import _read_older_crds, _run_checks
-from hooks.cli.commands.doctor.downgrade import check_downgrade
-from hooks.cli.commands.doctor.downgrade_releases import check_encrypted_revisions
+from hooks.cli.commands.doctor.downgrade import _schema, check_downgrade, check_encrypted_revisions
 from hooks.cli.connection.cluster import ApiClient
-from hooks.component.manifests import crds as component_crds
-from tests.component.charts.older_release import recorded_objects, restore_objects
-from tests.support.component.runs import hook_job, running_operator_and_job_recorder, start_new_revision
-from tests.support.component.user import config_map
 from tests.support.pages import REPO_ROOT
-from tests.support.releases import BEFORE_BACKUPS, WITH_HELM_HOOKS_AS_WAVES, extract_release
+from tests.support.releases import LATEST_RELEASE, extract_release
 from tests.support.time import LoopClock
 from tests.unit.cli.installed import ARUBA_API, CRDS, InstalledCluster, api_error, only_problem
 
@@ -67,9 +62,12 @@ async def downgrade_findings(installation: InstalledCluster, older) -> list[str]
         return [str(item) async for item in check_downgrade(ApiClient(client, LoopClock()), crds(discover()), older)]
 
 
-async def test_objects_that_the_older_version_cannot_read_are_named(tmp_path) -> None:
-    folder = extract_release(BEFORE_BACKUPS, tmp_path, "crds") / "crds"
-    older = _read_older_crds(str(folder))
+async def test_objects_that_the_older_version_cannot_read_are_named() -> None:
+    older = [crd for crd in deepcopy(crds(discover())) if crd["spec"]["names"]["kind"] != "Backup"]
+    specs = {crd["spec"]["names"]["kind"]: _schema(crd, "spec")["properties"] for crd in older}
+    specs["ElasticIP"]["projectReference"]["required"] = ["name", "namespace"]
+    specs["SecurityRule"]["port"] = {"type": "string"}
+    del specs["SecurityRule"]["target"]["properties"]["elasticIPReference"]
     installation = InstalledCluster()
     assert await downgrade_findings(installation, older) == ["ok    the older version can read all objects"]
     assert "has no CRD of this operator" in (await downgrade_findings(installation, []))[0]
@@ -90,9 +88,8 @@ async def test_objects_that_the_older_version_cannot_read_are_named(tmp_path) ->
 
 @pytest.fixture(scope="module")
 def older_release(tmp_path_factory):
-    """The files of an older release, which applied Helm hooks in waves, like ordinary objects."""
     folder = tmp_path_factory.mktemp("older")
-    return extract_release(WITH_HELM_HOOKS_AS_WAVES, folder, "crds", "component-operator/crds", "helm")
+    return extract_release(LATEST_RELEASE, folder, "crds", "component-operator/crds", "helm")
 
 
 @pytest.mark.sweep
@@ -131,49 +128,3 @@ def test_encrypted_revisions_are_named_if_the_older_version_cannot_read_them(fie
         "status": {"history": history, "operation": {"rollback": rollback}},
     }
     assert [finding.level for finding in check_encrypted_revisions(crd, [item])] == levels
-
-
-async def component_downgrade_findings(user, older) -> str:
-    return "\n".join(
-        [str(item) async for item in check_downgrade(ApiClient(user.client, user.clock), component_crds(), older)]
-    )
-
-
-async def test_components_whose_hooks_the_older_version_would_run_are_named(older_release) -> None:
-    older = _read_older_crds(str(older_release))
-    plain = {"Chart.yaml": "name: a\nversion: 1.0.0\n", "templates/a.yaml": config_map("a")}
-    async with running_operator_and_job_recorder() as (user, _):
-        await user.deploy_files(plain | {"templates/migrate.yaml": hook_job("migrate", "pre-upgrade")})
-        await user.until_ready()
-        assert (await component_downgrade_findings(user, older)).startswith("ok")
-        await start_new_revision(user)  # causes an upgrade without a change of the values
-        await user.until_ready(revision=2)
-        assert (await component_downgrade_findings(user, older)).startswith(
-            "warn  Component default/app: if its source"
-        )
-        await user.patch("Component", "app", {"spec": {"values": {"tag": "2"}}})
-        await user.until_ready(revision=3)
-        output = await component_downgrade_findings(user, older)
-        assert output.startswith(
-            "fail  Component default/app: the older version would run its upgrade hooks again: Job "
-        )
-        assert (await component_downgrade_findings(user, component_crds())).startswith("ok")
-        await user.remove()
-        await user.deploy_files(plain)
-        await user.until_ready()
-        await start_new_revision(user)
-        await user.until_ready(revision=2)
-        assert (await component_downgrade_findings(user, older)).startswith("ok"), "the Blueprint has no hooks"
-
-
-@pytest.mark.sweep
-async def test_hooks_that_the_older_version_has_run_are_reported_only_after_a_new_revision(older_release) -> None:
-    older = _read_older_crds(str(older_release))
-    async with running_operator_and_job_recorder() as (user, recorder):
-        restore_objects(recorder, recorded_objects("upgraded"))  # what the older release left after an upgrade
-        await user.clock.sleep(30)
-        assert "operation" in await user.status()  # this release has written the status
-        assert (await component_downgrade_findings(user, older)).startswith("ok")
-        await start_new_revision(user)
-        await user.clock.sleep(30)
-        assert "would run its upgrade hooks again" in await component_downgrade_findings(user, older)

@@ -14,9 +14,8 @@ from hooks.cli.connection.cluster import ApiClient
 from hooks.cli.installation.operators import ARUBA, COMPONENT
 from hooks.cli.installation.recorded_restrictions import RESTRICTIONS, recorded_restrictions
 from hooks.cli.installation.releases.helm import render_chart
-from hooks.component.model.names import API_VERSION, PRUNE
 from tests.manifests.chart.rendering import HOOK_TOKEN, IMAGE, MINIMAL_VALUES, merged, nested, vault
-from tests.support.releases import BEFORE_RELEASE_SECRETS, BEFORE_SEPARATE_TENANTS, extract_release
+from tests.support.releases import BEFORE_ACCESS_POLICIES, extract_release
 from tests.support.time import LoopClock
 from tests.unit.cli.chart_lookups import render_against
 from tests.unit.cli.install_fakes import OWNED_BY_HELM
@@ -27,11 +26,17 @@ STRICT_COMPONENTS = yaml.safe_load((COMPONENT.folder / "values-strict.yaml").rea
 NO_POLICIES = "warn the access policies"
 
 
-@pytest.fixture(scope="module")
-def checkouts(tmp_path_factory):
-    releases = (BEFORE_RELEASE_SECRETS, BEFORE_SEPARATE_TENANTS)
+@pytest.fixture
+def older(tmp_path):
+    """The schemas of a release's charts, which lack one value in each section of restrictions."""
     schemas = [f"helm/{chart.name}/values.schema.json" for chart in (ARUBA, COMPONENT)]
-    return {commit: extract_release(commit, tmp_path_factory.mktemp("older"), *schemas) for commit in releases}
+    extract_release(BEFORE_ACCESS_POLICIES, tmp_path, *schemas)
+    removed = [("settings", "confirm-deletion"), ("options", "artifactServers")]
+    for file, (section, name) in zip(schemas, removed, strict=True):
+        schema = json.loads((tmp_path / file).read_text())
+        del schema["properties"][section]["properties"][name]
+        (tmp_path / file).write_text(json.dumps(schema))
+    return tmp_path
 
 
 def installed(chart, values, *, has_release=True):
@@ -61,47 +66,34 @@ async def going_back(cluster, chart, checkout):
 
 
 @pytest.mark.parametrize("has_release", [True, False])
-async def test_going_back_names_each_strict_value_that_the_older_chart_refuses(checkouts, has_release):
-    older = checkouts[BEFORE_RELEASE_SECRETS]
+async def test_going_back_names_each_strict_value_that_the_older_chart_refuses(older, has_release):
     cluster = installed(COMPONENT, merged(STRICT_COMPONENTS, IMAGE, HOOK_TOKEN), has_release=has_release)
     dropped = {text.partition(":")[0] for text in await going_back(cluster, COMPONENT, older)}
     assert dropped == {NO_POLICIES, "fail options.artifactServers"}
 
 
-async def test_going_back_warns_only_if_the_older_chart_has_no_access_policies(checkouts):
+async def test_going_back_warns_only_if_the_older_chart_has_no_access_policies(older):
     cluster = installed(ARUBA, merged(VAULT, nested("settings.cloud-overrides", {"VPC": {}})))
-    older = checkouts[BEFORE_SEPARATE_TENANTS]
-    assert await going_back(cluster, ARUBA, older) == {NO_POLICIES, "fail settings.cloud-overrides"}
+    assert await going_back(cluster, ARUBA, older) == {NO_POLICIES}
     kept = "ok the older version keeps the restrictions of the Aruba operator"
     assert await going_back(cluster, ARUBA, ARUBA.folder.parent.parent) == {kept}
 
 
 @pytest.mark.parametrize("has_release", [True, False])
-async def test_going_back_names_the_confirmation_of_deletions(checkouts, has_release):
-    older = checkouts[BEFORE_SEPARATE_TENANTS]
+async def test_going_back_names_the_confirmation_of_deletions(older, has_release):
     cluster = installed(
         ARUBA, merged(MINIMAL_VALUES, nested("settings.confirm-deletion", True)), has_release=has_release
     )
     assert await going_back(cluster, ARUBA, older) == {NO_POLICIES, "fail settings.confirm-deletion: true"}
     assert recorded_restrictions(cluster.paths[f"{CRDS}/{ARUBA.main_kind}"])["settings"] == {"confirm-deletion": True}
-    values = merged(IMAGE, HOOK_TOKEN, nested("options.prune", "confirm-deletion"))
-    cluster = installed(COMPONENT, values, has_release=has_release)
-    policies = ("confirm-data", "confirm-deletion")
-    items = [{"metadata": {"name": name, "namespace": "shop", "annotations": {PRUNE: name}}} for name in policies]
-    cluster.paths[f"/apis/{API_VERSION}/components"] = {"items": items}
-    assert await going_back(cluster, COMPONENT, older) == {
-        NO_POLICIES,
-        "fail options.prune: confirm-deletion",
-        "fail Component shop/confirm-deletion: the older version treats prune: confirm-deletion as confirm-data",
-    }
 
 
-async def test_restrictions_that_cannot_be_read_are_not_reported_as_kept(checkouts, tmp_path):
+async def test_restrictions_that_cannot_be_read_are_not_reported_as_kept(older):
     cluster = installed(ARUBA, MINIMAL_VALUES, has_release=False)
-    [found] = await going_back(cluster, ARUBA, tmp_path)
+    [found] = await going_back(cluster, ARUBA, older / "helm")
     assert found.startswith("warn the restrictions of the Aruba operator not checked: cannot read helm/")
     cluster.paths["/api/v1/namespaces/ops/configmaps/aruba-cloud-operator-hooks"] = api_error(403)
-    [found] = await going_back(cluster, ARUBA, checkouts[BEFORE_SEPARATE_TENANTS])
+    [found] = await going_back(cluster, ARUBA, older)
     assert found.startswith("warn the restrictions of the Aruba operator not checked: cannot read ConfigMap")
 
 

@@ -5,14 +5,8 @@ from typing import Any
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
-from hooks.cli.commands.doctor.downgrade_hooks import check_repeated_hooks, runs_hooks_as_waves
-from hooks.cli.commands.doctor.downgrade_releases import (
-    check_encrypted_revisions,
-    check_stored_releases,
-    lacks_stored_releases,
-)
-from hooks.cli.connection.cluster import ApiClient, meta
-from hooks.cli.inspection.finding import Finding, fail, not_checked, ok
+from hooks.cli.connection.cluster import ApiClient, meta, path_name
+from hooks.cli.inspection.finding import Finding, fail, not_checked, ok, warn
 from hooks.cli.inspection.protections import find_unpruned_data
 from hooks.cli.objects.consents import is_waiting
 from hooks.cli.objects.views import ObjectKey, parse_object
@@ -45,12 +39,8 @@ async def check_downgrade(cluster: ApiClient, crds: Sequence[Raw], older: Sequen
             findings.append(not_checked(f"{kind} objects", items))
             continue
         findings += (finding for item in items or () for finding in _check_object(item, crd, old, catalog))
-        if old and runs_hooks_as_waves(old):
-            findings += [finding async for finding in check_repeated_hooks(cluster, items or ())]
         if old:
             findings += check_encrypted_revisions(old, items or ())
-        if old and lacks_stored_releases(old):
-            findings += [finding async for finding in check_stored_releases(cluster, items or ())]
     for finding in findings or [ok("the older version can read all objects")]:
         yield finding
 
@@ -65,16 +55,32 @@ def _check_object(item: Raw, crd: Raw, old: Raw | None, catalog: Catalog) -> Ite
     if old is None:
         fix = "release or delete it first: the older version neither manages nor protects it"
         yield fail(f"the older version does not know {key}", fix)
-    elif errors := list(_find_incompatibilities(item.get("spec"), _spec_schema(crd), _spec_schema(old), "spec")):
+    elif errors := list(_find_incompatibilities(item.get("spec"), _schema(crd, "spec"), _schema(old, "spec"), "spec")):
         yield fail(f"{key}: in the older version, {'; '.join(errors)}", "change the object before you downgrade")
+
+
+def check_encrypted_revisions(old: Raw, items: Sequence[Raw]) -> Iterator[Finding]:
+    """A version whose CRD does not know encrypted revisions takes them for missing ones."""
+    if dig(_schema(old, "status"), "properties", "history", "items", "properties", "encrypted"):
+        return
+    for item in items:
+        entries = [entry for entry in dig(item, "status", "history") or () if entry.get("encrypted")]
+        numbers = [number for entry in entries for number in (*entry.get("sameAs", ()), entry["revision"])]
+        name = f"Component {path_name(item)}"
+        if (in_use := dig(item, "status", "operation", "rollback", "to")) in numbers:
+            text = f"{name} is rolled back to revision {in_use}, which the older version cannot decrypt"
+            yield fail(text, "revert or correct its source before you downgrade")
+        elif numbers:
+            text = f"{name}: the older version cannot roll back to its encrypted revisions"
+            yield warn(text, "revert the source instead of a rollback")
 
 
 def _crds_by_name(files: Sequence[Raw]) -> dict[str, Raw]:
     return {dig(crd, "metadata", "name"): crd for crd in files if crd.get("kind") == "CustomResourceDefinition"}
 
 
-def _spec_schema(crd: Raw) -> Any:
-    return dig(crd, "spec", "versions", 0, "schema", "openAPIV3Schema", "properties", "spec")
+def _schema(crd: Raw, section: str) -> Any:
+    return dig(crd, "spec", "versions", 0, "schema", "openAPIV3Schema", "properties", section)
 
 
 def _find_incompatibilities(value: Any, schema: Any, old: Any, path: str) -> Iterator[str]:

@@ -9,8 +9,8 @@ from typing import Any
 
 from pydantic.alias_generators import to_camel
 
-from hooks.cli.connection.cluster import CRD_API, ApiClient, path_name
-from hooks.cli.inspection.finding import Finding, fail, not_checked, ok, warn
+from hooks.cli.connection.cluster import CRD_API, ApiClient
+from hooks.cli.inspection.finding import Finding, fail, ok, warn
 from hooks.cli.inspection.protections import ValuePair, as_text, find_dropped_protections
 from hooks.cli.inspection.settings_sources import GO_OPERATOR_NAMES, read_sources
 from hooks.cli.installation.operators import OperatorChart, import_operator_module
@@ -22,19 +22,14 @@ from hooks.cli.installation.workloads import list_workloads
 from hooks.cli.objects.consents import is_waiting
 from hooks.cli.objects.object_client import CommandError, require
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
 from hooks.common.parsing.documents import merge_values, read_map
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.parsing.files import read_file
 from hooks.common.text import list_first
-from hooks.component.model.names import API_VERSION, PRUNE
-from hooks.component.model.policies import PrunePolicy, to_kebab
 
 ValuePath = tuple[str, ...]
 
 _SCHEMA = "values.schema.json"
-_FIRST_PRUNE_POLICIES = ("automatic", "confirm-data")
-"""The annotation `prune` had these values before the chart had a value of that name."""
 
 
 async def check_dropped_values(cluster: ApiClient, chart: OperatorChart, checkout: Path) -> list[Finding]:
@@ -52,8 +47,6 @@ async def check_dropped_values(cluster: ApiClient, chart: OperatorChart, checkou
         return [warn(f"{subject} not checked: {error}")]
     findings = [*_check_values(chart, values, older), *_check_access_policies(chart, checkout)]
     findings += await _check_held_objects(cluster, chart, values, older)
-    if chart.has_team_accounts:
-        findings += await _check_prune_annotations(cluster, older)
     return findings or [ok(f"the older version keeps {subject}")]
 
 
@@ -95,22 +88,6 @@ def _check_access_policies(chart: OperatorChart, checkout: Path) -> Iterator[Fin
     if not (checkout / "helm" / chart.name / "templates/access.yaml").is_file():
         text = f"going back drops the access policies, so the {chart.title} no longer checks its users' permissions"
         yield warn(text, "if teams share the cluster, use the strict values of the older version, with their consents")
-
-
-async def _check_prune_annotations(cluster: ApiClient, older: Raw) -> list[Finding]:
-    """The annotation `prune` of a Component has the same values as the option of that name."""
-    items = await cluster.list_items(f"/apis/{API_VERSION}/components", slim=True)
-    if isinstance(items, KubeFailure):
-        return [not_checked("the annotation prune of the Components", items)]
-    known = dig(_find_schema(older, ("options", "prune")), "enum") or _FIRST_PRUNE_POLICIES
-    unknown = {to_kebab(policy) for policy in PrunePolicy}.difference(known)
-    findings = []
-    for item in items or ():
-        policy = to_kebab((dig(item, "metadata", "annotations", PRUNE) or "").strip())
-        if policy in unknown:
-            text = f"Component {path_name(item)}: the older version treats prune: {policy} as confirm-data"
-            findings.append(fail(text, "do not delete the Component before the next upgrade, or its data is deleted"))
-    return findings
 
 
 async def _read_values(cluster: ApiClient, setup: OperatorSetup) -> Raw:

@@ -90,7 +90,7 @@ class GeneratedValues(NamedTuple):
     lost_by_helm: tuple[str, ...] = ()
     """The keys of Secrets in which Helm had generated a value, and which no longer exist."""
     follows_positions: bool = True
-    """Each value is the one that an operator without the table would derive from the position of its call."""
+    """Each value is the one that a render without the table would derive from the position of its call."""
     unsupplied: tuple[str, ...] = ()
     """The stored calls whose fields still exist, and have neither their result nor a value from the user."""
 

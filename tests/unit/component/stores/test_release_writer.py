@@ -135,7 +135,7 @@ async def test_the_record_has_what_a_restore_needs_to_render_the_same_manifests(
     fields = {"revision": 5, "releaseService": "Helm", "keyFingerprint": "a.b", "createdAt": format_time(EARLIER)}
     stores = PreparedStores()
     owner = component(status=fields)._replace(former_cluster="c0")
-    await stores.store(login(), owner=owner, generated=GeneratedValues(follows_positions=False))
+    await stores.store(login(), owner=owner)
     assert (await stores.load()).record == release_record(
         looks_up_secrets=False,
         revision=5,
@@ -143,7 +143,6 @@ async def test_the_record_has_what_a_restore_needs_to_render_the_same_manifests(
         fingerprint="a.b",
         created=EARLIER,
         former_cluster="c0",
-        follows_positions=False,
     )
 
 
@@ -233,17 +232,10 @@ async def test_only_an_operator_upgrade_with_derivable_values_postpones_the_firs
 
 async def test_an_upgrade_records_its_own_revision_and_seed():
     stores = PreparedStores(release_secret(fingerprint="old"))
-    generated = GeneratedValues(follows_positions=False)
     owner = component(status={"keyFingerprint": "old"})
-    await stores.store(owner=owner, during=operation("Done", 2), fingerprint="new", generated=generated)
+    await stores.store(owner=owner, during=operation("Done", 2), fingerprint="new")
     stored = (await stores.load()).record
-    assert (stored.revision, stored.fingerprint, stored.follows_positions) == (2, "new", False)
-
-
-async def test_a_rollback_does_not_claim_that_an_older_operator_could_derive_the_values():
-    stores = PreparedStores(release_secret(follows_positions=False))
-    await stores.store(during=operation(rollback={"to": 1}))
-    assert not (await stores.load()).record.follows_positions
+    assert (stored.revision, stored.fingerprint) == (2, "new")
 
 
 @pytest.mark.parametrize("stage", ["Objects", "Done"])
