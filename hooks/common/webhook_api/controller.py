@@ -22,7 +22,7 @@ DECORATED = "component-operator.cs.sap.com/decorated"
 
 
 def decorated_plurals(controller: Raw) -> frozenset[str]:
-    """Returns the plurals in this annotation. The CompositeController of an older release has none."""
+    """Returns the plurals in this annotation of a CompositeController."""
     match controller:
         case {"metadata": {"annotations": dict(annotations)}} if DECORATED in annotations:
             return frozenset(str(annotations[DECORATED]).split(","))

@@ -16,7 +16,7 @@ from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, c
 from hooks.common.reconcile.requeue import retry_kubernetes
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
-from hooks.common.webhook_api.controller import Controller, decorated_plurals
+from hooks.common.webhook_api.controller import Controller
 from hooks.common.webhook_api.replies import CustomizeReply, FinalizeReply, Reply, SyncReply
 from hooks.common.webhook_api.requests import CustomizeCall, Parent, SyncCall
 from hooks.component.controllers.search import ComponentSearch, SourceName
@@ -85,8 +85,7 @@ class BlueprintController:
         current = BlueprintVersionId.of(meta.namespace or "", meta.name, BlueprintSpec.model_validate(call.parent.spec))
         superseded = [version for version in versions if version["metadata"]["name"] != current.object_name]
         may_have_outdated_users = _is_edited(call.parent) or superseded or not versions
-        must_wake = may_have_outdated_users and BLUEPRINT.plural in decorated_plurals(call.controller)
-        wake_again_after = await self._wake_users(call.parent, deadline) if must_wake else inf
+        wake_again_after = await self._wake_users(call.parent, deadline) if may_have_outdated_users else inf
         recent = [version for version in superseded if self._is_recent(version)]
         for version in (item for item in superseded if item not in recent):
             users = await self.search.find_version_users(_id_of(version, call.parent), deadline)
@@ -106,7 +105,7 @@ class BlueprintController:
         if users := sorted({str(ComponentName.of(raw)) for raw in components}):
             # A deletion increments the generation.
             is_new = (parent.status or {}).get("observedGeneration") != parent.metadata.generation
-            if is_new and BLUEPRINT.plural in decorated_plurals(call.controller):
+            if is_new:
                 await self.labels.wake(components, (parent.metadata.uid, "deleting"), deadline)
             advice = f"Delete them, or give them another source; the next check is in {BLOCKED_INTERVAL:.0f} s"
             message = f"Deletion blocked: this Blueprint is the source of the Components {list_first(users)}. {advice}"

@@ -5,11 +5,10 @@ Kinds that a DecoratorController reports need no rule (see `wakeups`), so a usua
 The webhook asks which kinds exist, because a rule for a Flux kind that is not installed would stop all passes.
 """
 
-from collections.abc import Container, Iterable, Iterator
+from collections.abc import Iterator
 from datetime import datetime
 
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.webhook_api.controller import decorated_plurals
 from hooks.common.webhook_api.replies import CustomizeReply, RelatedRule
@@ -17,12 +16,11 @@ from hooks.common.webhook_api.requests import CustomizeCall, SyncCall
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.wake_labels import woken_at
 from hooks.component.engine.decide.fields import drift
-from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.report.outcome import Outcome
 from hooks.component.model.names import OWNER_ID
-from hooks.component.model.resources import COMPONENT, WORKLOADS
+from hooks.component.model.resources import WORKLOADS
 from hooks.component.model.status import Item
 from hooks.component.sources.registry import plural_of
 from hooks.component.sources.resolve import DISCOVERY_TIMEOUT, SOURCE_POLL, is_polled
@@ -40,63 +38,47 @@ MIN_BLOCKED_POLL, MAX_BLOCKED_POLL = 0.05, 60.0
 
 
 async def customize(ports: Ports, call: CustomizeCall) -> CustomizeReply:
-    """Selects the dependents, source and dependencies; during a deletion, the dependents and depending Components."""
+    """Selects the dependents of watched kinds, and outside a deletion also the source and the watched inputs."""
     component = read_component({"metadata": call.parent.metadata.model_dump(), "spec": call.parent.spec})
     if not isinstance(component, Component) or component.spec is None:
         return CustomizeReply(relatedResources=[])
     spec, deadline = component.spec, Deadline(ports.clock.monotonic() + DISCOVERY_TIMEOUT)
-    decorated = decorated_plurals(call.controller)
-    rules = [] if spec.kubeConfig else await _rules_for_dependents(component, decorated, ports, deadline)
-    if call.parent.metadata.deleting:
-        if COMPONENT.plural not in decorated:
-            rules += _rules_by_name(COMPONENT, await ports.dependencies.list_dependers(component.raw, deadline))
-    else:
-        if plural_of(spec.sourceRef) not in decorated:
+    rules = [] if spec.kubeConfig else await _rules_for_dependents(component, ports, deadline)
+    if not call.parent.metadata.deleting:
+        if plural_of(spec.sourceRef) not in decorated_plurals(call.controller):
             rules += await ports.sources.watch_rules(component.namespace, spec.sourceRef)
-        if COMPONENT.plural not in decorated:
-            rules += _rules_by_name(COMPONENT, ports.dependencies.allowed_names(component.raw))
         for kind in (resource for resource in KINDS.values() if resource.plural in ports.options().watched):
-            refs = (name for ref_kind, name in referenced_objects(spec) if ref_kind == kind.kind)
-            rules += _rules_by_name(kind, (ComponentName(component.namespace, name) for name in refs))
+            if names := sorted(name for ref_kind, name in referenced_objects(spec) if ref_kind == kind.kind):
+                rule = RelatedRule(
+                    apiVersion=kind.api_version, resource=kind.plural, namespace=component.namespace, names=names
+                )
+                rules.append(rule)
     return CustomizeReply(relatedResources=rules)
 
 
-async def _rules_for_dependents(
-    component: Component, decorated: Container[str], ports: Ports, deadline: Deadline
-) -> list[RelatedRule]:
+async def _rules_for_dependents(component: Component, ports: Ports, deadline: Deadline) -> list[RelatedRule]:
     """Selects dependents by the owner label, in served kinds only: a rule for any other would stop all passes."""
-    kinds = [kind for kind in WORKLOADS if kind.plural not in decorated]
-    cluster_id = await ports.kube.cluster_id(deadline)
-    if isinstance(cluster_id, KubeFailure):
+    watched = ports.options().watched
+    if not watched:
         return []
-    if watched := ports.options().watched:
-        served = await ports.client.resources(deadline)
-        if not isinstance(served, KubeFailure):
-            watchable = (kind for kind in served if "watch" in kind.verbs)
-            kinds += [kind for kind in watchable if f"{kind.plural}.{kind.group}".rstrip(".") in watched]
+    cluster_id = await ports.kube.cluster_id(deadline)
+    served = await ports.client.resources(deadline)
+    if isinstance(cluster_id, KubeFailure) or isinstance(served, KubeFailure):
+        return []
+    kinds = [kind for kind in served if "watch" in kind.verbs and f"{kind.plural}.{kind.group}".rstrip(".") in watched]
     selector = {"matchLabels": {OWNER_ID: owner_id(cluster_id, component.namespace, component.name).label}}
     return [RelatedRule(apiVersion=kind.api_version, resource=kind.plural, labelSelector=selector) for kind in kinds]
-
-
-def _rules_by_name(kind: ApiResource, names: Iterable[ComponentName]) -> Iterator[RelatedRule]:
-    by_namespace: dict[str, list[str]] = {}
-    for namespace, name in sorted(names):
-        by_namespace.setdefault(namespace, []).append(name)
-    for namespace, group in by_namespace.items():
-        yield RelatedRule(apiVersion=kind.api_version, resource=kind.plural, namespace=namespace, names=group)
 
 
 def is_wait_watched(component: Component, outcome: Outcome, call: SyncCall) -> bool:
     """Says whether Metacontroller watches all unready objects. That saves polls, each of which reads all objects."""
     unwatched = (item for item in outcome.next_pass.unready if f"{item.kind}.{item.api_version}" not in call.related)
-    return bool(outcome.next_pass.unready) and all(_is_decorated(item, component, call) for item in unwatched)
+    return bool(outcome.next_pass.unready) and all(_is_decorated(item, component) for item in unwatched)
 
 
-def _is_decorated(item: Item, component: Component, call: SyncCall) -> bool:
-    plural = next((kind.plural for kind in WORKLOADS if (kind.group, kind.kind) == item.key[:2]), None)
-    return bool(plural and component.spec and not component.spec.kubeConfig) and plural in decorated_plurals(
-        call.controller
-    )
+def _is_decorated(item: Item, component: Component) -> bool:
+    is_workload = any((kind.group, kind.kind) == item.key[:2] for kind in WORKLOADS)
+    return is_workload and component.spec is not None and not component.spec.kubeConfig
 
 
 def poll_delays(component: Component, outcome: Outcome, call: SyncCall, now: datetime) -> Iterator[float]:
@@ -116,8 +98,7 @@ def poll_delays(component: Component, outcome: Outcome, call: SyncCall, now: dat
     reads_values = component.spec and component.spec.valuesFrom and not component.spec.suspend
     if outcome.next_pass.follows_config or (reads_values and not component.deleting):
         yield CONFIG_POLL
-    components = related.get(f"{COMPONENT.kind}.{COMPONENT.api_version}", {})
-    if outcome.next_pass.blockers and components.keys().isdisjoint(outcome.next_pass.blockers):
+    if outcome.next_pass.blockers:
         changed_at = max(filter(None, (component.status.lastObservedAt or now, woken_at(component.raw))))
         yield min(max(3 * (now - changed_at).total_seconds(), MIN_BLOCKED_POLL), MAX_BLOCKED_POLL)
     for item in outcome.changes.inventory or ():
@@ -126,7 +107,5 @@ def poll_delays(component: Component, outcome: Outcome, call: SyncCall, now: dat
         watched_objects = related.get(f"{item.kind}.{item.api_version}", {})
         if item.lastAppliedAt and now < item.lastAppliedAt + 2 * drift.CORRECTION_INTERVAL:  # may be postponed
             yield drift.CORRECTION_INTERVAL.total_seconds()
-        elif f"{item.namespace}/{item.name}".lstrip("/") not in watched_objects and not _is_decorated(
-            item, component, call
-        ):
+        elif f"{item.namespace}/{item.name}".lstrip("/") not in watched_objects and not _is_decorated(item, component):
             yield DRIFT_POLL

@@ -36,8 +36,6 @@ from hooks.component.model.status import Artifact
 
 MAX_SINGLE_READS = 30
 """Indirect dependencies that a pass reads one by one. Beyond that, it lists all Components."""
-LISTING_TTL = 2.0
-"""Seconds for which `customize` reuses a listing, because Metacontroller calls it for many Components in a row."""
 DELETION_LISTING_TTL = 30.0
 """Seconds for which a listing is reused for each Component that it shows as being deleted. That is safe,
 because a Component that adds the dependency later applies nothing."""
@@ -143,18 +141,11 @@ class DependencyChecker:
         return None if graph.dependers.get(name) else graph
 
     async def _are_all_dependers(self, known: list[ComponentName], component: Raw, deadline: Deadline) -> bool:
-        """Says whether the labels show that there is no further depender. Older controllers lead to no labels."""
+        """Says whether the labels show that there is no further depender. Without the label, that is unknown."""
         if HAS_DEPENDERS not in (component["metadata"].get("labels") or {}):
             return False
         labelled = await or_failure(self._search.find_dependers(component, deadline))
         return not isinstance(labelled, KubeFailure) and set(map(ComponentName.of, labelled)) <= set(known)
-
-    async def list_dependers(self, component: Raw, deadline: Deadline) -> list[ComponentName]:
-        """Returns the Components that depend on this one. The result may be stale, so use it only for watches."""
-        listing = self._listing_for(component)
-        if self._kube.monotonic() > listing.listed_at + LISTING_TTL and not self._is_listed_as_deleting(component):
-            await or_failure(self._read_graph(listing, deadline))
-        return listing.graph.dependers.get(ComponentName.of(component), [])[:MAX_DEPENDENCIES]
 
     def _listing_for(self, component: Raw) -> GraphListing:
         scope = self._search.dependency_scope(component["metadata"]["namespace"])

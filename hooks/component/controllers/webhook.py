@@ -8,7 +8,6 @@ from contextlib import suppress
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, or_failure
-from hooks.common.webhook_api.controller import decorated_plurals
 from hooks.common.webhook_api.replies import FinalizeReply, Reply, RetryLater, SyncReply
 from hooks.common.webhook_api.requests import Parent, SyncCall
 from hooks.component.controllers.backoff import BackoffTracker
@@ -57,24 +56,20 @@ async def _run_pass(
 ) -> Reply:
     """Runs the pass, and keeps the Leases and labels up to date that start the next one."""
     leases = LeaseStore(component, ports.client)
-    watch = None
     if warning := await ports.cascade.ensure_orphan_markers(component, leases, deadline):
         ports.kube.record_event(component.raw, COMPONENT.kind, True, "NoLease", warning)
     ports.sources.throttles.restore(component.namespace, component.status.sourceWait)
-    if COMPONENT.plural in decorated_plurals(call.controller):
-        watch = DependencyWatch(component, ports, deadline)
-        await delete_watch_leases(leases, deadline)
-    subscribe = watch.subscribe if watch else None
-    result = await _reconcile_redacted(call, component, ports, recorder, deadline, subscribe)
+    watch = DependencyWatch(component, ports, deadline)
+    await delete_watch_leases(leases, deadline)
+    result = await _reconcile_redacted(call, component, ports, recorder, deadline, watch.subscribe)
     outcome = _to_outcome(call.parent, result, recorder, backoff)
     if isinstance(outcome, RetryLater):
         return outcome
-    polls = [RETRY_DELAY] if watch and watch.must_poll else []
-    if watch and not await ensure_watch_leases(outcome, leases, ports, deadline):
+    polls = [RETRY_DELAY] if watch.must_poll else []
+    if not await ensure_watch_leases(outcome, leases, ports, deadline):
         polls.append(MISSING_LEASE_POLL)
     reply = _build_reply_with_polls(call, component, outcome, ports, polls)
-    if watch:
-        await (watch.unsubscribe() if outcome is DELETED else watch.announce(reply.status))
+    await (watch.unsubscribe() if outcome is DELETED else watch.announce(reply.status))
     return _record_reply(call, component, outcome, reply, recorder)
 
 
@@ -100,7 +95,7 @@ async def _reconcile_redacted(
     ports: Ports,
     recorder: Recorder,
     deadline: Deadline,
-    subscribe: Subscribe | None,
+    subscribe: Subscribe,
 ) -> Result:
     """Runs the pass, and redacts secrets in the result and in any exception."""
     if UNDELETE in component.annotations:

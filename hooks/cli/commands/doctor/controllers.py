@@ -61,8 +61,7 @@ async def _check_decorators(
     own = [item for item in composites if meta(item).get("name") == f"{names.decorators[0].plural}.{names.group}"]
     if not own:
         return []
-    if not (decorated := decorated_plurals(own[0])):
-        return [warn("the controllers are from an older release, which is slower with many Components", fix)]
+    decorated = decorated_plurals(own[0])
     decorators = await cluster.list_items(f"{METACONTROLLER_API}/decoratorcontrollers")
     if not isinstance(decorators, list):
         return [not_checked("DecoratorControllers", decorators)]

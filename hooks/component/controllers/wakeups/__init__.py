@@ -8,7 +8,6 @@ A label is used because a changed annotation starts a revision. Templates do not
 be written is logged and retried, and fails no pass.
 
 The annotation `decorated` on the CompositeControllers lists the kinds that need no related rule. All other kinds still
-get one: those in the setting `watched`, the sources of Flux without a DecoratorController, and all kinds if the
-controllers are from an older release. A webhook's URL has Flux's part of this list, because Metacontroller reloads a
-controller only when its spec changes.
+get one: those in the setting `watched`, and the sources of Flux without a DecoratorController. A webhook's URL has
+Flux's part of this list, because Metacontroller reloads a controller only when its spec changes.
 """
