@@ -83,7 +83,6 @@ def assemble(  # noqa: PLR0913 - the assembly gets every port by name
     catalog = catalog or discover(current.kind_groups)
     monitoring = PeerMonitor(catalog, telemetry, clock, read_settings)
     kube_port = KubeClient(kube, clock, GROUP, VERSION, NAME, monitoring.record_kubernetes, partial(summarize, catalog))
-    kube_port.optional_plurals = frozenset(kind.names.plural for kind in catalog if kind.crd_may_be_missing)
     limits = ClientLimits(rate=current.rate_limit / current.replicas)
     credentials = credential_source(read_settings, clock, monitoring.record_vault, vault)
     cloud_port = CloudClient(

@@ -64,8 +64,6 @@ class KubeClient:
         self._component = component
         self._events = EventSender(self._transport, component)
         self.secrets = SecretClient(self._transport, component)
-        self.optional_plurals: frozenset[str] = frozenset()
-        """The kinds whose CRD may not be installed. Without its CRD, such a kind is listed as empty."""
         self._cluster_id: str | None = None
         self._coalescer: ReadCoalescer[Raw | KubeFailure | None] = ReadCoalescer(clock)
         self._summarize = summarize
@@ -143,18 +141,11 @@ class KubeClient:
         """Returns all objects of a kind in all namespaces that match the label selector, if there is one."""
         if plural not in self._listers:
             self._listers[plural] = self._new_lister(plural, "")
-        return await self._list(self._listers[plural], plural, selector, deadline)
+        return await self._listers[plural].read(selector, deadline)
 
     async def list_in_namespace(self, plural: str, namespace: str, selector: str, deadline: Deadline) -> ListResult:
         """Like `list_objects`, for one namespace."""
-        return await self._list(self._new_lister(plural, namespace), plural, selector, deadline)
-
-    async def _list(self, lister: KindLister, plural: str, selector: str, deadline: Deadline) -> ListResult:
-        listed = await lister.read(selector, deadline)
-        if isinstance(listed, KubeFailure) and plural in self.optional_plurals:
-            served = await self.plurals(deadline)  # a missing permission hides the 404 of a missing CRD
-            return [] if served and plural not in served else listed
-        return listed
+        return await self._new_lister(plural, namespace).read(selector, deadline)
 
     def _new_lister(self, plural: str, namespace: str) -> KindLister:
         path = path_of(self._prefix, plural, namespace)

@@ -47,11 +47,10 @@ def _content_rules(kind: Kind, catalog: Catalog, uid: str) -> Iterator[RelatedRu
 
 
 def _dependent_rules(kind: Kind, catalog: Catalog, uid: str) -> Iterator[RelatedRule]:
-    """Leaves out the kinds whose CRD may be missing, because a rule for an unknown kind would stop all passes."""
-    for child in (child for child in catalog.children(kind) if not child.crd_may_be_missing):
+    for child in catalog.children(kind):
         yield _label_rule(child, {f"{OWNER_LABEL}{kind.names.singular}": uid})
     # Users among the descendants are deleted before the children, so their changes need no pass.
-    yield from _user_rules((user for user in catalog.outside_users(kind) if not user.crd_may_be_missing), uid)
+    yield from _user_rules(catalog.outside_users(kind), uid)
 
 
 def _user_rules(users: Iterable[Kind], uid: str) -> Iterator[RelatedRule]:

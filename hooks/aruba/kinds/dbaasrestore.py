@@ -43,7 +43,6 @@ DBAAS_RESTORE = Kind(
     names=Names("DBaaSRestore", "dbaasrestores", "dbaasrst", "arudbrst"),
     evidence="OpenAPI only",
     group="databases",
-    crd_may_be_missing=True,
     spec=DBaaSRestoreSpec,
     status=DBaaSRestoreStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Database/backups"),

@@ -35,10 +35,6 @@ class Catalog:
         """Returns the kinds of these groups, and those without a group."""
         return Catalog(kind for kind in self if not kind.group or kind.group in groups)
 
-    def installed(self, names: Collection[str]) -> Catalog:
-        """Returns the catalog without the kinds whose CRD may be missing, except for those with these names."""
-        return Catalog(kind for kind in self if str(kind) in names or not kind.crd_may_be_missing)
-
     def in_group(self, group: str) -> tuple[Kind, ...]:
         return tuple(kind for kind in self if kind.group == group)
 

@@ -388,8 +388,6 @@ class Kind:
     """The resource holds no data of its own, although `recreate` is False: the data of a server is on its volumes."""
     prerequisites: tuple[Prerequisite, ...] = ()
     invocation: Invocation | None = None
-    crd_may_be_missing: bool = False
-    """Its group was released without it, so an installation may get the operator before this CRD."""
     resize: Resize | None = None
     created_quickly: Callable[[Any], bool] | None = None
     """Receives the spec, and says that this resource's creation is no long job, so `max_job_duration` is not added."""

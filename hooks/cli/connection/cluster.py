@@ -18,7 +18,6 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.names import NAME
-from hooks.aruba.schedules.model import SCHEDULE
 from hooks.cli.connection.kubeconfigs import AccessError, ClusterAccess, resolve_access
 from hooks.cli.machine.host import Host, this_host
 from hooks.cli.output.formatting import report_failure
@@ -136,13 +135,7 @@ class ApiClient:
         if isinstance(found, KubeFailure):
             return catalog
         names = {dig(resource, "kind") for resource in dig(found, "resources") or ()}
-        return catalog.only({kind.group for kind in catalog if str(kind) in names}).installed(names)
-
-    async def serves_schedules(self) -> bool:
-        """Whether BackupSchedule has a CRD, or that is unknown. An earlier release has its group without it."""
-        found = await self.get(ARUBA_API)
-        kinds = {dig(resource, "kind") for resource in dig(found, "resources") or ()}
-        return isinstance(found, KubeFailure) or SCHEDULE.kind in kinds
+        return catalog.only({kind.group for kind in catalog if str(kind) in names})
 
     async def list_kinds(
         self, kinds: Iterable[Kind], namespace: str = "", *, slim: bool = False

@@ -12,7 +12,7 @@ from hooks.aruba.engine.report.events import ROUTINE_REASONS
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION, GROUP
-from hooks.aruba.schedules.model import SCHEDULE
+from hooks.aruba.schedules.model import SCHEDULE, has_schedules
 from hooks.cli.connection.cluster import ARUBA_API, ApiClient, meta
 from hooks.cli.diagnosis.output import WithFlags
 from hooks.cli.live_page.informer import REFUSED_RETRY_DELAY, Informer
@@ -102,7 +102,7 @@ class Board:
             self.served_kinds = await self.cluster.served_kinds(self._catalog)
             kinds = zip(self._catalog, self._cloud_informers, strict=True)
             self._without_crd = [informer for kind, informer in kinds if self.served_kinds.get(str(kind)) is None]
-            if not await self.cluster.serves_schedules():
+            if not has_schedules(self.served_kinds):
                 self._without_crd.append(self._schedule_informer)
             await self._clock.sleep(REFUSED_RETRY_DELAY)
 

@@ -65,7 +65,7 @@ class CachedReader:
 
     async def _list_all(self, namespace: str) -> ObjectListing:
         cloud = [ObjectKey(kind.names.kind, namespace, "") for kind in self.objects.catalog]
-        if has_schedules(self.objects.catalog) and await self._cluster.serves_schedules():
+        if has_schedules(self.objects.catalog):
             cloud.append(ObjectKey(SCHEDULE.kind, namespace, ""))
         components = self._list_operator([component_key(namespace, "")], COMPONENT.api_version)
         operators = await asyncio.gather(components, self._list_operator(cloud, API_VERSION))

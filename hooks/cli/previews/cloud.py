@@ -278,8 +278,7 @@ async def _find_kinds(cluster: ApiClient, manifests: list[Raw]) -> tuple[Catalog
     """Returns the served kinds with those that the files need, as if their groups were enabled, and the latter."""
     served = await cluster.served_kinds(all_kinds := discover())
     unserved = sorted({item["kind"] for item in manifests if served.get(item["kind"]) is None} - {SCHEDULE.kind})
-    wanted = all_kinds.only({*served.groups, *(all_kinds[kind].group for kind in unserved)})
-    return wanted.installed({*map(str, served), *unserved}), unserved
+    return all_kinds.only({*served.groups, *(all_kinds[kind].group for kind in unserved)}), unserved
 
 
 def _note_kinds(catalog: Catalog, unserved: Iterable[str], foreign: list[Raw]) -> Iterator[str]:

@@ -15,7 +15,7 @@ from hooks.aruba.planning.shadow_cluster import last_applied
 from hooks.aruba.planning.simulation import PlanVerb
 from hooks.aruba.planning.values import FieldChange, created_values
 from hooks.aruba.schedules.decide import reason_to_keep, release_annotations, surplus_copies
-from hooks.aruba.schedules.model import SCHEDULE, SCHEDULE_GROUP
+from hooks.aruba.schedules.model import SCHEDULE, SCHEDULE_GROUP, has_schedules
 from hooks.aruba.schedules.observe import find_user, observe_schedule
 from hooks.aruba.schedules.report import describe_short_retention
 from hooks.aruba.schedules.schedule import Schedule, read_schedule
@@ -69,7 +69,7 @@ class SchedulePlanner:
         self.actions.extend(_release(path) for path, raw in others if selector_matches(selector, raw))
 
     async def apply(self, manifests: Sequence[Raw]) -> None:
-        if manifests and not await self._cluster.serves_schedules():
+        if manifests and not await self._are_served():
             self.notes.append(f"the cluster has no kind {SCHEDULE.kind}: {missing_group_hint(SCHEDULE_GROUP)}")
         live, now = await self._list(manifests), self._cluster.now()
         for manifest in manifests:
@@ -105,11 +105,14 @@ class SchedulePlanner:
                 name = schedule.kind.names.kind, copy.object.meta.path
                 self._delayed_by[name] = {(SCHEDULE.kind, schedule.meta.path), source}
 
+    async def _are_served(self) -> bool:
+        return has_schedules(await self._cluster.served_kinds(self._catalog))
+
     async def _list(self, manifests: Sequence[Raw]) -> dict[str, Raw]:
         """Returns the live schedules in the Namespaces of these manifests, by `namespace/name`."""
         found: dict[str, Raw] = {}
         namespaces = sorted({item["metadata"]["namespace"] for item in manifests})
-        for namespace in namespaces if namespaces and await self._cluster.serves_schedules() else ():
+        for namespace in namespaces if namespaces and await self._are_served() else ():
             listed = await self._cluster.list_items(path_of(ARUBA_API, SCHEDULE.plural, namespace))
             if isinstance(listed, KubeFailure):
                 raise CannotPlan(f"{SCHEDULE.kind}: {listed.text}")

@@ -75,7 +75,6 @@ async def test_a_failed_request_does_not_mean_that_a_kind_is_not_served(code) ->
     cluster = StoredCluster()
     cluster.respond("/apis", code)
     assert list(await cluster.api.served_kinds(discover())) == list(discover())
-    assert await cluster.api.serves_schedules()
     assert isinstance(await cluster.api.post("/apis/reviews", {}), KubeFailure)
 
 

@@ -26,25 +26,6 @@ def responding(*responses):
     return harness
 
 
-@pytest.mark.parametrize(
-    ("optional", "discovery", "is_empty"),
-    [
-        ("vpcs", {"resources": [{"name": "projects"}]}, True),
-        ("vpcs", {"resources": [{"name": "vpcs"}]}, False),
-        ("vpcs", 503, False),
-        ("vpcs", None, False),
-        ("others", {"resources": [{"name": "projects"}]}, False),
-    ],
-)
-async def test_a_failed_list_is_empty_only_for_an_optional_kind_that_certainly_has_no_crd(
-    optional, discovery, is_empty
-):
-    harness = responding(403, discovery)
-    harness.kube.optional_plurals = frozenset({optional})
-    listed = await harness.kube.list_objects("vpcs", "", harness.deadline())
-    assert isinstance(listed, list if is_empty else KubeFailure)
-
-
 async def test_a_failed_shared_list_fails_for_each_selector():
     harness = responding(503)
     calls = [harness.kube.list_objects("vpcs", selector, harness.deadline()) for selector in ("a=1", "a=2")]
@@ -163,12 +144,6 @@ async def test_a_conditional_patch_tests_every_expected_field():
         {"op": "add", "path": "/metadata/labels", "value": {}},
         {"op": "add", "path": "/metadata/annotations", "value": {}},
     ]
-
-
-async def test_a_failed_list_of_an_optional_kind_is_a_failure_if_it_is_one_of_several_served_kinds():
-    harness = responding(403, {"resources": [{"name": "projects"}, {"name": "vpcs"}]})
-    harness.kube.optional_plurals = frozenset({"vpcs"})
-    assert isinstance(await harness.kube.list_objects("vpcs", "", harness.deadline()), KubeFailure)
 
 
 async def test_a_shared_list_gives_an_object_to_each_selector_that_matches_it():

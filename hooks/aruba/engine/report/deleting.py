@@ -355,7 +355,6 @@ def _report_blocked(assessment: Assessment, prefix: str, blockers: tuple[OtherOb
     if recent and reason == "ChildrenExist" and not (failed or assessment.edited):
         names = assessment.previous.message.objects or names
     text = prefix + list_first([f"{name} (Failed)" if name in failed else str(name) for name in names])
-    unwatched = any(other.kind.crd_may_be_missing for other in blockers)  # their deletion starts no pass
     return PassReport(
         Phase.DELETING,
         Reason.SHALL_SYNCHRONIZE,
@@ -366,7 +365,7 @@ def _report_blocked(assessment: Assessment, prefix: str, blockers: tuple[OtherOb
             not recent
             and (_has_fewer_blockers(assessment, blockers) or _have_blockers_progressed(assessment, blockers))
         ),
-        requeue_after=status_retry_delay(assessment) if unwatched else requeue.MAX_WAIT,
+        requeue_after=requeue.MAX_WAIT,
         objects=names,
     )
 
