@@ -40,8 +40,8 @@ OTHER_COMMANDS = (
     "plan --unknown-option",
     "import --project {project} --kubeconfig unreachable",
     "import --project 000000000000000000000000",
-    f"release blockstorage default/{VOLUME} --force",  # without --yes
-    "release vpc default/missing --force",
+    f"finalizers blockstorage default/{VOLUME} --force",  # without --remove
+    "finalizers vpc default/missing --force",
     "doctor --kubeconfig unreachable",
     "doctor --kubeconfig missing",
 )

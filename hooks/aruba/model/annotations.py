@@ -113,7 +113,7 @@ OPERATOR_ANNOTATIONS = (
     HANDED_OVER,
     RESTORED,
 )
-"""The annotations that only the operator writes. `release` removes them."""
+"""The annotations that only the operator writes. `finalizers` removes them."""
 ALL_ANNOTATIONS = (
     *OPERATOR_ANNOTATIONS,
     *(RESOURCE_NAME, RESOURCE_ID, RECONCILE_AT, UNDELETE, ALLOW_RESTORE, ALLOW_DELETE, MOVED_FROM, MOVED_TO),

@@ -1,6 +1,6 @@
 """`finalizers`: names the objects that could not be deleted without the Component operator, or releases them.
 
-The chart runs it before `helm uninstall`, which stops if the exit code is not 0. For cloud objects, it calls `release`.
+The chart runs it before `helm uninstall`, which stops if the exit code is not 0.
 """
 
 import os
@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from types import MappingProxyType
 from typing import NamedTuple
 
-from hooks.cli.commands import release
+from hooks.cli.commands import cloud_finalizers
 from hooks.cli.connection.cluster import CRD_API, METACONTROLLER_API, ApiClient, meta, path_name, with_cluster
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.installation.setup.remedies import DELETE_COMPONENTS, KEEP_OPERATOR, REMOVE_FINALIZERS
@@ -51,7 +51,7 @@ def run(args: Namespace) -> int:
     """Returns 0 if no object has our finalizer, 1 if some do or may, 2 for invalid arguments or kubeconfigs."""
     names_cloud_objects = args.kind is not None or args.all
     if names_cloud_objects and not args.hand_back:
-        return release.run(Namespace(**vars(args), yes=args.remove), release.CURRENT_WORDS)
+        return cloud_finalizers.run(args)
     if names_cloud_objects:
         return report_failure("finalizers", "--hand-back is only for Components: remove the kind and --cloud")
     if args.namespace or args.force:

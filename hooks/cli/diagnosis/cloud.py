@@ -4,7 +4,6 @@ import re
 
 from hooks.aruba.engine.act.resize import RESIZE_BLOCKED
 from hooks.aruba.engine.decide.reverted_prunes import PAUSED
-from hooks.aruba.engine.read.remembered import objects_in_old_message
 from hooks.aruba.model.annotations import DELETE_POLICY, UNDELETE
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import Phase
@@ -109,7 +108,7 @@ def _possible_causes(catalog: Catalog, obj: ObjectView) -> list[ObjectKey]:
 
 
 def _awaited(obj: ObjectView) -> set[ObjectKey]:
-    return {ObjectKey(*name) for name in obj.message.objects or objects_in_old_message(obj.raw.get("status") or {})}
+    return {ObjectKey(*name) for name in obj.message.objects}
 
 
 def _is_blocked_by(obj: ObjectView, other: ObjectView) -> bool:

@@ -141,22 +141,16 @@ def _is_about(obj: ObjectView, key: ObjectKey) -> bool:
     return key.subject.key in obj.message.objects
 
 
-def _may_wait_for(obj: ObjectView, key: ObjectKey) -> bool:
-    """Whether a source or a dependency can explain the state. An older operator does not say which objects do."""
-    is_unspecific = bool(obj.message) and not obj.message.objects
-    return _is_about(obj, key) or (is_unspecific and obj.phase == State.PENDING)
-
-
 async def _source_causes(context: SearchContext, obj: ObjectView) -> list[Cause]:
     """Returns the source if it is a cause. Otherwise the operator may work with its last version."""
     key = source_of(obj)
-    if key is None or not (_may_wait_for(obj, key) or obj.is_healthy):
+    if key is None or not (_is_about(obj, key) or obj.is_healthy):
         return []
     found = await context.reader.get(key)
     if found is None:
         return [await context.diagnose_missing(key, "spec.sourceRef", obj.subject)]
     if isinstance(found, KubeFailure):
-        return [unreadable_diagnosis(key, found)] if _may_wait_for(obj, key) else []
+        return [unreadable_diagnosis(key, found)] if _is_about(obj, key) else []
     return [] if _is_healthy(context, key, found) else [Candidate(key, found)]
 
 
@@ -189,7 +183,8 @@ async def _dependency_causes(context: SearchContext, obj: ObjectView) -> list[Ca
         if found is None:
             causes.append(await context.diagnose_missing(key, "spec.dependencies", obj.subject))
         elif isinstance(found, KubeFailure):
-            causes += [unreadable_diagnosis(key, found)] * _may_wait_for(obj, key)
+            if _is_about(obj, key):
+                causes.append(unreadable_diagnosis(key, found))
         elif unmet_reason(obj.raw, found, None):
             causes.append(Candidate(key, found))
     return causes
@@ -200,9 +195,6 @@ async def _deletion_blockers(context: SearchContext, obj: ObjectView) -> list[Ca
     if obj.phase != State.DELETION_PENDING:
         return []
     keys = [ObjectKey(*name) for name in obj.message.objects]
-    for namespace in ("", obj.key.namespace):  # an older operator does not name them
-        if not keys and isinstance(listed := await context.reader.list_collection(component_key(namespace, "")), dict):
-            keys = sorted(listed)
     causes: list[Cause] = []
     for key in (key for key in keys if key.is_component and key != obj.key):
         other = await context.reader.get_view(key)
@@ -221,9 +213,7 @@ async def _dependent_causes(context: SearchContext, obj: ObjectView) -> list[Cau
     if obj.deleting:
         waiting = [entry for entry in waiting if entry.phase == Phase.DELETING or entry.reason == "Hook"]
     busy = obj.phase in (State.PROCESSING, State.DELETING) or obj.reason == Reason.TIMEOUT
-    # An older operator does not say which objects an error is about.
-    may_be_about = not obj.message.objects and any(entry.phase == Readiness.FAILED for entry in waiting)
-    if not (busy or may_be_about or any(_is_about(obj, entry.key) for entry in waiting)):
+    if not (busy or any(_is_about(obj, entry.key) for entry in waiting)):
         return []
     checked = rules_of(health_checks.spec_of(obj))
     found = [

@@ -1,7 +1,7 @@
 """Finds, in the status of an object, the annotations with which a person gives a consent or keeps the data instead.
 
 The operators decide what needs a consent, and put the `kubectl annotate` command for it into `status.details`. So
-`confirm` has no rules of its own, and also works with the messages of older releases.
+`confirm` has no rules of its own.
 """
 
 from collections.abc import Container, Iterable, Iterator

@@ -218,7 +218,7 @@ def _is_failing(status: Raw, conditions: Mapping[str, Raw]) -> bool:
 
 
 def message_of(raw: Raw) -> Message:
-    """Returns the message of an object of either operator. With an older operator, all of it is the cause."""
+    """Returns the message of an object of either operator."""
     status = dict_at(raw, "status")
     ready = conditions_by_type(status.get("conditions")).get("Ready", {})
     text = status.get("message") if "phase" in status else ready.get("message") or status.get("message")

@@ -62,7 +62,6 @@ HIDDEN_COMMANDS = MappingProxyType(
         "simulator": "run a simulated Aruba Cloud on this machine",
         "generate": "write the CRDs, controllers, RBAC, samples and reference pages of a checkout",
         "new-kind": "create the source file of a new resource kind",
-        "release": "remove the finalizers of cloud objects; the command `finalizers` replaces it",
     }
 )
 """For containers, contributors and older scripts. They work, and have a help of their own."""

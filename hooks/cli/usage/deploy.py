@@ -6,7 +6,7 @@ from argparse import ArgumentParser, ArgumentTypeError, BooleanOptionalAction
 from typing import get_args
 
 from hooks.cli.usage.helm_options import add_helm_options
-from hooks.cli.usage.options import add_kubeconfig, add_value_options, keep_abbreviations
+from hooks.cli.usage.options import add_kubeconfig, add_value_options
 from hooks.common.times import parse_duration
 from hooks.component.model.names import OBJECT_NAME, Profile
 
@@ -56,7 +56,6 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("--timeout", type=parse_duration, help=help_text)
     add_remote_options(parser)
     add_git_options(parser)
-    keep_abbreviations(parser)
     help_text = (
         "wait until Rollouts, routes and other common custom objects are healthy (spec.bundledHealthChecks); "
         "remembered for later runs"
@@ -72,7 +71,6 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("--hide-notes", action="store_true", help="do not print the chart's notes")
     add_reuse_options(parser)
     add_helm_options(parser)
-    keep_abbreviations(parser)
     help_text = (
         "select the recommended behaviour, such as a question before data is deleted (spec.profile); "
         "remembered for later runs"

@@ -2,7 +2,7 @@
 
 from argparse import ArgumentParser
 
-from hooks.cli.usage.options import add_kubeconfig, keep_abbreviations
+from hooks.cli.usage.options import add_kubeconfig
 
 EXAMPLES = """
 %(prog)s                                  # list the Components and Blueprints that have one
@@ -19,7 +19,6 @@ def add_arguments(parser: ArgumentParser) -> None:
     help_text = "replace the finalizers of Components and Blueprints with those of SAP's operator"
     actions.add_argument("--hand-back", action="store_true", help=help_text)
     actions.add_argument("--remove", action="store_true", help="remove the listed finalizers")
-    keep_abbreviations(parser)
     cloud = parser.add_argument_group("cloud objects, instead of all Components and Blueprints")
     cloud.add_argument("kind", metavar="KIND", nargs="?", help="a kind, written as in kubectl")
     cloud.add_argument("objects", metavar="NAME", nargs="*", help="an object, as NAME or NS/NAME")

@@ -3,7 +3,7 @@
 from argparse import ArgumentParser
 from pathlib import Path
 
-from hooks.cli.usage.options import add_kubeconfig, add_settings, keep_abbreviations
+from hooks.cli.usage.options import add_kubeconfig, add_settings
 
 EXAMPLES = """
 %(prog)s --flux --all-namespaces --output components/
@@ -17,7 +17,6 @@ STDOUT = "-"
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    keep_abbreviations(parser)
     mode = parser.add_mutually_exclusive_group(required=True)
     mode.add_argument("--flux", action="store_true", help="write Components for Kustomizations and HelmReleases")
     mode.add_argument("--helm", action="store_true", help="write Components for Helm releases")
@@ -58,10 +57,8 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("--take-over", action="store_true", help=help_text)
     help_text = "write one file per object to this directory (default: print to stdout)"
     parser.add_argument("--output", default=STDOUT, metavar="DIR", help=help_text)
-    force = parser.add_argument("--force", action="store_true", help="overwrite existing files")
-    keep_abbreviations(parser, force)
+    parser.add_argument("--force", action="store_true", help="overwrite existing files")
     add_settings(parser)
-    keep_abbreviations(parser)
     help_text = (
         "with --helm, the release's chart, in a form that `deploy` accepts as SOURCE (default: the copy that "
         "Helm has stored with the release, or else a chart from Helm's repositories)"

@@ -3,7 +3,7 @@
 import re
 from argparse import ArgumentParser, ArgumentTypeError
 
-from hooks.cli.usage.options import BOTH, OPERATORS, add_kubeconfig, add_value_options, keep_abbreviations
+from hooks.cli.usage.options import BOTH, OPERATORS, add_kubeconfig, add_value_options
 from hooks.common.times import parse_duration
 
 EXAMPLES = """
@@ -63,7 +63,6 @@ def add_arguments(parser: ArgumentParser) -> None:
     instead.add_argument("--export", action="store_true", help=help_text)
     help_text = "how long to wait for the Pods of each operator (default: %(default)s)"
     parser.add_argument("--timeout", type=parse_duration, default="10m", help=help_text)
-    keep_abbreviations(parser)
     help_text = (
         "tag of the images. Give each build its own tag, because a node does not pull a tag that it already has "
         "(default: the tag from the last run, or else the version)"

@@ -1,9 +1,8 @@
 """The options that several commands share."""
 
-from argparse import Action, ArgumentParser, ArgumentTypeError
+from argparse import ArgumentParser, ArgumentTypeError
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any
 
 from hooks.common.times import parse_duration
 
@@ -33,7 +32,6 @@ def add_scope(parser: ArgumentParser) -> None:
     add_kubeconfig(parser)
     parser.add_argument("-n", "--namespace", default="", help="namespace (default: the context's namespace)")
     parser.add_argument("-A", "--all-namespaces", action="store_true", help="look in all namespaces")
-    keep_abbreviations(parser)
     help_text = "user to impersonate, such as system:serviceaccount:NAMESPACE:deployer"
     parser.add_argument("--as", dest="as_user", default="", metavar="USER", help=help_text)
 
@@ -119,20 +117,6 @@ def whole_number(minimum: int, maximum: int) -> Callable[[str], int]:
         return int(text)
 
     return number
-
-
-def keep_abbreviations(parser: ArgumentParser, *preferred: Action) -> None:
-    """Makes an abbreviation prefer these options to all others. The default is the options that the parser has so far.
-
-    Otherwise a script with `--d` for `--diff` would fail once `--devel` exists. argparse has no public way to do this.
-    """
-    earlier, find_all = preferred or tuple(parser._actions), parser._get_option_tuples  # noqa: SLF001 - see above
-
-    def find(option_string: str) -> list[Any]:
-        matches = find_all(option_string)
-        return [match for match in matches if match[0] in earlier] or matches
-
-    parser._get_option_tuples = find  # type: ignore[method-assign]  # noqa: SLF001 - see above
 
 
 def add_download_charts(parser: ArgumentParser) -> None:

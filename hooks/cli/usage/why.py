@@ -2,7 +2,7 @@
 
 from argparse import ArgumentParser
 
-from hooks.cli.usage.options import NAME_FORMS, add_output, add_scope, keep_abbreviations
+from hooks.cli.usage.options import NAME_FORMS, add_output, add_scope
 
 EXAMPLES = """
 %(prog)s shop
@@ -18,7 +18,6 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("names", nargs="+", metavar="OBJECT", help=f"an object, as {NAME_FORMS}")
     add_scope(parser)
     add_output(parser)
-    keep_abbreviations(parser)
     parser.add_argument(
         "--show-requests",
         action="store_true",

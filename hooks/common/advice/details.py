@@ -87,8 +87,7 @@ def status_text(message: Message, plugin: str, words: tuple[str, ...]) -> str:
 def read_message(status: Mapping[str, Any], text: str) -> Message:
     """Returns the stored message whose text is `text`.
 
-    An older release writes no details, and after a downgrade it keeps those of an earlier message. The result then has
-    the whole text as its cause. Another older release writes all advice into the text.
+    Another operator writes no details, and may keep those of an earlier message. The whole text is then the cause.
     """
     try:
         details = Details.model_validate(stored) if (stored := status.get("details")) else None

@@ -1,4 +1,4 @@
-"""Follows the advice of `finalizers --remove` (the module `release`), of `probe`, and of `doctor` about objects."""
+"""Follows the advice of `finalizers --remove`, of `probe`, and of `doctor` about objects."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ import pytest
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.names import operator_names
-from hooks.cli.commands import release
+from hooks.cli.commands import cloud_finalizers
 from hooks.cli.commands.doctor.component_objects import check_components
 from hooks.cli.commands.probe.remedies import CLEAN_UP
 from hooks.cli.connection.cluster import ApiClient
@@ -46,12 +46,12 @@ async def release_with_active_controllers(tool: Tool) -> AsyncIterator[ScriptedP
         await apply_as_tool(system.kube, *metacontroller_crds(ARUBA))
         await source.apply_again()
         await system.apply(vpc_with_operator_metadata())
-        usage_of("release").add_arguments(parser := ArgumentParser())
-        args, catalog = parser.parse_args(["vpc", "net-a", "--yes"]), discover()
+        usage_of("finalizers").add_arguments(parser := ArgumentParser())
+        args, catalog = parser.parse_args(["vpc", "net-a", "--remove"]), discover()
 
         async def message() -> Message:
             cluster, names = ApiClient(system.kube, system.clock), [("default", "net-a")]
-            printed = await output_of(release.release_all(cluster, [catalog["VPC"]], names, args))
+            printed = await output_of(cloud_finalizers.release_all(cluster, [catalog["VPC"]], names, args))
             assert ("the Flux Kustomization flux/ops" in printed) == (tool is Tool.FLUX and "refused" in printed)
             return parse_advice(printed, [STOP_CONTROLLERS])
 

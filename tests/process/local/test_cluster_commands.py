@@ -1,4 +1,4 @@
-"""The commands `doctor`, `finalizers`, `release` and `graph`, and completion, with a running local cluster."""
+"""The commands `doctor`, `finalizers` and `graph`, and completion, with a running local cluster."""
 
 from __future__ import annotations
 
@@ -82,16 +82,16 @@ def test_why_lists_no_other_kinds_if_the_kind_is_given(monkeypatch: pytest.Monke
     assert main(["why", "vpc/net-a"]) == 0
 
 
-def test_release_accepts_aliases_and_needs_yes(local: LocalModeProcess, capsys: pytest.CaptureFixture[str]) -> None:
+def test_finalizers_takes_aliases_and_needs_remove(local: LocalModeProcess, capsys: pytest.CaptureFixture[str]) -> None:
     """Must be the last test of this module, since it installs and removes the CompositeControllers."""
     for word in ("VPC", "vpc", "vpcs", "aruvpc", "vpcs.arubacloud.com"):
-        assert main(["release", word, "net-a", "--force"]) == 0
-        assert "Run the command again with --yes" in capsys.readouterr().out
-    assert main(["release", "vpc", "default/net-a", "default/nope", "--force"]) == 1
+        assert main(["finalizers", word, "net-a", "--force"]) == 0
+        assert "Run the command again with --remove" in capsys.readouterr().out
+    assert main(["finalizers", "vpc", "default/net-a", "default/nope", "--force"]) == 1
     assert capsys.readouterr().out.endswith("\nNot released: VPC default/nope\n")
     local.kubectl("apply", "-f", "-", text=METACONTROLLER_CRDS)  # local mode then creates its CompositeControllers
     local.kubectl("wait", "--for=create", f"{COMPOSITE_CONTROLLERS}/vpcs.arubacloud.com", "--timeout=90s")
-    assert main(["release", "--all", "--yes"]) == 1
+    assert main(["finalizers", "--cloud", "--remove"]) == 1
     output = capsys.readouterr().out
     assert "kubectl delete compositecontroller vpcs.arubacloud.com`" in output
     assert "refused, because CompositeController vpcs.arubacloud.com" in output

@@ -102,14 +102,6 @@ def test_an_option_of_helm_is_accepted_or_names_its_equivalent(deploy, capsys):
         assert (equivalent in output, "example-word" in output) == (True, False)
 
 
-def test_accepting_the_options_of_helm_makes_no_abbreviated_option_ambiguous(deploy, capsys):
-    _, component, _ = deploy(CHART, "--hist", "2", "--a", "--ser", "me", "--kube", "file")  # --a: --auto-rollback
-    assert (component["rollback"], component["serviceAccountName"]) == ({"history": 2, "automatic": True}, "me")
-    with pytest.raises(SystemExit):
-        deploy(CHART, "--d")  # short for --diff
-    assert "--diff: not allowed with" in capsys.readouterr().err
-
-
 def test_objects_for_another_namespace_get_a_warning(deploy):
     files = {"app/kustomization.yaml": "{namespace: b, resources: [a.yaml]}", "app/a.yaml": config_map("a")}
     assert "into the namespace b. -n a applies only" in deploy(files, "-n", "a").stderr

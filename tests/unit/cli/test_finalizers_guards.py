@@ -3,7 +3,7 @@
 import pytest
 
 from hooks.__main__ import main
-from hooks.cli.commands import release
+from hooks.cli.commands import cloud_finalizers
 from hooks.cli.commands.finalizers import process_finalizers
 from hooks.cli.connection import cluster as cluster_module
 from hooks.common.webhook_api.controller import finalizer_name
@@ -54,11 +54,11 @@ def test_finalizers_change_only_on_request_and_without_options_for_cloud_objects
 def test_cloud_objects_are_released_only_with_remove_and_without_the_components(cluster, monkeypatch, options, consent):
     consents = []
 
-    def run_release(args, _words):
-        consents.append(args.yes)
+    def run_release(args):
+        consents.append(args.remove)
         return 0
 
-    monkeypatch.setattr(release, "run", run_release)
+    monkeypatch.setattr(cloud_finalizers, "run", run_release)
     main(["finalizers", *options.split()])
     assert consents == [consent]
     assert cluster.writes == []

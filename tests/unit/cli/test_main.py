@@ -172,7 +172,7 @@ print(spec.__pydantic_complete__, spec.model_fields["projectReference"].descript
 )
 def test_finalizers_does_not_take_an_incomplete_selection_for_all_components(line, monkeypatch):
     monkeypatch.setattr("hooks.cli.commands.finalizers.with_cluster", pytest.fail)  # the command must not connect
-    monkeypatch.setattr("hooks.cli.commands.release.with_cluster", pytest.fail)
+    monkeypatch.setattr("hooks.cli.commands.cloud_finalizers.with_cluster", pytest.fail)
     assert main(["finalizers", *line.split(" ")]) == 2
 
 

@@ -1,4 +1,4 @@
-"""`release` removes all metadata of the operator from an object, or none of it, and makes no cloud calls."""
+"""`finalizers` removes all metadata of the operator from an object, or none of it, and makes no cloud calls."""
 
 from __future__ import annotations
 
@@ -224,25 +224,24 @@ async def test_an_operator_counts_as_possibly_running_if_its_lookup_fails() -> N
 @pytest.mark.parametrize(
     ("words", "text"),
     [
-        ([], "NS/NAME"),
         (["vpc"], "NS/NAME"),
         (["vpc", "a/b/c"], "'a/b/c' is not NS/NAME"),
         (["vpc", "a/B"], "'a/B' is not NS/NAME"),
-        (["vpc", "a/b", "--all"], "either"),
+        (["vpc", "a/b", "--cloud"], "either"),
         (["vpc", "a/b", "-n", "c"], "a/b is not in --namespace c"),
         (["vpx", "a/b"], "did you mean vpc?"),
         (["zzzz", "a/b"], "the kinds are Backup, BlockStorage, "),
-        (["vpc", "--all", "-n", "A_B"], "name"),
+        (["vpc", "--cloud", "-n", "A_B"], "name"),
         (["vpc", "a/b", "--kubeconfig", "/nonexistent"], "/nonexistent"),
     ],
 )
 def test_invalid_arguments_exit_with_code_2_and_one_error_line(
     words: list[str], text: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    assert main(["release", *words]) == 2
+    assert main(["finalizers", *words]) == 2
     output = capsys.readouterr()
     assert output.out == ""
-    assert output.err.startswith("release: ")
+    assert output.err.startswith("finalizers: ")
     assert text in output.err
     assert output.err.count("\n") == 1
 

@@ -9,8 +9,7 @@ status cannot hold it either, because an older CRD drops unknown fields.
 import re
 from typing import NamedTuple
 
-from hooks.aruba.model.phases import GROUP, Phase
-from hooks.common.advice import ObjectName
+from hooks.aruba.model.phases import Phase
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 
@@ -23,7 +22,6 @@ DATA_CLAIMED = "DataClaimed"
 UNKNOWN_OUTCOME_REASONS = ("CreateOutcomeUnknown", MAY_HAVE_RUN)
 
 _OLD_CONSENT_COMMAND = re.compile(r"--overwrite \S+ \S+ -n \S+ arubacloud\.com/allow-delete=")
-_OLD_OBJECT = re.compile(r"([A-Z]\w+) ([a-z0-9.-]+)/([a-z0-9.-]*[a-z0-9])")
 CONCEALING_REASONS = ("Suspended", "Observing", "KubernetesRefused", "ManagedElsewhere")
 """With these reasons, only the condition DeletionBlocked shows whether a deletion was blocked. Old releases lack it."""
 
@@ -56,12 +54,6 @@ def read_remembered(status: Raw) -> Remembered:
         awaits_source=WAITING_FOR_SOURCE in true,
         may_have_run=MAY_HAVE_RUN in true or reason in UNKNOWN_OUTCOME_REASONS,
     )
-
-
-def objects_in_old_message(status: Raw) -> tuple[ObjectName, ...]:
-    """Returns the objects that the message names, if the status has no `details`."""
-    found = () if "details" in status else _OLD_OBJECT.findall(str(status.get("message") or ""))
-    return tuple(ObjectName(kind, namespace, name, GROUP) for kind, namespace, name in found)
 
 
 def last_error(status: Raw) -> str:

@@ -1,4 +1,4 @@
-"""Finds the operators that would manage an object again after its release. Used by `release`."""
+"""Finds the operators that would manage an object again after its release. Used by `finalizers`."""
 
 from collections.abc import Iterable
 from typing import Any, NamedTuple

@@ -1,4 +1,4 @@
-"""The advice of `release`."""
+"""The advice of `finalizers`."""
 
 from hooks.common.advice import Remedy
 

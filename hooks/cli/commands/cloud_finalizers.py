@@ -1,4 +1,4 @@
-"""`finalizers` for cloud objects, and its older name `release`: removes the operator's metadata, without cloud calls.
+"""`finalizers` for cloud objects: removes the operator's metadata, without cloud calls.
 
 For users who lost the cloud account, move objects to another cluster, or remove the operator. It changes objects only
 when asked to. Each write applies only to the version of the object that was shown.
@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import difflib
 from argparse import Namespace
-from typing import NamedTuple
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
@@ -25,36 +24,18 @@ from hooks.kube.transport import path_of
 PREAMBLE = "This command never calls the cloud: the cloud resources of these objects are not changed.\n"
 
 
-class OptionWords(NamedTuple):
-    """What the user types for the command and for two of its options."""
-
-    command: str
-    all: str
-    yes: str
-
-
-CURRENT_WORDS = OptionWords("finalizers", "--cloud", "--remove")
-OLDER_WORDS = OptionWords("release", "--all", "--yes")
-
-
-def run(args: Namespace, words: OptionWords = OLDER_WORDS) -> int:
+def run(args: Namespace) -> int:
     """Returns 0, 1 if some object was not released, 2 for invalid arguments or an unusable kubeconfig."""
     try:
         kinds = _resolve_kinds(discover(), args.kind)
-        paths = _parse_names(kinds, args, words.all)
+        paths = _parse_names(kinds, args)
     except ValueError as error:
-        return report_failure(words.command, str(error))
+        return report_failure("finalizers", str(error))
 
-    return with_cluster(words.command, args, lambda cluster: release_all(cluster, kinds, paths, args, words))
+    return with_cluster("finalizers", args, lambda cluster: release_all(cluster, kinds, paths, args))
 
 
-async def release_all(
-    cluster: ApiClient,
-    kinds: list[Kind],
-    paths: list[tuple[str, str]],
-    args: Namespace,
-    words: OptionWords = OLDER_WORDS,
-) -> int:
+async def release_all(cluster: ApiClient, kinds: list[Kind], paths: list[tuple[str, str]], args: Namespace) -> int:
     selected = kinds if args.kind else list(await cluster.served_kinds(discover()))
     print(PREAMBLE)
     names = list(dict.fromkeys((namespace or cluster.namespace, name) for namespace, name in paths))
@@ -62,7 +43,7 @@ async def release_all(
     for kind in selected:
         results |= await _release_kind(cluster, kind, names, args)
     refused = [name for name, result in results.items() if not result.succeeded]
-    print(_format_summary(len(results), refused, "" if args.yes else words.yes))
+    print(_format_summary(len(results), refused, args.remove))
     if stop := explain_stop(operator for result in results.values() for operator in result.obstacles):
         cause = f"Stop the operator first, or use --force. {stop.cause}".strip()
         print_message(for_cluster(stop.with_cause(cause), args))
@@ -82,12 +63,10 @@ def _resolve_kinds(catalog: Catalog, kind_name: str | None) -> list[Kind]:
     raise ValueError(f"there is no kind {kind_name!r}: {hint}")
 
 
-def _parse_names(kinds: list[Kind], args: Namespace, all_option: str) -> list[tuple[str, str]]:
+def _parse_names(kinds: list[Kind], args: Namespace) -> list[tuple[str, str]]:
     """Returns the namespace, if given, and the name of each object. Raises ValueError for invalid arguments."""
     if args.all == bool(args.objects):
-        raise ValueError(
-            f"pass either names or {all_option}" if args.all else f"pass objects as NAME or NS/NAME, or {all_option}"
-        )
+        raise ValueError("pass either names or --cloud" if args.all else "pass objects as NAME or NS/NAME, or --cloud")
     path_of(ARUBA_API, kinds[0].names.plural, args.namespace)
     found = []
     for text in args.objects:
@@ -125,18 +104,18 @@ async def _release_and_print(
 ) -> ReleaseResult:
     path = path_of(ARUBA_API, kind.names.plural, *namespaced_name)
     target = ReleaseTarget(kind, path, () if args.force else tuple(operators))
-    report = await release_object(cluster, target, apply=args.yes)
+    report = await release_object(cluster, target, apply=args.remove)
     print(f"{kind} {'/'.join(namespaced_name)}: {report.text}")
     for line in report.lines:
         print(f"  {line}")
     return report
 
 
-def _format_summary(count: int, refused: list[str], missing_option: str) -> str:
+def _format_summary(count: int, refused: list[str], is_applied: bool) -> str:
     if refused:
         return f"\nNot released: {', '.join(refused)}"
     if not count:
         return "\nNo objects found."
-    if missing_option:
-        return f"\nNothing was changed. Run the command again with {missing_option} to make these changes."
+    if not is_applied:
+        return "\nNothing was changed. Run the command again with --remove to make these changes."
     return "\nDone."
