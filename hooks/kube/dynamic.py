@@ -192,7 +192,7 @@ class DynamicClient:
             if isinstance(response, KubeFailure):
                 return response
             if response.status_code == 400 and params.pop("fieldSelector", ""):
-                continue  # Kubernetes 1.30, or an older CRD, cannot select by this field
+                continue  # Kubernetes 1.30 cannot select by this field
             page = json_body(response)
             if response.status_code != 200 or "items" not in page:
                 return to_failure(response)

@@ -119,10 +119,14 @@ async def audited_components(cluster: ControlPlane, folder: Path) -> AsyncIterat
         yield AuditedUser(user, audit)
 
 
-async def install_components(kube: AsyncClient) -> None:
+async def install_components(kube: AsyncClient, default_account: str = "") -> None:
     """Installs what `kubectl apply -k component-operator/metacontroller` does."""
     names = operator_names()
-    access = [*metacontroller_watch_rbac(names), *operator_rbac(names), *access_objects()]
+    access = [
+        *metacontroller_watch_rbac(names),
+        *operator_rbac(names),
+        *access_objects(default_account=default_account),
+    ]
     await install_operator(kube, names, crds(), access)
 
 

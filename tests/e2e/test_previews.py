@@ -13,7 +13,7 @@ from hooks.aruba.schedules.model import SCHEDULE
 from hooks.cli.commands.local.stack import start_task
 from hooks.cli.machine.host import Host
 from hooks.common.clock import SystemClock
-from hooks.common.http import AsyncClient, clients
+from hooks.common.http import clients
 from hooks.component.model.names import API_VERSION
 from hooks.component.names import ACCOUNT, NAMESPACE, operator_names
 from hooks.manifests import all_controllers
@@ -65,8 +65,10 @@ async def test_the_previews_say_what_then_happens(empty_cluster: ControlPlane, t
 async def real_environment(cluster: ControlPlane, history: History, folder) -> AsyncIterator[Environment]:
     async with AsyncExitStack() as stack:
         kube = await stack.enter_async_context(cluster.client())
-        replica = await start_component_operator(stack, cluster, kube)
-        await replica.restart(**component_settings(history))
+        settings = component_settings(history)
+        await install_components(kube, settings.get("default_service_account", ""))
+        replica = await start_component_operator(stack, cluster)
+        await replica.restart(**settings)
         admin = AppUser(kube, SystemClock(), replica.log.getvalue, replica.restart)
         flux = await FakeSourceController(admin, await stack.enter_async_context(serving_artifacts())).install()
         await admin.until_served("GitRepository")
@@ -88,8 +90,7 @@ async def real_environment(cluster: ControlPlane, history: History, folder) -> A
         yield Environment(admin, Commands(user, host), flux, system, None, observer, folder / "repository", PATIENCE)
 
 
-async def start_component_operator(stack: AsyncExitStack, cluster: ControlPlane, admin: AsyncClient) -> Replica:
-    await install_components(admin)
+async def start_component_operator(stack: AsyncExitStack, cluster: ControlPlane) -> Replica:
     account = await cluster.account_kubeconfig(NAMESPACE, ACCOUNT)
     kube = await stack.enter_async_context(cluster.client(account, lean=True))
     replica = Replica(kube, await stack.enter_async_context(clients.outbound_client()))

@@ -29,7 +29,7 @@ from hooks.common.kube_types.kind_description import (
     Rename,
 )
 
-_COPY_PATH = "hooks/component/model/older_crds.json"
+_COPY_PATH = "hooks/component/model/cloud_kinds.json"
 _INSTRUCTIONS = (f"{GROUP}/",)
 
 
@@ -86,8 +86,8 @@ def describe_schedule_for_components() -> KindDescription:
     )
 
 
-def copy_for_older_crds(catalog: Catalog) -> dict[str, str]:
-    """Returns the file from which the Component operator describes CRDs that lack the annotation."""
+def descriptions_file(catalog: Catalog) -> dict[str, str]:
+    """Returns the file from which the Component operator describes the cloud kinds where it has no CRDs to read."""
     descriptions = {str(kind): describe_for_components(kind, catalog) for kind in catalog}
     descriptions[SCHEDULE.kind] = describe_schedule_for_components()
     lines = ",\n".join(f'"{kind}.{GROUP}": {description.to_json()}' for kind, description in descriptions.items())

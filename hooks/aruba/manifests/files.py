@@ -6,7 +6,7 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.manifests.access import access_objects
 from hooks.aruba.manifests.chart import FOLDER, TEMPLATES, chart_files
 from hooks.aruba.manifests.crd import crds, describe_kind
-from hooks.aruba.manifests.descriptions import copy_for_older_crds
+from hooks.aruba.manifests.descriptions import descriptions_file
 from hooks.aruba.manifests.groups import group_files
 from hooks.aruba.manifests.needs_page import needs_page
 from hooks.aruba.manifests.pages import kind_pages
@@ -49,4 +49,4 @@ def generate_files() -> dict[str, str]:
     )
     with_samples = [describe_kind(kind)._replace(samples=stack_samples(catalog, kind)) for kind in catalog]
     files = operator_files(BANNER, _FOLDERS, operator) | sample_files(BANNER, _FOLDERS, with_samples)
-    return files | group_files(_FOLDERS, catalog) | chart_files(catalog) | needs_page() | copy_for_older_crds(catalog)
+    return files | group_files(_FOLDERS, catalog) | chart_files(catalog) | needs_page() | descriptions_file(catalog)

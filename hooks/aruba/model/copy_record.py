@@ -8,20 +8,19 @@ from datetime import UTC, datetime
 from hashlib import sha256
 from typing import NamedTuple
 
-from hooks.aruba.model.annotations import is_owner_tag
 from hooks.aruba.model.live import Live, creation_time
 from hooks.common.times import parse_time
 
 _SCHEDULE_TAG = re.compile("sched-([0-9a-f]{6})([0-9a-f]{8})")
 _RUN_TAG = "run-%Y%m%d%H%M%S"
-_COPY_NAME = re.compile(r"(.+)-(?:(\d{8}-\d{4})|run-[0-9a-f]{9})")
+COPY_NAME = re.compile(r"(.+)-(?:(\d{8}-\d{4})|run-[0-9a-f]{9})")
 
 
 class CopyRecord(NamedTuple):
     """What the cloud shows about the origin of a copy. Names are digests."""
 
     namespace: str
-    """Empty if the copy has no tags of a schedule, and only its name shows the schedule."""
+    """Empty if it is unknown."""
     schedule: str
     time: datetime
 
@@ -29,27 +28,25 @@ class CopyRecord(NamedTuple):
         return self.namespace == namespace_digest(namespace)
 
     def is_named(self, schedule: str) -> bool:
-        return self.schedule == _digest(schedule)
+        return self.schedule == name_digest(schedule)
 
 
 def namespace_digest(namespace: str) -> str:
-    return _digest(namespace)[:6]
+    return name_digest(namespace)[:6]
 
 
 def record_tags(namespace: str, schedule: str, time: datetime) -> tuple[str, str]:
-    return f"sched-{namespace_digest(namespace)}{_digest(schedule)}", time.strftime(_RUN_TAG)
+    return f"sched-{namespace_digest(namespace)}{name_digest(schedule)}", time.strftime(_RUN_TAG)
 
 
 def read_record(row: Live) -> CopyRecord | None:
-    """Returns None if nothing shows that a schedule has made the copy. Earlier releases left only the name."""
-    created = parse_time(creation_time(row))
-    if tagged := next(filter(None, map(_SCHEDULE_TAG.fullmatch, row.tags)), None):
-        time = next(filter(None, (_parse(tag, _RUN_TAG) for tag in row.tags)), created)
-        return CopyRecord(tagged[1], tagged[2], time) if time else None
-    if (named := _COPY_NAME.fullmatch(row.name)) and any(map(is_owner_tag, row.tags)):
-        time = _parse(named[2] or "", "%Y%m%d-%H%M") or created
-        return CopyRecord("", _digest(named[1]), time) if time else None
-    return None
+    """Returns None if the copy has no tags of a schedule."""
+    tagged = next(filter(None, map(_SCHEDULE_TAG.fullmatch, row.tags)), None)
+    if tagged is None:
+        return None
+    run_times = (parse_run_time(tag, _RUN_TAG) for tag in row.tags)
+    time = next(filter(None, run_times), parse_time(creation_time(row)))
+    return CopyRecord(tagged[1], tagged[2], time) if time else None
 
 
 def scheduled_name(schedule: str, time: datetime) -> str:
@@ -63,14 +60,14 @@ def unscheduled_name(schedule: str, cause: str) -> str:
 
 def has_copy_name(row: Live) -> bool:
     """Whether the name in the cloud is one that a schedule gives, and so a valid name for an object."""
-    return bool(_COPY_NAME.fullmatch(row.name) and re.fullmatch("[a-z0-9][-a-z0-9]*", row.name))
+    return bool(COPY_NAME.fullmatch(row.name) and re.fullmatch("[a-z0-9][-a-z0-9]*", row.name))
 
 
-def _digest(name: str) -> str:
+def name_digest(name: str) -> str:
     return sha256(name.encode()).hexdigest()[:8]
 
 
-def _parse(text: str, form: str) -> datetime | None:
+def parse_run_time(text: str, form: str) -> datetime | None:
     try:
         return datetime.strptime(text, form).replace(tzinfo=UTC)
     except ValueError:

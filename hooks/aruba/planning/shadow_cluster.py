@@ -8,7 +8,6 @@ from copy import deepcopy
 from hooks.aruba.engine.customize import related_rules
 from hooks.aruba.engine.decide.failures import WRITE_RULES
 from hooks.aruba.engine.read.fingerprint import Fingerprint
-from hooks.aruba.engine.read.remembered import last_error
 from hooks.aruba.engine.read.secrets import rotated_key
 from hooks.aruba.model.annotations import ADOPTION_POLICY, RESOURCE_ID, RESOURCE_NAME, SCHEDULED_FOR
 from hooks.aruba.model.catalog import Catalog
@@ -98,7 +97,7 @@ class ShadowObjects(KubePort):
             else:
                 meta["generation"] = int(meta.get("generation") or 1) + 1
                 if key in self.refused and repeats_refused_value(
-                    spec, old.get("spec") or {}, last_error(old["status"])
+                    spec, old.get("spec") or {}, str(old["status"].get("lastError") or "")
                 ):
                     self.refused[key] = meta["generation"]
             old_annotations = old["metadata"].get("annotations") or {}
@@ -140,7 +139,7 @@ class ShadowObjects(KubePort):
         return secrets
 
     def can_compare(self, followers: Mapping[ObjectKey, str], manifest: Raw) -> bool:
-        """Whether a manifest alone tells what these objects send. A status of an earlier release lacks the digest."""
+        """Whether a manifest alone tells what these objects send. That needs the digest in their status."""
         records = (Fingerprint.from_status(self._items[key].get("status") or {}) for key in followers)
         comparable = all(record.digest or not record.version for record in records)
         return comparable and set(followers.values()) <= set(manifest["data"])

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Sequence
 from datetime import datetime
 
+from hooks.aruba.engine.conversion.copies import load_record
 from hooks.aruba.engine.observe.observation import MaxAge
 from hooks.aruba.engine.read.context import Context, build_context
 from hooks.aruba.engine.read.failed_reads import not_before_failure
@@ -13,7 +14,7 @@ from hooks.aruba.model.annotations import RESOURCE_PATH, is_owner_tag, owner_tag
 from hooks.aruba.model.asker import Activity, Requester
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.catalog import Catalog
-from hooks.aruba.model.copy_record import CopyRecord, read_record
+from hooks.aruba.model.copy_record import CopyRecord
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live, creation_time
@@ -147,14 +148,14 @@ class _CloudSearch:
 
     def _own_record(self, row: Live) -> CopyRecord | None:
         """Returns the record of a copy that this schedule has made. Another Namespace may have the same names."""
-        record = read_record(row)
+        record = load_record(row)
         if record is None or not any(map(record.is_named, self._names)):
             return None
         return record if record.is_in(self._schedule.namespace) or self._has_same_source(row) else None
 
     def _is_related(self, row: Live) -> bool:
         """Whether the copy may come from a schedule of this Namespace, or from one with this name or this source."""
-        record = read_record(row)
+        record = load_record(row)
         if record and (record.is_in(self._schedule.namespace) or self._has_same_source(row)):
             return True
         if record:

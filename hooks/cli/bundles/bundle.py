@@ -92,7 +92,7 @@ def build_bundle(
     public = {path: data for path, data in source.files.items() if path not in in_secret}
     if in_secret:
         content = _with_secret_files(_build_blueprint_spec(public), in_secret)
-    if _stored_size(content) > MAX_BLUEPRINT_BYTES:  # what fits stays readable
+    if _stored_size(content) > MAX_BLUEPRINT_BYTES:  # files that fit stay readable with kubectl
         content = _with_secret_files(_compress(public), in_secret)
     blueprint = content.model_dump(exclude_none=True)
     component = {

@@ -4,7 +4,7 @@ A preview can be incomplete, and data can appear after it. So both operators del
 consent, and ask again for anything else. A consent that a person writes by hand has no list, and covers everything.
 
 The list is one word of an annotation. In a Component's annotation `confirm`, it stands beside the tokens that it
-limits, so that it disappears when a person overwrites them. An older release ignores the word.
+limits, so that it disappears when a person overwrites them.
 """
 
 from __future__ import annotations

@@ -57,5 +57,5 @@ def _describe_loss(expected: list[Revision], history: tuple[Revision, ...], reco
         return ""
     return (
         "The history was not restored, so no rollback to an earlier revision is possible. The backup lacks the Secrets "
-        "component-history-* or the operator's key, or an older operator has written those Secrets"
+        "component-history-* or the operator's key, or those Secrets cannot be verified"
     )

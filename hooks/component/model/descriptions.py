@@ -50,7 +50,7 @@ class Kinds:
         self.faults = {kind: found for kind, found in parsed.items() if isinstance(found, str)}
         """Why the description of a kind is invalid."""
         valid = {kind: found for kind, found in parsed.items() if not isinstance(found, str)}
-        self._described = _read_older_crds() | _BUILT_IN | valid
+        self._described = _read_cloud_kinds() | _BUILT_IN | valid
 
     def __getitem__(self, kind: GroupKind) -> KindDescription:
         return self._described.get(kind, _UNDESCRIBED)
@@ -145,8 +145,8 @@ def _parse(text: str) -> KindDescription | str:
 
 
 @cache
-def _read_older_crds() -> dict[GroupKind, KindDescription]:
-    """Reads the descriptions for the CRDs that older releases of this project have installed without the annotation."""
-    kinds = json.loads(files(__package__).joinpath("older_crds.json").read_text(encoding="utf-8"))["kinds"]
+def _read_cloud_kinds() -> dict[GroupKind, KindDescription]:
+    """Reads the descriptions of the cloud kinds, which apply where no CRD gives one, as without a cluster."""
+    kinds = json.loads(files(__package__).joinpath("cloud_kinds.json").read_text(encoding="utf-8"))["kinds"]
     parts = ((name.partition("."), json.dumps(description)) for name, description in kinds.items())
     return {(group, kind): KindDescription.model_validate_json(text) for (kind, _, group), text in parts}

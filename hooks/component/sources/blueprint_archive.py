@@ -20,8 +20,7 @@ STILL_UNPACKING = KubeFailure("waiting for the Blueprint's archive to be unpacke
 GUARD_PATH = "/needs an operator that knows spec.archive"
 """An entry of `spec.files` that accompanies each archive.
 
-An older operator refuses this path, and an older CRD keeps it when it drops the archive. Without this entry, the source
-would seem to be empty in both cases.
+It is part of the stored format: an archive without it is refused, so that a source never seems to be empty.
 """
 
 

@@ -26,7 +26,7 @@ SECRET_TYPE = f"{SAP_OPERATOR_NAME}/files"
 DATA_KEY = "files"
 """Its value is a JSON object with the content of each file in base64, by path."""
 GUARD_PATH = "/needs an operator that knows spec.secretFilesDigest"
-"""An entry of `spec.files`. An older operator refuses this path. It would otherwise prune the files' objects."""
+"""An entry of `spec.files` that accompanies the digest, so that a source that has lost the digest is refused."""
 _FILES = TypeAdapter(dict[str, str])
 _KUSTOMIZATION = re.compile(r"(^|/)(kustomization\.ya?ml|Kustomization)$")
 _LITERAL = re.compile(rb"\w=(.+)")

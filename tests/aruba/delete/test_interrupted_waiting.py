@@ -4,7 +4,8 @@ import asyncio
 
 import pytest
 
-from hooks.aruba.engine.read.remembered import read_remembered
+from hooks.aruba.engine.read.status import read_status
+from hooks.common.webhook_api.requests import Parent
 from tests.support.databases import until_reason_message
 from tests.support.faults import forbid, matching
 from tests.support.shop import PROTECTED, SHOP_KINDS, apply_and_wait, delete_objects, network, volume_and_backup
@@ -105,6 +106,8 @@ MESSAGE_OF_EARLIER_RELEASE = (
     ],
 )
 def test_the_status_of_an_earlier_release_keeps_its_meaning(reason, message, needs_consent):
-    """`read_remembered` parses a status. `needs_consent`: the deletion waits for the annotation allow-delete."""
+    """`needs_consent`: the deletion waits for the annotation allow-delete."""
     conditions = [{"type": "Deleting", "status": "True"}, {"type": "Ready", "reason": reason, "message": message}]
-    assert read_remembered({"conditions": conditions}).needs_consent is needs_consent
+    metadata = {"name": "a", "uid": "1", "deletionTimestamp": "2026-01-01T00:00:00Z"}
+    item = {"apiVersion": "v1", "kind": "VPC", "metadata": metadata, "status": {"conditions": conditions}}
+    assert read_status(Parent.model_validate(item)).remembered.needs_consent is needs_consent

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from hooks.aruba.engine.conversion.records import convert_bindings
 from hooks.aruba.engine.read.other_object import OtherObject, ids_in
 from hooks.aruba.engine.read.references import ResolvedRefs
 from hooks.aruba.engine.read.status import PreviousStatus
@@ -34,17 +35,12 @@ def recorded_bindings(previous: PreviousStatus) -> dict[str, ReferenceBinding]:
     return {parts[0]: ReferenceBinding(*parts) for parts in rows if len(parts) == len(ReferenceBinding._fields)}
 
 
-def _bindings_in_force(kind: Kind, previous: PreviousStatus) -> dict[str, ReferenceBinding]:
-    """Omits the bindings that an earlier release has recorded for fields that are mutable."""
-    return {name: binding for name, binding in recorded_bindings(previous).items() if name not in kind.mutable}
-
-
 def redirected_references(kind: Kind, references: ResolvedRefs, previous: PreviousStatus) -> tuple[OtherObject, ...]:
     """Returns the references with a new name that does not lead to the same resource, or to none yet.
 
     The name of a copy's source may come to mean another object without any edit, so it counts only after an edit.
     """
-    recorded = _bindings_in_force(kind, previous)
+    recorded = convert_bindings(kind, recorded_bindings(previous))
 
     def leads_elsewhere(new: ReferenceBinding) -> bool:
         old, field = recorded.get(new.field, new), kind.by_name[new.field]
@@ -72,7 +68,8 @@ def next_bindings(kind: Kind, references: ResolvedRefs, previous: PreviousStatus
     """Returns the entries for the new `status`. A reference gets its first entry when it is known to be right."""
     if not status.get("resourceID"):
         return []
-    bindings, redirected = _bindings_in_force(kind, previous), redirected_references(kind, references, previous)
+    bindings = convert_bindings(kind, recorded_bindings(previous))
+    redirected = redirected_references(kind, references, previous)
     for reference in references.objects:
         field, new = kind.by_name[reference.field], ReferenceBinding.from_object(reference)
         matched = new.id in ids_in(status, field.id_field) or (field.source and previous.applied_spec)

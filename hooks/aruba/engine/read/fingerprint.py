@@ -25,7 +25,7 @@ class Fingerprint(NamedTuple):
     version: str = ""
     """The last version of the Secret that is known to have this value."""
     digest: str = ""
-    """Salt and hash. A status of an earlier release has none."""
+    """Salt and hash. Empty if only the version is known."""
     confirmation: str = ""
     """Digest of the Secret's annotation `confirmed`; empty if it has none."""
     unsent: bool = False

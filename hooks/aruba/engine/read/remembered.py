@@ -1,15 +1,12 @@
 """The facts that protect data across passes. Each is a condition of its own, so that no other status erases it.
 
-`report.conditions` writes them. Only this module parses the messages that earlier releases wrote.
+`report.conditions` writes them.
 
-The reason of `Ready` cannot hold such a fact, because a suspension or an error replaces that reason. A new field of the
-status cannot hold it either, because an older CRD drops unknown fields.
+The reason of `Ready` cannot hold such a fact, because a suspension or an error replaces that reason.
 """
 
-import re
 from typing import NamedTuple
 
-from hooks.aruba.model.phases import Phase
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 
@@ -21,9 +18,8 @@ DATA_CLAIMED = "DataClaimed"
 """Like `CONSENT_REQUIRED`, if another object has asked for the data."""
 UNKNOWN_OUTCOME_REASONS = ("CreateOutcomeUnknown", MAY_HAVE_RUN)
 
-_OLD_CONSENT_COMMAND = re.compile(r"--overwrite \S+ \S+ -n \S+ arubacloud\.com/allow-delete=")
 CONCEALING_REASONS = ("Suspended", "Observing", "KubernetesRefused", "ManagedElsewhere")
-"""With these reasons, only the condition DeletionBlocked shows whether a deletion was blocked. Old releases lack it."""
+"""With these reasons, only the condition DeletionBlocked shows whether a deletion was blocked."""
 
 
 class Remembered(NamedTuple):
@@ -40,22 +36,15 @@ class Remembered(NamedTuple):
 
 
 def read_remembered(status: Raw) -> Remembered:
-    """Reads the facts from their conditions, and from the condition Ready, which is all that earlier releases have."""
+    """Reads the facts from their conditions, and from the condition Ready."""
     conditions = conditions_by_type(status.get("conditions"))
     true = {name: item for name, item in conditions.items() if item.get("status") == "True"}
-    ready = conditions.get("Ready", {})
-    reason, block = ready.get("reason"), true.get(BLOCKED, {}).get("reason")
-    concealed = reason in CONCEALING_REASONS and Phase.DELETING in conditions and BLOCKED not in conditions
-    old_consent = concealed or (reason == BLOCKED and bool(_OLD_CONSENT_COMMAND.search(str(ready.get("message")))))
+    reason = conditions.get("Ready", {}).get("reason")
+    block = true.get(BLOCKED, {}).get("reason")
     return Remembered(
-        blocked=BLOCKED in true or reason == BLOCKED or old_consent,
-        needs_consent=block in (CONSENT_REQUIRED, DATA_CLAIMED) or old_consent,
+        blocked=BLOCKED in true or reason == BLOCKED,
+        needs_consent=block in (CONSENT_REQUIRED, DATA_CLAIMED),
         was_claimed=block == DATA_CLAIMED,
         awaits_source=WAITING_FOR_SOURCE in true,
         may_have_run=MAY_HAVE_RUN in true or reason in UNKNOWN_OUTCOME_REASONS,
     )
-
-
-def last_error(status: Raw) -> str:
-    """Returns the cloud's response to the last failed write. An earlier release has it only in the message."""
-    return str(status.get("lastError") or status.get("message") or "")

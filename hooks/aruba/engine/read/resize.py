@@ -21,7 +21,7 @@ class OpenResize(ResizeRecord):
         return self.model_dump(exclude={"sent_at"}, exclude_none=True)
 
     def is_stored_in(self, status: Raw) -> bool:
-        """Whether the status has the members that the protocol needs. An older CRD drops the others."""
+        """Whether the status has the members that the protocol needs."""
         stored, own = status.get("resize"), self.to_status()
         members = ("resourceID", "previous", "stopped", "deleteAccepted")
         return isinstance(stored, dict) and all(stored.get(name) == own.get(name) for name in members)

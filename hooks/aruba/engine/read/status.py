@@ -14,20 +14,18 @@ from datetime import datetime, timedelta
 from enum import Enum, auto
 from typing import Any, NamedTuple
 
+from hooks.aruba.engine.conversion.status import convert_status, is_accepted_restore
 from hooks.aruba.engine.read.other_object import ids_in
 from hooks.aruba.engine.read.remembered import Remembered, read_remembered
 from hooks.aruba.engine.read.resize import OpenResize, read_resize
 from hooks.aruba.model.annotations import (
-    INSTALLATION,
     CreateAttempt,
     CreateMark,
-    create_attempt,
     created_id,
     go_finalizer,
     is_copy,
     named_resource_id,
     reconcile_at,
-    recorded_value,
 )
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.kind import Kind
@@ -198,7 +196,7 @@ class PreviousStatus(NamedTuple):
 
 def read_status(parent: Parent) -> PreviousStatus:
     """Reads a status. A value that is missing or has the wrong type counts as empty."""
-    raw = {} if _is_from_backup(parent) else parent.status or {}
+    raw = {} if _is_from_backup(parent) else convert_status(parent.metadata, parent.status or {})
     replaced = read_replaced(parent.metadata, raw)
     if replaced and any(item.id == str(raw.get("resourceID")).lower() for item in replaced):
         raw = _forget_replaced_resource(raw)
@@ -236,9 +234,8 @@ def _is_from_backup(parent: Parent) -> bool:
     resource_id = str(status.get("resourceID") or status.get("lostResourceID") or "")
     if not resource_id or meta.creationTimestamp is None or not is_copy(meta):
         return False
-    needs_tag = status.get("origin") == CREATED and strip_id_suffix(resource_id) == resource_id
-    if recorded_value(meta, INSTALLATION) is not None and not create_attempt(meta).present and not needs_tag:
-        return False  # an earlier release has accepted this status, and the object works with it
+    if is_accepted_restore(meta, status, resource_id):
+        return False
     conditions = conditions_by_type(status.get("conditions")).values()
     times = filter(None, (parse_time(condition.get("lastTransitionTime")) for condition in conditions))
     return any(time < meta.creationTimestamp - timedelta(seconds=1) for time in times)  # both have whole seconds

@@ -110,13 +110,12 @@ def keep_failure_message(status: Raw, before: Raw, now: datetime) -> Raw:
     cause = failure_digest(str(status.get("message") or ""))
     time, _, earlier = str(before.get("readFailure") or "").partition(" ")
     is_new = (since := parse_time(time)) is not None and now - since < FAILURE_MESSAGE_TTL
-    is_same = cause == (earlier or failure_digest(str(before.get("message") or "")))  # an older CRD drops the field
     status = {**status, "readFailure": f"{format_time(now)} {cause}"}
-    if status_outline(before) != status_outline(status) or not (is_same or is_new):
+    if status_outline(before) != status_outline(status) or not (cause == earlier or is_new):
         return status
     pairs = zip(status["conditions"], before["conditions"], strict=True)
     conditions = [{**new, "message": old.get("message", "")} for new, old in pairs]
-    kept = {name: before.get(name) for name in ("message", "details", *(("readFailure",) if earlier else ()))}
+    kept = {name: before.get(name) for name in ("message", "details", "readFailure")}
     return {name: value for name, value in {**status, **kept, "conditions": conditions}.items() if value is not None}
 
 
@@ -415,7 +414,7 @@ def _source_id(assessment: Assessment, field: FieldSpec, live: Live) -> str | No
         just_requested = assessment.attempt.at is not None and not (known and previous.confirmed)
         if is_copy or just_requested:
             known = source.id.lower()
-        elif is_copy is False and known == source.id.lower():  # an earlier release did not compare the times
+        elif is_copy is False and known == source.id.lower():  # the times show that the record is wrong
             known = ""
     return (known if shown in (None, strip_id_suffix(known)) else str(shown)) or None
 

@@ -1,8 +1,4 @@
-"""Reads from Kubernetes what a deletion affects: descendants, their users, and claims to resources (protocol §9.4).
-
-A kind that joins a released group may lack its CRD. Deletions do not watch it, and list it as empty if the API server
-does not serve it. If its CRD exists, a refused list blocks them as usual.
-"""
+"""Reads from Kubernetes what a deletion affects: descendants, their users, and claims to resources (protocol §9.4)."""
 
 from collections.abc import Mapping, Sequence
 from functools import partial

@@ -9,10 +9,11 @@ from datetime import datetime
 from typing import NamedTuple
 
 from hooks.aruba.engine.observe.deletion.deleted_together import is_in_cascade
+from hooks.aruba.engine.observe.other_policies import as_parent
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.references import reference_uri
-from hooks.aruba.engine.read.remembered import read_remembered
+from hooks.aruba.engine.read.status import read_status
 from hooks.aruba.model.annotations import REQUESTED, tag_of
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import Cause, Failure, incomplete_list
@@ -103,7 +104,7 @@ class _UnmanagedFinder:
                 found.append(self._without_managed(inventory._replace(rows=tuple(rows))))
             elif (
                 inventory.failure.cause not in (Cause.FORBIDDEN, Cause.GONE)
-                and read_remembered(container.status).blocked
+                and read_status(as_parent(container)).remembered.blocked
             ):
                 found.append(inventory)  # the cause may be of a kind that only the inventory shows
         for kind in filter(_needs_listing, kinds):

@@ -13,8 +13,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import timedelta
 from enum import Enum, auto
+from functools import partial
 from typing import Any, NamedTuple
 
+from hooks.aruba.engine.conversion.records import convert_digest
 from hooks.aruba.engine.observe.differences.edits import Edit, EditState, edit_digest, find_edits
 from hooks.aruba.engine.observe.differences.hidden_fields import find_hidden_fields
 from hooks.aruba.engine.observe.differences.owned_items import owned_keys
@@ -242,16 +244,7 @@ def _compare_values(ctx: Context, live: Live, desired: Values, actual: Values) -
 
 
 def _desired_digest(ctx: Context, desired: Values) -> str:
-    """Returns the digest of the spec, or the stored one if that stands for the same spec.
-
-    The first release has stored the digest of a spec without `tags` as that of an empty list. Another digest would
-    count as an edit, which undoes drift that must only be reported.
-    """
-    applied = ctx.previous.applied_spec
-    current = spec_digest(ctx.kind, desired)
-    if current == applied or "tags" not in ctx.kind.by_name or desired.get("tags") is not None:
-        return current
-    return applied if spec_digest(ctx.kind, {**desired, "tags": frozenset()}) == applied else current
+    return convert_digest(ctx.previous.applied_spec, desired, partial(spec_digest, ctx.kind))
 
 
 def _find_differing(ctx: Context, desired: Values, actual: Values, desired_digest: str) -> list[FieldSpec]:

@@ -7,6 +7,7 @@ A password follows the value of its Secret, not the Secret's version. Tools add 
 must not lock out the clients of an adopted user.
 """
 
+from hooks.aruba.engine.conversion.records import was_adopted_without_secret
 from hooks.aruba.engine.observe.differences.diff import Diff, PendingChange
 from hooks.aruba.engine.observe.differences.values import digest
 from hooks.aruba.engine.read.context import Context, Goal
@@ -50,9 +51,7 @@ def current_fingerprint(ctx: Context) -> Fingerprint:
     """Returns the fingerprint to keep if nothing is sent. It gets the Secret's new version if the value is the same."""
     recorded, present = Fingerprint.from_status(ctx.previous.raw), ctx.secret.fingerprint
     if ctx.kind.rotation and recorded in (Fingerprint(), NOT_SEEN) and keeps_own_value(ctx):
-        # An earlier release recorded nothing without a Secret. With one, the object was never Ready without a record.
-        had_none = not recorded.version and ctx.previous.condition("Ready").get("status") == "True"
-        if had_none or rotated_key(ctx.kind, ctx.parent.spec) is None:
+        if was_adopted_without_secret(ctx.previous) or rotated_key(ctx.kind, ctx.parent.spec) is None:
             return NO_SECRET
         return present._replace(unsent=True) if present.version else NOT_SEEN
     if not present.version or recorded == NO_SECRET or _may_be_overwritten(ctx, recorded):

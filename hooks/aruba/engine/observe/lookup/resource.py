@@ -7,6 +7,7 @@ verified complete listing, so a miss proves absence.
 
 from datetime import datetime
 
+from hooks.aruba.engine.conversion.copies import load_record
 from hooks.aruba.engine.observe.lookup.freshness import (
     SHARE_WINDOW,
     fresh_since_by_id,
@@ -40,7 +41,6 @@ from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.status import History, Origin
 from hooks.aruba.model.annotations import RESOURCE_TENANT, CreateMark, is_copy, is_owner_tag, recorded_value
 from hooks.aruba.model.by_name import strip_id_suffix
-from hooks.aruba.model.copy_record import read_record
 from hooks.aruba.model.failure import AFFECT_ALL_REQUESTS, Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.paths import is_id
@@ -377,7 +377,7 @@ def _adoptable_copies(ctx: Context, rows: list[Live]) -> list[Live]:
     if since is None or ctx.policies.adoption != "always" or is_copy(ctx.parent.metadata) or ctx.earlier_uid:
         return []
     older = (row for row in rows if (parse_time(row.meta("creationDate")) or since) < since)
-    return [row for row in older if not (has_other_source(ctx, row) or read_record(row))]
+    return [row for row in older if not (has_other_source(ctx, row) or load_record(row))]
 
 
 def _match_by_tag(ctx: Context, rows: list[Live]) -> Observation | None:
