@@ -82,7 +82,7 @@ def _read_text_file(name: str) -> str:
 
 def _decode_argument(line: str) -> str:
     """Reads an argument as UTF-8, whatever the locale is."""
-    text = decode_text(os.fsencode(line))
+    text = os.fsencode(line).decode(errors="surrogateescape")
     if find_bad_encoding(text):
         raise ValueError("a value is not valid UTF-8: put it in a file for --values")
     return text

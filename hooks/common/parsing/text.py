@@ -1,37 +1,37 @@
 """Turns the bytes of a file into text, whatever the locale is."""
 
+import codecs
+import json
 import re
+from typing import Any
 
 from hooks.common.parsing.errors import InvalidFileError, ParseFault
 
 BOM = "\ufeff"
 NOT_UTF8 = re.compile("[\ud800-\udfff]")
-"""What `decode_text` makes of a byte that is no UTF-8."""
+"""What `decode_text` makes of an invalid byte."""
 WRONG_ENCODING = "the file is not encoded in UTF-8: save it as UTF-8"
 
-_WIDE_ENCODINGS = {
-    "utf-32-le": re.compile(rb"\xff\xfe\0\0|[\t-~]\0\0\0"),
-    "utf-32-be": re.compile(rb"\0\0\xfe\xff|\0\0\0[\t-~]"),
-    "utf-16-le": re.compile(rb"\xff\xfe|[\t-~]\0[\t-~]\0"),
-    "utf-16-be": re.compile(rb"\xfe\xff|\0[\t-~]\0[\t-~]"),
-}
-"""How a file begins in each encoding, with a byte order mark or without."""
 _LEADING_BOMS = re.compile(f"(?<![^\n]){BOM}+")
 """Byte order marks at the start of a line: files that were concatenated have one before each part."""
 
 
+def _escape_bytes(error: Any) -> tuple[str, int]:
+    """Does what `surrogateescape` does, also for the bytes below 128 that can be invalid in UTF-16."""
+    return "".join(chr(0xDC80 | byte) for byte in error.object[error.start : error.end]), error.end
+
+
+codecs.register_error("escape_bytes", _escape_bytes)
+
+
 def decode_text(content: bytes | str) -> str:
-    """Decodes UTF-8, UTF-16 or UTF-32. An invalid byte becomes a surrogate. Line ends and byte order marks are kept."""
-    if isinstance(content, str):
-        return content
-    wide = _decode_wide(content)
-    return content.decode(errors="surrogateescape") if wide is None else wide
+    """Decodes a text file in UTF-8, UTF-16 or UTF-32, without its byte order mark. Invalid bytes become surrogates."""
+    return content if isinstance(content, str) else content.decode(json.detect_encoding(content), "escape_bytes")
 
 
 def as_utf8(content: bytes) -> bytes:
-    """Converts UTF-16 and UTF-32 for a program that reads only UTF-8. All other content stays as it is."""
-    wide = _decode_wide(content)
-    return content if wide is None else wide.removeprefix(BOM).encode()
+    """Converts a text file for a program that reads only UTF-8."""
+    return decode_text(content).encode(errors="surrogateescape")
 
 
 def normalize_text(content: bytes | str) -> str:
@@ -77,11 +77,3 @@ def find_nul(text: str) -> ParseFault | None:
 def find_bad_encoding(text: str) -> ParseFault | None:
     match = None if text.isascii() else NOT_UTF8.search(text)
     return ParseFault(WRONG_ENCODING, text.count("\n", 0, match.start()) + 1) if match else None
-
-
-def _decode_wide(content: bytes) -> str | None:
-    encoding = next((name for name, start in _WIDE_ENCODINGS.items() if start.match(content)), None)
-    try:
-        return content.decode(encoding) if encoding else None
-    except UnicodeDecodeError:
-        return None

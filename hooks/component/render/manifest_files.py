@@ -21,7 +21,7 @@ _OTHER_TOOLS = re.compile(r"(.*\.grafana\.app|kustomize\.config\.k8s\.io)/.*")
 
 def find_manifests(files: Mapping[str, bytes]) -> list[str]:
     """Returns the sorted names of the files to apply."""
-    return sorted(name for name, content in files.items() if may_be_manifest(name, decode_text(content)))
+    return sorted(name for name, content in files.items() if may_be_manifest(name, content))
 
 
 def find_resources(files: Mapping[str, bytes], flux: bool = False) -> list[str]:
@@ -41,16 +41,17 @@ def _flux_manifests(files: Mapping[str, bytes]) -> list[str]:
     """Flux reads no JSON files. It reads hidden files, except those of other tools, which its sources leave out."""
     names = (name for name in files if name.endswith(YAML_SUFFIXES))
     example = ".hidden/file.yaml"
-    return [name for name in names if not is_hidden(name) or may_be_manifest(example, decode_text(files[name]))]
+    return [name for name in names if not is_hidden(name) or may_be_manifest(example, files[name])]
 
 
-def may_be_manifest(path: str, text: str) -> bool:
+def may_be_manifest(path: str, content: bytes | str) -> bool:
     """Says whether to read a file. Other tools use JSON and hidden folders too, so there its content decides.
 
     A damaged manifest counts.
     """
     if posixpath.basename(path).startswith(".") or not path.lower().endswith(MANIFEST_SUFFIXES):
         return False
+    text = decode_text(content)
     if path.endswith(YAML_SUFFIXES) and not (is_hidden(path) and re.search(r"(?m)^\w+:", text)):
         return True
     text = re.sub("[\0\ufeff\udcff\udcfe]", "", text)  # the reader says what is wrong with damaged UTF-16

@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any, NamedTuple
 
 from hooks.common.parsing.documents import merge_values
-from hooks.common.parsing.text import as_utf8, decode_text
+from hooks.common.parsing.text import as_utf8
 from hooks.component.render.documents import find_objects, is_blank, read_map
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import (
@@ -234,11 +234,10 @@ def _rewrite_within_limit(dialect: Dialect, path: str, text: str, origin: str) -
 
 def _convert_utf16(name: str, content: bytes, left: bytes) -> bytes:
     """Converts a manifest with actions from UTF-16. Other files stay as they are, since a ConfigMap may get them."""
-    converted = as_utf8(content)
-    if converted is content or left not in converted:
+    if not (name.endswith((*KUSTOMIZATION_FILES, ".tpl")) or may_be_manifest(name, content)):
         return content
-    is_template = name.endswith((*KUSTOMIZATION_FILES, ".tpl")) or may_be_manifest(name, decode_text(content))
-    return converted if is_template else content
+    converted = as_utf8(content)
+    return converted if left in converted and left not in content else content
 
 
 def _without_unrelated(files: Mapping[str, bytes], left: bytes) -> dict[str, bytes]:

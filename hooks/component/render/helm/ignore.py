@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from functools import cache
 from typing import NamedTuple
 
-from hooks.common.parsing.text import BOM, decode_text
+from hooks.common.parsing.text import decode_text
 from hooks.component.render.files import apply_ignore_file
 
 HELMIGNORE = ".helmignore"
@@ -33,7 +33,7 @@ def apply_helmignore(files: Mapping[str, bytes]) -> dict[str, bytes]:
 
     Where Helm could not load the chart at all, the author has meant the rules of `.gitignore`.
     """
-    lines = map(str.strip, decode_text(files.get(HELMIGNORE, b"")).removeprefix(BOM).split("\n"))
+    lines = map(str.strip, decode_text(files.get(HELMIGNORE, b"")).split("\n"))
     try:
         rules = [_parse_rule(line) for line in lines if line and not line.startswith("#")]
     except (ValueError, re.error):

@@ -6,7 +6,6 @@
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
-from hooks.common.parsing.text import as_utf8
 from hooks.component.render.fault import BadInput
 
 _MARKER = b"ENC[AES256_GCM,data:"
@@ -31,7 +30,7 @@ def decrypt(
     if keys is None:
         return dict(files)
     ring = Keyring(keys, [] if plaintexts is None else plaintexts, replace)
-    encrypted = (name for name, content in files.items() if _MARKER in as_utf8(content))
+    encrypted = (name for name, content in files.items() if _MARKER in content.replace(b"\0", b""))  # also in UTF-16
     return {**files, **{name: _decrypt_file(name, files[name], ring) for name in encrypted}}
 
 

@@ -7,7 +7,7 @@ import json
 import re
 from typing import Any
 
-from hooks.common.parsing.text import BOM, decode_text
+from hooks.common.parsing.text import decode_text
 from hooks.component.render.fault import BadInput
 from hooks.component.render.sops import Keyring, yaml_files
 from hooks.component.render.sops.cipher import Comment, DocumentCipher, KeyPath, is_metadata, to_bytes
@@ -22,7 +22,7 @@ _INI_ENTRY = re.compile(
 
 def decrypt_document(name: str, content: bytes, keys: Keyring) -> bytes:
     """Returns the plain content, or the same content if it is no SOPS document."""
-    text = decode_text(content).removeprefix(BOM).replace("\r\n", "\n")
+    text = decode_text(content).replace("\r\n", "\n")
     for read, suffixes, marker in (
         (_decrypt_json, (".json",), r'(?s)\A\s*\{.*"sops"\s*:'),
         (yaml_files.decrypt_yaml, (".yaml", ".yml"), r"(?m)^sops:"),
