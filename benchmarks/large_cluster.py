@@ -17,7 +17,7 @@ from benchmarks.process import peak_memory
 from hooks.cli.connection.cluster import ApiClient
 from hooks.cli.inspection.memory import MemoryEstimate, estimate_memory
 from hooks.common.clock import SystemClock
-from hooks.component.engine.read.workloads import parse_quantity
+from hooks.common.kube_types.quantities import parse_quantity
 from tests.e2e.install_environment import InstallEnvironment, install_environment
 from tests.support.component.user import blueprint, component, config_map
 from tests.support.types import Object

@@ -19,6 +19,7 @@ from hooks.aruba.planning.suspension import infer_defaults, resume
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.labels import selector_matches
+from hooks.common.kube_types.merging import merge_applied
 from hooks.common.kube_types.objects import Changes, FencedObject, Raw
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.common.kube_types.secrets import SecretValue, secret_value_of
@@ -90,8 +91,9 @@ class ShadowObjects(KubePort):
         else:
             meta, before = dict(old["metadata"]), old if replaces else last_applied(old)
             for part in ("annotations", "labels"):
-                meta[part] = _merge(meta.get(part), applied.get(part), (before.get("metadata") or {}).get(part))
-            spec = _merge(old.get("spec"), deepcopy(manifest.get("spec")), before.get("spec"))
+                earlier = (before.get("metadata") or {}).get(part)
+                meta[part] = merge_applied(meta.get(part), applied.get(part) or {}, earlier)
+            spec = merge_applied(old.get("spec"), deepcopy(manifest.get("spec") or {}), before.get("spec"))
             if self._is_same_spec(manifest["kind"], spec, old.get("spec")):
                 spec = old.get("spec") or {}
             else:
@@ -342,7 +344,7 @@ def last_applied(item: Raw) -> Raw:
 def applied_secret(live: Raw | None, manifest: Raw) -> Raw:
     """Returns a Secret after `kubectl apply`. It keeps its version unless its data or annotations change."""
     old = live or {"metadata": {"uid": "planned"}}
-    data = _merge(old.get("data"), manifest["data"], last_applied(old).get("data"))
+    data = merge_applied(old.get("data"), manifest["data"], last_applied(old).get("data"))
     before = old["metadata"].get("annotations") or {}
     applied = manifest["metadata"].get("annotations") or {}
     annotations = {**before, **{name: str(text) for name, text in applied.items()}}
@@ -350,19 +352,6 @@ def applied_secret(live: Raw | None, manifest: Raw) -> Raw:
         return live
     metadata = {**old["metadata"], "annotations": annotations, "resourceVersion": "planned"}
     return {"metadata": metadata, "type": old.get("type") or manifest.get("type"), "data": data}
-
-
-def _merge(old: Raw | None, new: Raw | None, before: Raw | None) -> Raw:
-    """Merges the new values into the old ones at all levels. Removes those that only the last manifest had."""
-    kept = {name: value for name, value in (old or {}).items() if name not in (before or {}) or name in (new or {})}
-    merged = {**kept, **(new or {})}
-    for name, value in (new or {}).items():
-        if value is None:
-            del merged[name]
-        elif isinstance(value, dict) and isinstance(kept.get(name), dict):
-            earlier = (before or {}).get(name)
-            merged[name] = _merge(kept[name], value, earlier if isinstance(earlier, dict) else None)
-    return merged
 
 
 def _resource_id(item: Raw) -> str:

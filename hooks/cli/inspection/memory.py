@@ -14,9 +14,9 @@ from hooks.cli.inspection.finding import Finding, not_checked, ok, warn
 from hooks.cli.installation.setup import OperatorSetup
 from hooks.cli.installation.workloads import Workload
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.quantities import parse_quantity
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.observe.concurrency import run_concurrently
-from hooks.component.engine.read.workloads import parse_quantity
 from hooks.component.model.names import OBJECT_NAME
 from hooks.kube.dynamic import METADATA_LIST
 from hooks.kube.transport import path_of

@@ -6,6 +6,7 @@ A result of None means that it depends on something unknown: a Pod's address, or
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
+from hooks.common.kube_types.labels import requirements_of
 from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.component.manifests.flux_policy import NAMESPACE_LABEL
 
@@ -35,7 +36,7 @@ def admits(policies: Iterable[Raw], connection: Connection) -> bool | None:
 
 
 def selects(selector: Raw, labels: Labels) -> bool:
-    return all(_is_met(requirement, labels) for requirement in _requirements(selector))
+    return all(requirement.is_met(labels) for requirement in requirements_of(selector))
 
 
 def _rule_admits(rule: Raw, connection: Connection) -> bool | None:
@@ -71,30 +72,11 @@ def _is_client(peer: Raw, connection: Connection) -> bool | None:
 
 def _selects_by_name(selector: Raw, namespace: str) -> bool | None:
     """Evaluates a selector with the one label that every Namespace has."""
-    requirements = _requirements(selector)
-    decidable = [requirement for requirement in requirements if requirement["key"] == NAMESPACE_LABEL]
-    if not all(_is_met(requirement, {NAMESPACE_LABEL: namespace}) for requirement in decidable):
+    requirements = requirements_of(selector)
+    decidable = [requirement for requirement in requirements if requirement.key == NAMESPACE_LABEL]
+    if not all(requirement.is_met({NAMESPACE_LABEL: namespace}) for requirement in decidable):
         return False
     return True if decidable == requirements else None
-
-
-def _requirements(selector: Raw) -> list[Raw]:
-    labels = dict_at(selector, "matchLabels")
-    equalities = [{"key": key, "operator": "In", "values": [value]} for key, value in labels.items()]
-    return [*equalities, *(selector.get("matchExpressions") or ())]
-
-
-def _is_met(requirement: Raw, labels: Labels) -> bool:
-    value = labels.get(requirement["key"])
-    match requirement["operator"]:
-        case "In":
-            return value in requirement["values"]
-        case "NotIn":
-            return value not in requirement["values"]
-        case "Exists":
-            return value is not None
-        case _:  # DoesNotExist; the API server accepts no other operator
-            return value is None
 
 
 def _any_of(results: Iterable[bool | None]) -> bool | None:

@@ -14,6 +14,7 @@ from typing import NamedTuple
 
 import yaml
 
+from hooks.common.kube_types.labels import parse_selector
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.parsing.documents import find_objects
 from hooks.common.parsing.text import normalize_bytes
@@ -22,7 +23,6 @@ from hooks.component.importing.translation import MALFORMED
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Key
 from hooks.component.render.fault import BadInput
-from hooks.component.render.label_selectors import matches_selector
 
 _PATCH_FIELDS = ("patches", "patchesStrategicMerge", "patchesJson6902", "replacements")
 
@@ -40,7 +40,7 @@ class Patch(NamedTuple):
             return False
         match_name = re.search if self.may_be_renamed else re.fullmatch
         return bool(match_name(self.target.get("name") or ".*", key.name)) and all(
-            matches_selector(self.target.get(f"{part}Selector") or "", dig(raw, "metadata", f"{part}s") or {})
+            _matches_selector(self.target.get(f"{part}Selector") or "", dig(raw, "metadata", f"{part}s") or {})
             for part in ("label", "annotation")
         )
 
@@ -98,3 +98,10 @@ def _line_suffix(content: bytes, field: str, number: int) -> str:
             if key.value == field:
                 return f", line {entries.value[number].start_mark.line + 1},"
     return ""
+
+
+def _matches_selector(selector: str, labels: Mapping[str, str]) -> bool:
+    try:
+        return all(requirement.is_met(labels) for requirement in parse_selector(selector))
+    except ValueError as error:
+        raise BadInput(str(error)) from None

@@ -5,13 +5,14 @@ from base64 import b64decode
 from collections.abc import Sequence
 from contextlib import suppress
 from itertools import starmap
-from typing import Any, NamedTuple
+from typing import NamedTuple
 from uuid import NAMESPACE_URL, uuid5
 
 from pydantic import ValidationError
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.merging import merge_applied
 from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import format_time
@@ -71,23 +72,12 @@ async def _overlay_other(resource: ApiResource, obj: Raw, own: OperatorObjects, 
     live = await own.real.get(resource, key.namespace, key.name, deadline)
     if not isinstance(live, dict):
         return Applied(None, obj)
-    merged = _merge(live, obj, _last_applied(live))
+    is_built_in = "." not in resource.group or resource.group.endswith(".k8s.io")
+    merged = merge_applied(live, obj, _last_applied(live), merges_lists=is_built_in)
     if comparable_content(merged) == comparable_content(live):
         return Applied(live, live)
     with_defaults = await own.real.replace(resource, merged, deadline)
     return Applied(live, with_defaults if isinstance(with_defaults, dict) else merged)
-
-
-def _merge(live: Any, wanted: Any, previous: Any) -> Any:
-    """Returns the live value with the wanted fields, and without those that only the previous manifest had."""
-    if isinstance(live, list) and isinstance(wanted, list) and len(live) == len(wanted):
-        earlier = previous if isinstance(previous, list) and len(previous) == len(live) else [None] * len(live)
-        return list(map(_merge, live, wanted, earlier))
-    if not isinstance(live, dict) or not isinstance(wanted, dict):
-        return wanted
-    previous = previous if isinstance(previous, dict) else {}
-    kept = {name: value for name, value in live.items() if name not in previous}
-    return kept | {name: _merge(live.get(name), value, previous.get(name)) for name, value in wanted.items()}
 
 
 async def _overlay_input(resource: ApiResource, obj: Raw, own: OperatorObjects, deadline: Deadline) -> Applied:
@@ -108,8 +98,7 @@ async def _overlay_input(resource: ApiResource, obj: Raw, own: OperatorObjects, 
     meta = dict(live.get("metadata") or obj["metadata"] | server_meta | {"resourceVersion": PLANNED})
     for part in ("labels", "annotations"):
         last_applied = dict_at(_last_applied(live), "metadata", part)
-        retained = {name: value for name, value in (meta.get(part) or {}).items() if name not in last_applied}
-        meta[part] = retained | obj["metadata"][part]
+        meta[part] = merge_applied(meta.get(part), obj["metadata"][part], last_applied)
     if resource.group:
         meta["generation"] = meta.get("generation", 0) + (obj["spec"] != live.get("spec"))
     return Applied(live or None, {**obj, "metadata": meta, "status": live.get("status") or {}})

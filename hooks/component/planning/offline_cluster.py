@@ -8,13 +8,13 @@ from collections.abc import Iterator, Sequence
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.common.kube_types.labels import selector_matches
 from hooks.common.kube_types.objects import Raw
 from hooks.component.controllers.desired.lookups import api_resources
 from hooks.component.engine.read.known_kinds import KindDefinition, Scope, read_kind_definition
 from hooks.component.engine.read.manifest import Manifest
 from hooks.component.model.built_in_kinds import BUILT_IN_GROUPS, BUILT_IN_KINDS
 from hooks.component.render.fault import BadInput
-from hooks.component.render.label_selectors import matches_selector
 
 VERBS = frozenset({"create", "delete", "get", "list", "patch", "update", "watch"})
 
@@ -82,7 +82,7 @@ class OfflineCluster:
             return found
         keys = sorted(key for key in self._objects if key[:2] == (resource.group, kind) and namespace in ("", key[2]))
         candidates = (self._objects[key] for key in keys)
-        items = [obj for obj in candidates if matches_selector(selector, obj["metadata"]["labels"])]
+        items = [obj for obj in candidates if selector_matches(selector, obj)]
         if not items:
             self.not_found.add(f"any {kind} in {namespace}" if namespace else f"any {kind}")
         return items

@@ -11,6 +11,7 @@ from uuid import UUID
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.common.kube_types.labels import selector_matches
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.component.engine.act.dry_run import try_removing_reclaimed
@@ -22,7 +23,6 @@ from hooks.component.model.names import OWNER_ID
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.status import Key
 from hooks.component.planning.offline_cluster import VERBS
-from hooks.component.render.label_selectors import matches_selector
 from hooks.kube.dynamic import (
     ABSENT_VERSION,
     HELD_BY_PREDECESSOR,
@@ -128,7 +128,7 @@ class ShadowCluster:
         namespace, selector = query.get("namespace", ""), query.get("selector", "")
         name = (query.get("fields") or {}).get("metadata.name", "")
         in_scope = (obj for key, obj in present if namespace in ("", key.namespace) and name in ("", key.name))
-        written = [obj for obj in in_scope if matches_selector(selector, obj["metadata"].get("labels") or {})]
+        written = [obj for obj in in_scope if selector_matches(selector, obj)]
         found = sorted([*(obj for obj in found if Key.of(obj) not in planned), *written], key=Key.of)
         return [summary(obj) for obj in found] if summary else found
 

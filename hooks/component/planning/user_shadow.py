@@ -7,6 +7,7 @@ import re
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.merging import merge_applied
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.component.model.redaction import Redactor
@@ -37,7 +38,7 @@ class UserShadow(ShadowCluster):
 
     async def _send_patch(self, resource: ApiResource, obj: Raw, change: Raw, deadline: Deadline) -> WriteResult:
         result = await super()._send_patch(resource, obj, change, deadline)
-        return _merge_patch(obj, change) if lacks_permission(result) else result
+        return merge_applied(obj, change) if lacks_permission(result) else result
 
     async def _send_delete(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult | None:
         result = await super()._send_delete(resource, obj, deadline)
@@ -54,16 +55,3 @@ class UserShadow(ShadowCluster):
         if lacks_permission(result):
             return NO_DRY_RUN
         return await super()._explain_refusal(resource, result, deadline)
-
-
-def _merge_patch(obj: Raw, change: Raw) -> Raw:
-    """Applies a JSON merge patch (RFC 7386)."""
-    merged = dict(obj)
-    for name, value in change.items():
-        if value is None:
-            merged.pop(name, None)
-        elif isinstance(value, dict):
-            merged[name] = _merge_patch(merged.get(name) or {}, value)
-        else:
-            merged[name] = value
-    return merged

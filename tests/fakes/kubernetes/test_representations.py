@@ -182,6 +182,6 @@ def test_json_paths_select_values(path, found):
     assert compile_path(path)(value) == found
 
 
-def test_an_unsupported_json_path_is_refused():
+def test_an_invalid_json_path_is_refused():
     with pytest.raises(ValueError, match="unrecognized JSONPath"):
-        compile_path(".a[?(@.b<3)]")
+        compile_path(".a[?(@.b==")

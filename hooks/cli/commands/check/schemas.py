@@ -19,6 +19,7 @@ from hooks.cli.commands.check import flux_sources
 from hooks.cli.commands.check.sizes import check_size
 from hooks.cli.previews.manifests import schema_of_kind, suggest
 from hooks.common.kube_types.objects import Raw, dict_at, dig
+from hooks.common.kube_types.quantities import QUANTITY_PATTERN
 from hooks.component import manifests as component
 from hooks.component.importing.fields import explain_flux_field
 from hooks.component.model import names
@@ -31,7 +32,6 @@ from hooks.fakes.kubernetes.schema.structural import prune
 
 _METADATA = "meta.v1.ObjectMeta"
 _ANY = {"x-kubernetes-preserve-unknown-fields": True, "nullable": True}
-_QUANTITY = r"^\s*[-+]?[0-9.]*([KMGTPE]i|[numkMGTPE]|[eE][-+]?[0-9]+)?\s*$"
 _MISSPELT = 0.9
 """The similarity above which an unknown `apiVersion/kind` is taken for a mistake in a known one."""
 _MISSPELT_ANNOTATION = 0.93
@@ -58,7 +58,7 @@ def _built_in_schema(name: str) -> Raw:
     if name.startswith("{}"):
         return {"type": "object", "additionalProperties": _built_in_schema(name[2:])}
     if name == "quantity":
-        return _ANY | {"pattern": _QUANTITY}
+        return _ANY | {"pattern": QUANTITY_PATTERN}
     if (fields := _kubernetes_fields()["types"].get(name)) is None:
         return _ANY if name == "any" else {"type": name}
     properties = {field.removesuffix("!"): _built_in_schema(inner) for field, inner in fields.items()}
@@ -187,7 +187,9 @@ def _validate(obj: CheckedObject, raw: Raw, schema: Schema, is_foreign: bool) ->
         if is_foreign and fault.is_uncertain:
             yield unchecked(f"only the API server can judge {fault.field}", obj, fault.field)
         elif not _follows_from(unknown, fault) and fault != RULES_NOT_CHECKED:
-            text = str(fault).replace(f"should match '{_QUANTITY}'", "should be a quantity, such as 512Mi, 10G or 500m")
+            text = str(fault).replace(
+                f"should match '{QUANTITY_PATTERN}'", "should be a quantity, such as 512Mi, 10G or 500m"
+            )
             yield error(text.removeprefix("<nil>: "), obj, fault.field)
 
 

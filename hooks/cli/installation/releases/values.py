@@ -10,8 +10,8 @@ from hooks.cli.installation.releases.strict import with_strict
 from hooks.cli.installation.removed_values import without_removed
 from hooks.cli.objects.object_client import CommandError
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.quantities import parse_quantity
 from hooks.common.parsing.documents import merge_values
-from hooks.component.engine.read.workloads import parse_quantity
 
 OWN_METACONTROLLER: Raw = {"enabled": True}
 _SHARED_VALUES = ("controller", "commonLabels", "global", "networkPolicy", "serviceMonitor")

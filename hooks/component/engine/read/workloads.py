@@ -1,11 +1,11 @@
 """Reads what a workload's Pods use, and the sizes of its volumes. A manifest can be any JSON."""
 
-import re
 from collections.abc import Iterator
 from decimal import Decimal
 from typing import Any
 
 from hooks.common.kube_types.objects import Raw, dict_at, dig
+from hooks.common.kube_types.quantities import parse_quantity
 from hooks.component.model.kinds import CONFIG_MAP, SECRET
 from hooks.component.model.status import Key
 
@@ -30,9 +30,6 @@ _CONFIG_REFERENCES = (
     ),
 )
 """The kind, the path in a Pod's spec, and the field with the name."""
-_QUANTITY = re.compile(
-    r"\+?([0-9]{1,30}(?:\.[0-9]{0,30})?|\.[0-9]{1,30})(?:([KMGTPE])i|([mkMGTPE])|[eE]([-+]?[0-9]{1,2}))?"
-)
 
 
 def values_at(value: Any, *path: str) -> Iterator[Any]:
@@ -108,16 +105,5 @@ def _is_count(value: Any) -> bool:
 
 
 def quantity_or_zero(quantity: object) -> Decimal:
-    """Returns 0 for an invalid quantity, which the API server refuses."""
-    return parse_quantity(quantity) or Decimal(0)
-
-
-def parse_quantity(value: object) -> Decimal | None:
-    """Returns the number that a Kubernetes quantity such as 1.5Gi stands for, or None if it is not a quantity."""
-    found = _QUANTITY.fullmatch(str(value).strip())
-    if found is None:
-        return None
-    number, binary, decimal, exponent = found.groups()
-    if binary:
-        return Decimal(number) * Decimal(1024) ** ("KMGTPE".index(binary) + 1)
-    return Decimal(number).scaleb(3 * ("m kMGTPE".index(decimal) - 1) if decimal else int(exponent or 0))
+    """Returns 0 for an invalid or negative size, which the API server refuses."""
+    return max(parse_quantity(quantity) or Decimal(0), Decimal(0))

@@ -4,12 +4,13 @@ from dataclasses import replace
 from datetime import UTC, datetime
 from functools import partial
 
+from cronsim import CronSim, CronSimError
+
 from hooks.fakes.aruba_cloud import lifecycle
 from hooks.fakes.aruba_cloud.compute.server import CLOUD_SERVER
 from hooks.fakes.aruba_cloud.project.rules import PROJECT
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
-from hooks.fakes.aruba_cloud.schedule import cron
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from hooks.fakes.aruba_cloud.validation import BodyReader, resolve_uri
 from hooks.fakes.aruba_cloud.world import World
@@ -86,11 +87,17 @@ def _read_time(reader: BodyReader, name: str, *, required: bool) -> datetime | N
 
 def _read_cron(reader: BodyReader) -> str:
     text = reader.text("cron") or ""
-    try:
-        cron.parse(text)
-    except ValueError:
+    if not _is_cron(text):
         reader.add_error("cron", "invalid cron expression")
     return text
+
+
+def _is_cron(text: str) -> bool:
+    try:
+        CronSim(text, datetime.min.replace(tzinfo=UTC))
+    except CronSimError:
+        return False
+    return len(text.split()) == 5  # the library also accepts seconds
 
 
 def _read_step(world: World, request: CreateRequest) -> Json:
@@ -126,7 +133,7 @@ def _next_run(schedule: Json, now: datetime) -> datetime | None:
     if schedule["cron"] is None:
         return start if start > now else None
     end = datetime.fromisoformat(schedule["executeUntil"])
-    due = cron.parse(schedule["cron"]).next_after(max(start, now)) if start.year < 9000 else None  # dates end with 9999
+    due = next(CronSim(schedule["cron"], max(start, now)), None) if start.year < 9000 else None  # dates end with 9999
     return due if due is not None and due <= end else None
 
 
