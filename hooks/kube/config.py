@@ -34,7 +34,7 @@ def connect(
 
 def client_for(config: RestConfig, user_agent: str, *, lean: bool = False) -> AsyncClient:
     """Returns a client with the server as its base URL. Raises `KubeconfigError`."""
-    if lean and not (config.proxy or config.impersonation.user or config.basic_auth):
+    if lean and not (config.impersonation.user or config.basic_auth):
         return _lean_client(config, user_agent, "gzip", inf)
     return library_client(config, user_agent, ApiServerTransport(config))
 
@@ -59,10 +59,11 @@ def _lean_client(config: RestConfig, user_agent: str, encoding: str, max_bytes: 
     common, token = {"user-agent": user_agent, "accept-encoding": encoding}, BearerToken(config.token)
     return ApiServerClient(
         config.server,
-        tls_context(config) if config.uses_tls else None,
+        tls_context(config) if config.uses_tls or config.proxy else None,
         lambda: {**common, "authorization": f"Bearer {token.current()}"} if config.token else common,
         max_bytes,
         config.server_name,
+        config.proxy,
     )
 
 

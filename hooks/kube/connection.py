@@ -46,7 +46,7 @@ class BearerToken:
 
 
 class ApiServerTransport(AsyncBaseTransport):
-    """The library's connections to one API server. Unlike our pool, they can use a proxy and stream a watch."""
+    """The connections of httpx2 to one API server, for commands with few requests, and for watches."""
 
     def __init__(self, config: RestConfig) -> None:
         self._config = config

@@ -19,7 +19,7 @@ from cachetools import LRUCache
 from hooks.common.clock import Clock
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient, Response
-from hooks.common.http.pool import MemoryAllowance
+from hooks.common.http.responses import MemoryAllowance
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale

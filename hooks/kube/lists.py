@@ -17,7 +17,7 @@ from msgspec.json import Decoder
 from hooks.common.clock import Clock
 from hooks.common.deadline import Deadline
 from hooks.common.http import Response
-from hooks.common.http.pool import MemoryAllowance
+from hooks.common.http.responses import MemoryAllowance
 from hooks.common.json_depth import parse_any_depth
 from hooks.common.kube_types.labels import selector_matches
 from hooks.common.kube_types.objects import Raw

@@ -16,7 +16,7 @@ from hooks.common.deadline import Deadline
 from hooks.common.http import URL, AsyncClient, HTTPError, InvalidURL, Response
 from hooks.common.http.clients import ApiServerClient
 from hooks.common.http.errors import describe_connection_error
-from hooks.common.http.pool import MemoryAllowance
+from hooks.common.http.responses import MemoryAllowance
 from hooks.common.kube_types.results import KubeFailure
 from hooks.kube.clock import ServerClock
 

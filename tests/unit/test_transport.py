@@ -3,12 +3,10 @@
 from __future__ import annotations
 
 import asyncio
-import gc
 import gzip
 import socket
 import ssl
-import weakref
-from contextlib import closing
+from contextlib import aclosing
 from pathlib import Path
 
 import pytest
@@ -19,10 +17,10 @@ from hooks.aruba.cloud.transport import CloudRequest, CloudTransport
 from hooks.aruba.model.failure import Failure
 from hooks.common.clock import SystemClock
 from hooks.common.deadline import Deadline
-from hooks.common.http import URL, ConnectError, ConnectTimeout, PoolTimeout, ReadError, ReadTimeout, WriteError
+from hooks.common.http import URL, ConnectError, ConnectTimeout, ReadError, ReadTimeout
 from hooks.common.http.clients import ApiServerClient, outbound_client
-from hooks.common.http.pool import MAX_HEADERS, ConnectionPool, RawResponse, RequestLimits
-from tests.support.waiting import until
+from hooks.common.http.responses import RawResponse, RequestLimits
+from hooks.common.http.session import MAX_HEADERS, ServerSession
 from tests.unit.scripted_server import CLOSE, OK, answering
 
 pytestmark = pytest.mark.real_time
@@ -40,7 +38,7 @@ COMPLETE_RESPONSES = {
     "100 Continue": (b"HTTP/1.1 100 Continue\r\n\r\n" + PLAIN, True),
     "close header": (OK + b"Connection: close\r\nContent-Length: 2\r\n\r\n{}", False),
     "body ends with the connection": (OK + b"\r\n{}" + CLOSE, False),
-    "unrequested response": (PLAIN + b"HTTP/1.1 408 Timeout\r\n", False),
+    "unrequested response": (PLAIN + b"HTTP/1.1 408 Timeout\r\nContent-Length: 0\r\n\r\n", False),
 }
 """Complete responses, and whether the connection can be used again after each."""
 
@@ -72,7 +70,7 @@ async def test_the_connection_of_a_cancelled_request_is_not_used_again() -> None
 
 async def test_header_injection_and_a_closed_port_are_errors() -> None:
     async with ApiServerClient("http://127.0.0.1:1", tls=None, headers=dict) as client:
-        with pytest.raises(WriteError):
+        with pytest.raises(ConnectError, match="header has a character"):
             await client.get("/", headers={"Impersonate-User": "a\r\nImpersonate-Group: system:masters"})
         with pytest.raises(ConnectError):
             await client.get("/")
@@ -90,25 +88,6 @@ async def test_a_gzip_response_is_an_error_unless_the_request_accepted_gzip() ->
     async with answering(COMPLETE_RESPONSES["gzip"][0], encoding="identity") as (client, _):
         with pytest.raises(ReadError):
             await client.get("/")
-
-
-async def test_a_post_avoids_a_connection_that_the_server_has_just_closed() -> None:
-    loop = asyncio.get_running_loop()
-
-    async def respond(listener: socket.socket) -> socket.socket:
-        peer, _ = await loop.sock_accept(listener)
-        await loop.sock_recv(peer, 1000)
-        await loop.sock_sendall(peer, PLAIN)
-        return peer
-
-    with socket.create_server(("127.0.0.1", 0)) as listener:
-        listener.setblocking(False)
-        url = URL(f"http://127.0.0.1:{listener.getsockname()[1]}")
-        with closing(ConnectionPool(url, tls=None, idle=60, connections=1)) as connections:  # `idle`: seconds
-            for method in ("GET", "POST"):
-                responding = asyncio.ensure_future(respond(listener))
-                assert (await connections.exchange(method, "/", {}, None, RequestLimits())).status == 200
-                (await responding).close()
 
 
 @pytest.mark.parametrize("url", ["http://a..localhost", "http://127.0.0.1:65537"])
@@ -162,40 +141,36 @@ async def test_requests_to_the_cloud_honour_the_variable_http_proxy(monkeypatch:
         assert (await create_at("http://cloud.invalid")).body == b"{}"
 
 
+@pytest.mark.parametrize("method", ["GET", "POST", "PUT", "DELETE"])
+async def test_a_request_is_not_sent_again_if_a_kept_connection_ends(method: str) -> None:
+    async with answering(PLAIN, CLOSE, PLAIN) as (client, ports):
+        await client.get("/")
+        with pytest.raises(ReadError):
+            await client.request(method, "/")
+        assert ports.qsize() == 2
+
+
 @pytest.mark.parametrize(
-    ("tls", "connections", "limits", "error"),
-    [
-        (True, 1, RequestLimits(connect=0.01), ConnectTimeout),
-        (False, 1, RequestLimits(respond=0.01), ReadTimeout),
-        (False, 0, RequestLimits(connect=60), PoolTimeout),  # a pool without connections
-    ],
+    ("scheme", "limits", "error"),
+    [("https", RequestLimits(connect=0.01), ConnectTimeout), ("http", RequestLimits(respond=0.01), ReadTimeout)],
 )
-async def test_a_request_times_out_at_its_limits_for_connecting_responding_and_the_pool(
-    tls: bool, connections: int, limits: RequestLimits, error: type[Exception]
-) -> None:
+async def test_a_request_times_out_at_its_limits_for_connecting_and_responding(scheme, limits, error) -> None:
     with socket.create_server(("127.0.0.1", 0)) as silent:
-        url, context = URL(f"http://127.0.0.1:{silent.getsockname()[1]}"), ssl.create_default_context() if tls else None
-        with pytest.raises(error):
-            await ConnectionPool(url, context, idle=1, connections=connections).exchange("POST", "/", {}, None, limits)
+        url = URL(f"{scheme}://127.0.0.1:{silent.getsockname()[1]}")
+        async with aclosing(ServerSession(url, None, idle=1, connections=1)) as session:
+            with pytest.raises(error):
+                await session.exchange("POST", "/", {}, None, limits)
 
 
-async def test_a_connection_that_was_idle_too_long_is_replaced_and_headers_are_limited() -> None:
-    many = PLAIN.replace(b"\r\n\r\n", b"".join(b"\r\nh%d: x" % n for n in range(2 * MAX_HEADERS)) + b"\r\n\r\n")
-    async with answering(many, many) as (client, ports):
-        with closing(ConnectionPool(client.base_url, None, idle=0, connections=1)) as connections:
+async def test_a_connection_that_was_idle_too_long_is_replaced() -> None:
+    async with answering(PLAIN, PLAIN) as (client, ports):
+        async with aclosing(ServerSession(client.base_url, None, idle=0, connections=1)) as session:
             for _ in range(2):
-                assert len((await connections.exchange("GET", "/", {}, None, RequestLimits())).headers) == MAX_HEADERS
+                await session.exchange("GET", "/", {}, None, RequestLimits())
         assert await ports.get() != await ports.get()
 
 
-async def test_a_closed_connection_is_freed_without_the_garbage_collector():
-    async with answering(PLAIN) as (client, _):
-        pool = ConnectionPool(client.base_url, None, idle=30.0, connections=1)
-        await pool.exchange("GET", "/", {}, None, RequestLimits())
-        connection = weakref.ref(pool._idle[0])
-        gc.disable()
-        try:
-            pool.close()
-            await until(lambda: connection() is None, within=5)
-        finally:
-            gc.enable()
+async def test_a_response_with_endless_headers_is_refused() -> None:
+    async with answering(OK + b"A: b\r\n" * 2 * MAX_HEADERS) as (client, _):
+        with pytest.raises(ReadError):
+            await client.get("/")

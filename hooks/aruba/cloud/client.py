@@ -35,7 +35,7 @@ from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
 from hooks.common.clock import Clock, Random
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
-from hooks.common.http.pool import RawResponse
+from hooks.common.http.responses import RawResponse
 from hooks.common.kube_types.objects import Raw
 
 MAX_SESSIONS = 1024

@@ -11,7 +11,7 @@ from hooks.aruba.cloud.problem import FieldError, Problem, parse_problem
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.common.http import ConnectError, ConnectTimeout, PoolTimeout
 from hooks.common.http.errors import describe_connection_error
-from hooks.common.http.pool import RawResponse
+from hooks.common.http.responses import RawResponse
 from hooks.common.http.retry_after import parse_http_date, parse_retry_after
 from hooks.common.text import MAX_LINE_LENGTH, one_line, redact
 

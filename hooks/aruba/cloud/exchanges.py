@@ -7,7 +7,7 @@ from hooks.aruba.cloud.errors import redact_failure, to_failure
 from hooks.aruba.cloud.masking import HIDDEN, confidential_values, mask
 from hooks.aruba.cloud.problem import read_json
 from hooks.aruba.model.failure import Failure
-from hooks.common.http.pool import RawResponse
+from hooks.common.http.responses import RawResponse
 from hooks.common.telemetry.log import Log
 
 VERBOSE_LEVELS = ("debug", "trace")

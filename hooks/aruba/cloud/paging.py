@@ -19,7 +19,7 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.common.clock import Clock
 from hooks.common.deadline import Deadline
-from hooks.common.http.pool import RawResponse
+from hooks.common.http.responses import RawResponse
 
 PAGE_SIZE = 100
 MAX_PAGES = 500

@@ -29,7 +29,7 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.wire import Call
 from hooks.common.clock import Clock, Random
 from hooks.common.deadline import Deadline
-from hooks.common.http.pool import RawResponse
+from hooks.common.http.responses import RawResponse
 
 DEFAULT_THROTTLE = 5.0
 """Seconds of throttle after a 429 without `Retry-After`."""

@@ -12,7 +12,7 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.common.clock import Clock
 from hooks.common.deadline import Deadline
 from hooks.common.http import URL
-from hooks.common.http.pool import RawResponse
+from hooks.common.http.responses import RawResponse
 from hooks.common.text import one_line
 
 RENEWAL_MARGIN = 60.0

@@ -18,7 +18,7 @@ from hooks.common.clock import Clock
 from hooks.common.deadline import Deadline
 from hooks.common.http import URL, AsyncClient, HTTPError, InvalidURL, Request, Response, StreamError, Timeout
 from hooks.common.http.clients import OutboundClient
-from hooks.common.http.pool import RawResponse, RequestLimits
+from hooks.common.http.responses import RawResponse, RequestLimits
 
 MIN_REQUEST_TIME = 0.3
 """No request starts with fewer seconds than this before its deadline."""
@@ -136,10 +136,12 @@ class CloudTransport:
         if message.data is not None:
             headers["content-type"], content = "application/x-www-form-urlencoded", urlencode(message.data).encode()
         origin = "/".join(url.split("/", 3)[:3])
-        if isinstance(self._http, OutboundClient) and (pool := self._http.pool_for(origin)):
+        if isinstance(self._http, OutboundClient):
             connect = min(CONNECT_TIMEOUT, 2 * setup_time, remaining - 0.1)
             bounds = RequestLimits(connect=connect, respond=remaining - 0.1, max_bytes=MAX_RESPONSE_BYTES)
-            return await pool.exchange(message.method, url.removeprefix(origin), headers, content, bounds)
+            session = self._http.session_for(origin)
+            return await session.exchange(message.method, url.removeprefix(origin), headers, content, bounds)
+        # Any other client calls a simulated cloud in this process.
         connect = min(CONNECT_TIMEOUT, setup_time)
         timeout = Timeout(remaining - 0.1, connect=connect, pool=min(MAX_SLOT_WAIT, setup_time))
         extensions = {"timeout": timeout.as_dict()}

@@ -1,6 +1,6 @@
-"""HTTP for all other packages. Only this module imports the HTTP library, so that it can be replaced in one place.
+"""HTTP for all other packages. Only this module imports httpx2, and only `session` imports aiohttp.
 
-`pool` is a cheaper transport for frequent requests, `clients` connects it to the library, and `proxies` applies the
+`session` carries the frequent requests, `clients` connects it to httpx2, and `proxies` applies the
 proxy variables. `tls` makes all TLS contexts, and `errors` describes all failed connections (RELEASING.md#http).
 """
 
@@ -30,7 +30,6 @@ from httpx2 import (
     Timeout,
     TimeoutException,
     TransportError,
-    WriteError,
     create_ssl_context,
 )
 
@@ -60,6 +59,5 @@ __all__ = [
     "Timeout",
     "TimeoutException",
     "TransportError",
-    "WriteError",
     "create_ssl_context",
 ]

@@ -1,20 +1,25 @@
-"""Clients of the HTTP library that also offer a `ConnectionPool`. Other clients work too, but more slowly."""
+"""Clients of httpx2 that also offer a `ServerSession`. Other clients work too, but more slowly."""
+
+from __future__ import annotations
 
 import os
 import ssl
 from collections.abc import Callable, Mapping
 from functools import cache
 from math import inf
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from hooks.common.http import URL, AsyncBaseTransport, AsyncClient, ByteStream, ReadError, Request, Response
 from hooks.common.http.errors import BROKEN_RESPONSE
-from hooks.common.http.pool import ConnectionPool, MemoryAllowance, RequestLimits
-from hooks.common.http.proxies import ProxyTransport, proxy_variable
+from hooks.common.http.proxies import ProxyAddress, ProxyTransport, find_proxy
+from hooks.common.http.responses import MemoryAllowance, RequestLimits
 from hooks.common.http.tls import system_context
 
+if TYPE_CHECKING:
+    from hooks.common.http.session import ServerSession
+
 _FRAMING_HEADERS = ("host", "content-length")
-"""The pool adds these headers."""
+"""The session adds these headers."""
 _USED_HEADERS = ("content-type", "date", "etag", "retry-after")
 """The headers of an API server's response that anybody reads."""
 
@@ -32,16 +37,17 @@ class ApiServerClient(AsyncClient):
         headers: Callable[[], Mapping[str, str]],
         max_bytes: float = inf,
         server_name: str = "",
+        proxy: ProxyAddress | None = None,
     ) -> None:
         # The API server keeps a connection for 90 s.
-        pool = ConnectionPool(URL(server), tls, idle=30.0, connections=50, server_name=server_name)
-        self.cluster = _ClusterTransport(pool, headers, max_bytes)
+        session = _open_session(URL(server), tls, idle=30.0, connections=50, server_name=server_name, proxy=proxy)
+        self.cluster = _ClusterTransport(session, headers, max_bytes)
         super().__init__(base_url=server, transport=self.cluster, trust_env=False)
 
 
 class _ClusterTransport(AsyncBaseTransport):
-    def __init__(self, pool: ConnectionPool, headers: Callable[[], Mapping[str, str]], max_bytes: float) -> None:
-        self._pool = pool
+    def __init__(self, session: ServerSession, headers: Callable[[], Mapping[str, str]], max_bytes: float) -> None:
+        self._session = session
         self._headers = headers
         self._max_bytes = max_bytes
 
@@ -53,12 +59,13 @@ class _ClusterTransport(AsyncBaseTransport):
         content: bytes | None,
         allowance: MemoryAllowance | None,
     ) -> Response:
-        """Sends a request without the library."""
+        """Sends a request without httpx2's client."""
         limits = RequestLimits(max_bytes=self._max_bytes, allowance=allowance)
-        response = await self._pool.exchange(method, target, {**headers, **self._headers()}, content, limits)
+        response = await self._session.exchange(method, target, {**headers, **self._headers()}, content, limits)
         if not response.complete:
             raise ReadError(BROKEN_RESPONSE)
-        pairs = [(name, response.headers[name].encode("latin-1")) for name in _USED_HEADERS if name in response.headers]
+        found = ((name, response.headers.get(name)) for name in _USED_HEADERS)
+        pairs = [(name, value.encode(errors="surrogateescape")) for name, value in found if value is not None]
         return _DecodedResponse(response.status, pairs, response.body)
 
     async def handle_async_request(self, request: Request) -> Response:
@@ -67,7 +74,7 @@ class _ClusterTransport(AsyncBaseTransport):
         return await self.send(request.method, target, headers, request.content or None, allowance)
 
     async def aclose(self) -> None:
-        self._pool.close()
+        await self._session.aclose()
 
 
 class _DecodedResponse(Response):
@@ -83,28 +90,27 @@ class _DecodedResponse(Response):
 
 
 class OutboundClient(AsyncClient):
-    """A client for any server. `direct` says whether a server needs no proxy."""
+    """A client for any server, which uses the proxies of the environment."""
 
-    def __init__(self, transport: AsyncBaseTransport, timeout: float, direct: Callable[[URL], bool]) -> None:
-        super().__init__(transport=transport, timeout=timeout, follow_redirects=False)
-        self._needs_no_proxy = direct
-        self._pools: dict[str, ConnectionPool | None] = {}
+    def __init__(self, environ: Mapping[str, str], timeout: float) -> None:
+        super().__init__(transport=ProxyTransport(environ), timeout=timeout, follow_redirects=False)
+        self._environ = environ
+        self._sessions: dict[str, ServerSession] = {}
         self._tls = cache(system_context)
 
-    def pool_for(self, origin: str) -> ConnectionPool | None:
-        """Returns the pool for a server that the settings name, or None if only the library can reach it."""
-        if origin not in self._pools:
+    def session_for(self, origin: str) -> ServerSession:
+        """Returns the session for a server that the settings name. Raises ConnectError if its proxy is invalid."""
+        if origin not in self._sessions:
             url = URL(origin)
-            self._pools[origin] = None
-            if url.scheme in ("http", "https") and url.host and not url.userinfo and self._needs_no_proxy(url):
-                # A write that meets a closing connection has an unknown result, and gateways close them early.
-                tls = self._tls() if url.scheme == "https" else None
-                self._pools[origin] = ConnectionPool(url, tls, idle=4.0, connections=100)
-        return self._pools[origin]
+            proxy = find_proxy(url, self._environ)
+            tls = self._tls() if url.scheme == "https" or proxy else None
+            # A write that meets a closing connection has an unknown result, and gateways close them early.
+            self._sessions[origin] = _open_session(url, tls, idle=4.0, connections=100, proxy=proxy)
+        return self._sessions[origin]
 
     async def aclose(self) -> None:
-        for pool in filter(None, self._pools.values()):
-            pool.close()
+        for session in self._sessions.values():
+            await session.aclose()
         await super().aclose()
 
     async def __aexit__(self, *_exc_info: object, **_kwargs: object) -> None:
@@ -113,4 +119,10 @@ class OutboundClient(AsyncClient):
 
 def outbound_client(timeout: float = 5.0) -> AsyncClient:
     """Returns the HTTP client for all calls but those to Kubernetes. It uses proxies, and follows no redirects."""
-    return OutboundClient(ProxyTransport(os.environ), timeout, lambda url: not proxy_variable(url, os.environ))
+    return OutboundClient(os.environ, timeout)
+
+
+def _open_session(root: URL, tls: ssl.SSLContext | None, **options: Any) -> ServerSession:
+    from hooks.common.http.session import ServerSession  # noqa: PLC0415 - most commands do not need aiohttp's 0.1 s
+
+    return ServerSession(root, tls, **options)

@@ -18,6 +18,7 @@ from hooks.common.http import (
 )
 from hooks.common.text import one_line
 
+BAD_HEADER = "a token or another header has a character that HTTP does not allow"
 BROKEN_RESPONSE = "the connection ended without a complete and valid response"
 _UNTRUSTED = "the server's certificate is not signed by a trusted CA"
 _OTHER_NAME = "the server's certificate is for another name"
@@ -44,6 +45,10 @@ def describe_connection_error(error: BaseException) -> str:
     return one_line(" ".join([known or own_text or _describe_type(error), *notes]))
 
 
+def describe_refusal(proxy_text: str) -> str:
+    return f"the proxy refused the connection: {one_line(proxy_text, 100)}"
+
+
 def _causes(error: BaseException) -> Iterator[BaseException]:
     """Yields the error and those that it wraps. Libraries keep them as the cause, as an argument or in a group."""
     found = [error]
@@ -64,9 +69,9 @@ def _describe_cause(error: BaseException) -> str:
         case OSError(errno=int(number)) if number > 0:
             return f"the connection failed: {os.strerror(number).lower()}"
         case ProxyError():
-            return f"the proxy refused the connection: {one_line(str(error), 100)}"
+            return describe_refusal(str(error))
         case LocalProtocolError():
-            return "a token or another header has a character that HTTP does not allow"
+            return BAD_HEADER
     return BROKEN_RESPONSE if isinstance(error, RemoteProtocolError) else ""
 
 

@@ -36,6 +36,11 @@ class ProxyAddress(NamedTuple):
     url: URL
     source: str
 
+    @property
+    def note(self) -> str:
+        """For the error of a request."""
+        return f"through the proxy {self.url.netloc.decode()} of {self.source}"
+
 
 def parse_proxy(text: str, source: str) -> ProxyAddress:
     """Raises ValueError if the text is not the address of a proxy."""
@@ -54,6 +59,15 @@ def proxy_variable(url: URL, environ: Mapping[str, str]) -> str:
         return ""
     names = (f"{url.scheme}_proxy", f"{url.scheme.upper()}_PROXY", "all_proxy", "ALL_PROXY")
     return next((name for name in names if environ.get(name)), "")
+
+
+def find_proxy(url: URL, environ: Mapping[str, str]) -> ProxyAddress | None:
+    """Raises ConnectError if the proxy for this URL has an invalid address."""
+    variable = proxy_variable(url, environ)
+    try:
+        return parse_proxy(environ[variable], variable) if variable else None
+    except ValueError as error:
+        raise ConnectError(str(error)) from None
 
 
 def go_proxy_variable(url: URL, environ: Mapping[str, str]) -> str:
@@ -82,7 +96,7 @@ class FixedProxyTransport(AsyncBaseTransport):
     """Sends all requests through one proxy, which its errors name. As in Go, `tls` also verifies an HTTPS proxy."""
 
     def __init__(self, proxy: ProxyAddress, tls: ssl.SSLContext, limits: Limits) -> None:
-        self._note = f"through the proxy {proxy.url.netloc.decode()} of {proxy.source}"
+        self._note = proxy.note
         via = Proxy(proxy.url, ssl_context=tls if proxy.url.scheme == "https" else None)
         self._transport = AsyncHTTPTransport(verify=tls, limits=limits, proxy=via)
 
@@ -107,18 +121,16 @@ class ProxyTransport(AsyncBaseTransport):
     def __init__(self, environ: Mapping[str, str]) -> None:
         self._environ = environ
         self._tls = system_context()
-        self._pools: dict[str, AsyncBaseTransport] = {"": AsyncHTTPTransport(verify=self._tls, limits=LIMITS)}
+        self._pools: dict[ProxyAddress | None, AsyncBaseTransport] = {
+            None: AsyncHTTPTransport(verify=self._tls, limits=LIMITS)
+        }
 
     async def handle_async_request(self, request: Request) -> Response:
-        variable = proxy_variable(request.url, self._environ)
-        if variable not in self._pools:
-            try:
-                proxy = parse_proxy(self._environ[variable], variable)
-            except ValueError as error:
-                raise ConnectError(str(error)) from None
-            self._pools[variable] = FixedProxyTransport(proxy, self._tls, LIMITS)
+        proxy = find_proxy(request.url, self._environ)
+        if proxy is not None and proxy not in self._pools:
+            self._pools[proxy] = FixedProxyTransport(proxy, self._tls, LIMITS)
         request.extensions = {**request.extensions, "sni_hostname": server_name_of(request.url.raw_host.decode())}
-        return await self._pools[variable].handle_async_request(request)
+        return await self._pools[proxy].handle_async_request(request)
 
     async def aclose(self) -> None:
         for pool in self._pools.values():

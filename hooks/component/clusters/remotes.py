@@ -11,7 +11,7 @@ from typing import NamedTuple, TypeVar
 from hooks.common.clock import Clock
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
-from hooks.common.http.pool import MemoryAllowance
+from hooks.common.http.responses import MemoryAllowance
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.resources import NAMESPACES

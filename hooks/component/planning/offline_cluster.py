@@ -82,7 +82,10 @@ class OfflineCluster:
             return found
         keys = sorted(key for key in self._objects if key[:2] == (resource.group, kind) and namespace in ("", key[2]))
         candidates = (self._objects[key] for key in keys)
-        items = [obj for obj in candidates if selector_matches(selector, obj)]
+        try:
+            items = [obj for obj in candidates if selector_matches(selector, obj)]
+        except ValueError as error:
+            raise BadInput(str(error)) from None
         if not items:
             self.not_found.add(f"any {kind} in {namespace}" if namespace else f"any {kind}")
         return items

@@ -128,7 +128,10 @@ class ShadowCluster:
         namespace, selector = query.get("namespace", ""), query.get("selector", "")
         name = (query.get("fields") or {}).get("metadata.name", "")
         in_scope = (obj for key, obj in present if namespace in ("", key.namespace) and name in ("", key.name))
-        written = [obj for obj in in_scope if selector_matches(selector, obj)]
+        try:
+            written = [obj for obj in in_scope if selector_matches(selector, obj)]
+        except ValueError as error:  # the API server has not seen the selector if only the plan has this kind
+            return KubeFailure(str(error), permanent=True)
         found = sorted([*(obj for obj in found if Key.of(obj) not in planned), *written], key=Key.of)
         return [summary(obj) for obj in found] if summary else found
 

@@ -13,7 +13,7 @@ from starlette.responses import JSONResponse
 
 from hooks.common.clock import SystemClock
 from hooks.common.deadline import Deadline
-from hooks.common.http.pool import MAX_HEADERS
+from hooks.common.http.session import MAX_HEADERS
 from hooks.component.clusters.remotes import MAX_KUBECONFIGS, RemoteCluster, RemoteClusterCache
 from hooks.component.model.resources import NAMESPACES
 from hooks.fakes.lean_client import LeanClient
@@ -61,7 +61,7 @@ def test_an_encrypted_client_key_is_refused() -> None:
 @pytest.mark.real_time
 async def test_an_endless_list_cannot_fill_the_memory() -> None:
     page = json.dumps({"items": [{}] * 1000, "metadata": {"continue": "more"}}).encode()
-    head = OK + b"Set-Cookie: a=b\r\nContent-Length: %d\r\n" % len(page) + b"A: b\r\n" * 2 * MAX_HEADERS
+    head = OK + b"Set-Cookie: a=b\r\nContent-Length: %d\r\n" % len(page) + b"A: b\r\n" * (MAX_HEADERS // 2)
     clock = SystemClock()
     async with (
         answering(*[head + b"\r\n" + page] * 10) as (client, _),

@@ -135,7 +135,7 @@ VARIANTS = {  # `workstation` replaces $DIR, $PORT, and the addresses of its pro
     ),
     "a SOCKS proxy": with_proxy("socks5://$SOCKS"),
     "a SOCKS proxy with a password": Variant(kubeconfig({"proxy-url": f"socks5://{PROXY_LOGIN}@$SOCKS"})),
-    "a SOCKS proxy that refuses": with_proxy("socks5://you:made-up@$SOCKS", "Invalid username/password"),
+    "a SOCKS proxy that refuses": with_proxy("socks5://you:made-up@$SOCKS", "the proxy refused the connection"),
     "an invalid proxy": with_proxy("ftp://you:made-up@$HTTP", "proxy-url is not the address of a proxy"),
     "HTTPS_PROXY overrides https_proxy": with_variables(HTTPS_PROXY="socks5://$SOCKS", https_proxy=PROXY),
     "https_proxy without a scheme": with_variables(https_proxy=f"{PROXY_LOGIN}@$HTTP", NO_PROXY=f"{ANY_ADDRESS}:1"),

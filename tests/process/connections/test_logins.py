@@ -20,7 +20,7 @@ from hooks.cli.installation.releases.helm_access import lend_access
 from hooks.common.clock import SystemClock
 from hooks.common.http import ConnectError
 from hooks.common.http.clients import outbound_client
-from hooks.common.http.pool import RequestLimits
+from hooks.common.http.responses import RequestLimits
 from hooks.kube import KubeconfigError, connect
 from hooks.kube.config import untrusted_client
 from hooks.kube.kubeconfig import parse_untrusted
@@ -175,7 +175,7 @@ async def test_the_clients_for_vault_and_other_servers_trust_an_intermediate_ca(
         monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / "ca"))
         async with outbound_client(timeout=60) as http:
             assert (await http.get(url)).is_success
-            assert (await http.pool_for(url).exchange("GET", "/version", {}, None, RequestLimits())).is_success
+            assert (await http.session_for(url).exchange("GET", "/version", {}, None, RequestLimits())).is_success
 
 
 @pytest.mark.parametrize("user", [plugin(), {"tokenFile": "token"}, {"client-key": "key"}, {"as": "root"}])

@@ -19,7 +19,7 @@ from hooks.cli.installation.workloads import Workload
 from hooks.common.times import parse_time
 from hooks.component.model.names import API_VERSION, SAP_OPERATOR_NAME
 from hooks.component.names import ACCOUNT, FLUX_API_VERSION, NAMESPACE, operator_names
-from hooks.manifests import all_controllers, composite_controllers
+from hooks.manifests import all_controllers
 from tests.manifests.chart.rendering import of_kind
 from tests.manifests.component.rendered_chart import VALUES_WITH_ALL_FEATURES
 from tests.manifests.component.rendered_chart import rendered as render_chart_objects
@@ -35,17 +35,13 @@ from tests.unit.cli.installed_component import (
 from tests.unit.cli.restriction_plans import binding, role
 
 
-async def test_missing_decorator_controllers_are_a_failure_except_in_an_older_release():
+async def test_missing_decorator_controllers_are_a_failure():
     installation = ComponentInstallation()
     installation.paths[DECORATORS]["items"].pop()  # the one for Leases
     assert "fail  no DecoratorController reports leases" in await installation.problems()
     with_flux = all_controllers(operator_names(flux_plurals=("buckets",)))
     installation.paths[installed.COMPOSITE_CONTROLLERS]["items"] = of_kind("CompositeController", with_flux)
     assert "reports buckets, leases" in await installation.problems()
-    older_controllers = composite_controllers(operator_names())  # as in older releases
-    installation.paths[installed.COMPOSITE_CONTROLLERS]["items"] = older_controllers
-    assert "fail " not in await installation.problems()
-    assert "from an older release" in await installation.problems()
 
 
 async def test_the_chart_must_be_upgraded_after_flux_is_installed_or_removed():

@@ -6,7 +6,7 @@ import pytest
 
 from hooks.aruba.cloud.exchanges import Exchange
 from hooks.cli.commands.probe.anonymizing import ExchangeAnonymizer, anonymize, anonymize_path
-from hooks.common.http.pool import RawResponse
+from hooks.common.http.responses import RawResponse
 
 ID = "a5f0c2d19b7e4c3d8a6f1e20"
 PATH = f"/projects/{ID}/providers/Aruba.Network/vpcs"

@@ -7,7 +7,7 @@ import pytest
 
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncBaseTransport, AsyncClient, ConnectError, Response
-from hooks.common.http.pool import MemoryAllowance
+from hooks.common.http.responses import MemoryAllowance
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.results import KubeFailure
 from hooks.kube.discovery import CACHE_TTL

@@ -12,8 +12,8 @@ import trustme
 
 from hooks.common.clock import SystemClock
 from hooks.common.deadline import Deadline
-from hooks.common.http.pool import MemoryAllowance
 from hooks.common.http.proxies import parse_proxy
+from hooks.common.http.responses import MemoryAllowance
 from hooks.common.kube_types.results import KubeFailure
 from hooks.kube import KubeconfigError, config, connect
 from hooks.kube.connection import tls_context

@@ -52,7 +52,7 @@ async def find_names(query: NameQuery) -> list[str]:
     access = resolve_access(kubeconfig, query.context, environ, SystemClock())
     if access.plugin and access.plugin.may_interact:  # even without a terminal, it may open a browser
         return []
-    async with access.client("aruba-hooks-completion", lean=True) as client:
+    async with access.client("aruba-hooks-completion") as client:
         if query.subject == "NAMESPACE":
             return await _list_names(client, "/api/v1/namespaces")
         if query.subject == "KIND":

@@ -9,7 +9,7 @@ from hooks.aruba.cloud.errors import classify_response, redact_failure
 from hooks.aruba.cloud.exchanges import Exchange
 from hooks.aruba.cloud.masking import HIDDEN, MAX_DEPTH, mask
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.common.http.pool import RawResponse
+from hooks.common.http.responses import RawResponse
 
 VALUE = "correct horse battery staple"
 ENCODED = b64encode(VALUE.encode()).decode()
