@@ -174,3 +174,25 @@ async def test_a_response_with_endless_headers_is_refused() -> None:
     async with answering(OK + b"A: b\r\n" * 2 * MAX_HEADERS) as (client, _):
         with pytest.raises(ReadError):
             await client.get("/")
+
+
+async def test_a_redirect_is_not_followed() -> None:
+    redirect = b"HTTP/1.1 307 Moved\r\nLocation: /other\r\nContent-Length: 0\r\n\r\n"
+    async with answering(redirect, PLAIN) as (client, ports):
+        assert (await create_at(client.base_url)).status == 307
+        assert ports.qsize() == 1
+
+
+async def test_a_body_that_does_not_end_in_time_is_incomplete() -> None:
+    async with answering(PLAIN[:-1]) as (client, _):
+        async with aclosing(ServerSession(client.base_url, None, idle=1, connections=1)) as session:
+            assert not (await session.exchange("GET", "/", {}, None, RequestLimits(respond=1))).complete
+
+
+@pytest.mark.parametrize("reply", [CLOSE, b"SSH-2.0\r\n"])
+async def test_a_create_counts_as_not_sent_if_the_proxy_opens_no_tunnel(reply, monkeypatch) -> None:
+    async with answering(reply) as (proxy, _):
+        monkeypatch.setenv("https_proxy", str(proxy.base_url))
+        failure = await create_at("https://cloud.invalid")
+    assert not failure.sent
+    assert "through the proxy" in failure.text

@@ -38,7 +38,7 @@ class MemoryAllowance:
 
 
 class RequestLimits(NamedTuple):
-    """Limits of one request: seconds to connect, seconds without data from the server, and the response's size."""
+    """Limits of one request: seconds to connect, seconds in all, and the response's size."""
 
     connect: float | None = None
     respond: float | None = None
@@ -52,6 +52,6 @@ def inflate(body: bytes, limits: RequestLimits) -> bytes | None:
     max_bytes = sys.maxsize if limits.allowance is None else max(0, limits.allowance.remaining) + 1
     with suppress(zlib.error):
         inflated = inflater.decompress(body, int(min(limits.max_bytes, max_bytes)))
-        if (limits.allowance is None or limits.allowance.take(inflated)) and inflater.eof:
+        if (limits.allowance is None or limits.allowance.take(inflated)) and inflater.eof and not inflater.unused_data:
             return inflated
     return None

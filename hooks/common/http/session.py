@@ -23,7 +23,6 @@ from hooks.common.http.tls import server_name_of
 MAX_HEADERS = 256
 """A response with more is refused. The API server sends one for each warning."""
 _COMPRESSIONS = ("gzip", "x-gzip", "deflate")
-_SOCKS_ERRORS = (aiohttp_socks.ProxyError, aiohttp_socks.ProxyConnectionError, aiohttp_socks.ProxyTimeoutError)
 
 
 class ServerSession:
@@ -62,10 +61,17 @@ class ServerSession:
             data=content,
             allow_redirects=False,
             server_hostname=self._server_name,
-            timeout=aiohttp.ClientTimeout(connect=limits.connect, sock_read=limits.respond, ceil_threshold=inf),
+            timeout=aiohttp.ClientTimeout(connect=limits.connect, total=limits.respond, ceil_threshold=inf),
         )
-        async with request as response:
-            body = await _read_body(response, limits)
+        try:
+            async with request as response:
+                body = await _read_body(response, limits)
+        except TimeoutError:
+            raise ReadTimeout("no response in time") from None
+        except TransportError as error:
+            if self._proxy:
+                error.add_note(self._proxy.note)
+            raise
         if body and response.headers.get("content-encoding", "").lower() in _COMPRESSIONS:
             # Without this condition, a hostile server could make us inflate for seconds.
             body = inflate(body, limits) if "gzip" in headers.get("accept-encoding", "") else None
@@ -81,17 +87,17 @@ class ServerSession:
         connector: aiohttp.TCPConnector
         if proxy is not None and proxy.scheme.startswith("socks"):
             address = str(proxy.copy_with(scheme="socks5", port=proxy.port or 1080))
-            connector = aiohttp_socks.ProxyConnector.from_url(address, rdns=True, **self._connector_options)
+            connector = _SocksConnector.from_url(address, rdns=True, **self._connector_options)
             proxy = None
         else:
-            connector = aiohttp.TCPConnector(use_dns_cache=False, **self._connector_options)
+            connector = _Connector(use_dns_cache=False, **self._connector_options)
         return aiohttp.ClientSession(
             connector=connector,
             proxy=None if proxy is None else str(proxy),
             cookie_jar=aiohttp.DummyCookieJar(),
             auto_decompress=False,
             max_headers=MAX_HEADERS,
-            middlewares=(self._send_once,),
+            middlewares=(_send_once,),
         )
 
     def _url_of(self, target: str) -> yarl.URL:
@@ -100,35 +106,39 @@ class ServerSession:
         except ValueError as error:
             raise ConnectError(str(error)) from None
 
-    async def _send_once(
-        self, request: aiohttp.ClientRequest, send: aiohttp.ClientHandlerType
-    ) -> aiohttp.ClientResponse:
-        """Converts errors before aiohttp sees them. It would repeat a PUT or DELETE whose connection has ended."""
+
+class _Connector(aiohttp.TCPConnector):
+    async def connect(self, *args: Any, **kwargs: Any) -> aiohttp.connector.Connection:
+        """Whatever fails here, including a proxy's tunnel and TLS, the request has not been sent."""
         try:
-            return await send(request)
-        except (aiohttp.ClientError, OSError, UnicodeError, *_SOCKS_ERRORS) as cause:
-            error = _convert_error(cause)
-            if self._proxy:
-                error.add_note(self._proxy.note)
-            # The wrapped error has the details, for example of TLS.
-            raise error from (cause.__cause__ or cause)
+            return await super().connect(*args, **kwargs)
+        except (TimeoutError, aiohttp_socks.ProxyTimeoutError):
+            raise ConnectTimeout("no connection in time") from None
+        except aiohttp.ClientHttpProxyError as error:
+            raise ConnectError(describe_refusal(f"{error.status} {error.message}")) from None
+        except aiohttp_socks.ProxyError as error:
+            raise ConnectError(describe_refusal(str(error))) from None
+        except Exception as error:  # noqa: BLE001 - each library below has its own errors
+            raise ConnectError("the connection failed") from _unwrap(error)
 
 
-def _convert_error(error: BaseException) -> TransportError:
-    match error:
-        case aiohttp.ConnectionTimeoutError() | aiohttp_socks.ProxyTimeoutError():
-            return ConnectTimeout("no connection in time")
-        case aiohttp.ClientHttpProxyError():
-            return ConnectError(describe_refusal(f"{error.status} {error.message}"))
-        case aiohttp_socks.ProxyError():
-            return ConnectError(describe_refusal(str(error)))
-        case aiohttp.ClientConnectorError() | aiohttp_socks.ProxyConnectionError():
-            return ConnectError("the connection failed")
-        case UnicodeError():
-            return ConnectError("the host name is not valid")
-        case TimeoutError():
-            return ReadTimeout("no response in time")
-    return ReadError(BROKEN_RESPONSE)
+class _SocksConnector(_Connector, aiohttp_socks.ProxyConnector):
+    pass
+
+
+async def _send_once(request: aiohttp.ClientRequest, send: aiohttp.ClientHandlerType) -> aiohttp.ClientResponse:
+    """Converts errors before aiohttp sees them. It would repeat a PUT or DELETE whose connection has ended."""
+    try:
+        return await send(request)
+    except TimeoutError:
+        raise
+    except (aiohttp.ClientError, OSError) as error:
+        raise ReadError(BROKEN_RESPONSE) from _unwrap(error)
+
+
+def _unwrap(error: BaseException) -> BaseException:
+    """The error that aiohttp has wrapped has the details, for example of TLS."""
+    return error.__cause__ or error
 
 
 async def _read_body(response: aiohttp.ClientResponse, limits: RequestLimits) -> bytes | None:

@@ -12,6 +12,7 @@ from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.labels import selector_matches
+from hooks.common.kube_types.merging import merge_applied
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.component.engine.act.dry_run import try_removing_reclaimed
@@ -164,7 +165,7 @@ class ShadowCluster:
         if planned and metadata.keys() & {"finalizers", "managedFields"} and "labels" not in metadata:
             result: WriteResult = _with_metadata(planned, **metadata)  # the server may not have it
         elif planned and change.keys() == {"metadata"} and metadata.keys() <= {"labels", "annotations"}:
-            result = _with_merged_entries(planned, metadata)
+            result = merge_applied(planned, {"metadata": metadata})
         else:
             result = await self._send_patch(resource, obj, change, deadline)
         if isinstance(result, dict) and "spec" in change:  # no controller will report on this generation
@@ -313,15 +314,6 @@ class ShadowCluster:
 def _with_metadata(obj: Raw, **metadata: str | None) -> Raw:
     merged = obj["metadata"] | metadata
     return {**obj, "metadata": {name: value for name, value in merged.items() if value is not None}}
-
-
-def _with_merged_entries(obj: Raw, patch: Raw) -> Raw:
-    """Applies a merge patch of labels and annotations."""
-    meta = dict(obj["metadata"])
-    for part, changes in patch.items():
-        entries = (meta.get(part) or {}) | changes
-        meta[part] = {name: value for name, value in entries.items() if value is not None}
-    return {**obj, "metadata": meta}
 
 
 def dry_run_client(client: AsyncClient) -> AsyncClient:

@@ -1,7 +1,7 @@
 """The rules of each operation, in one table. The engine reads these rules, and not how the operation came about.
 
 A row is an operation, and a column is a question. The policies of the Component and of each object apply in addition
-(`pruning.keep_or_delete`).
+(`pruning.keep_or_delete`). So does the reason of a deletion: `purge-order` and `recreate` are consents in every row.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ class Ask(Flag):
     ALL_DATA = auto()
     """Data, even with a consent in advance, because that consent was given for a commit."""
     RESOURCES = auto()
-    """Each object with an external resource, even if that holds no data."""
+    """Each object with an external resource, even if that holds no data, and each container of such objects."""
     HARMLESS = auto()
     """Also an object of a kind with data whose deletion turns out to destroy nothing."""
 

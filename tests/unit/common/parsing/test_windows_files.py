@@ -16,7 +16,8 @@ from hooks.cli.commands.install.api_key import from_secret, read_offered_key
 from hooks.cli.commands.probe.journal import ProbeJournal
 from hooks.cli.commands.undelete.journal import UndeleteJournal
 from hooks.cli.objects.object_client import CommandError
-from hooks.common.parsing.text import decode_text
+from hooks.common.parsing.errors import InvalidFileError
+from hooks.common.parsing.text import decode_text, read_text
 from hooks.common.settings import SettingsWatcher
 from hooks.fakes.aruba_cloud import load_timings
 from hooks.kube.connection import BearerToken
@@ -118,3 +119,8 @@ def test_sources_saved_on_windows_render_the_same_objects(name, as_windows_saves
     expected = render_objects(SOURCES[name])
     assert expected
     assert render_objects({path: as_windows_saves(text) for path, text in SOURCES[name].items()}) == expected
+
+
+def test_a_file_in_utf_16_that_is_cut_off_is_refused_with_its_name_and_line():
+    with pytest.raises(InvalidFileError, match=r"a\.yaml, line 2: .* save it as UTF-8"):
+        read_text("a.yaml", "a: b\nc: d".encode("utf-16")[:-1])

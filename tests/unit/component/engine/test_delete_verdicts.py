@@ -160,6 +160,7 @@ class TestObjectWithData:
         assert PRUNE in reasons_with(Verdict.AFTER_CONSENT, obj, record(obj, vanished=True), pvcs=pvcs)
         assert PRUNE in reasons_with(Verdict.AFTER_CONSENT, obj, record(obj, rolledBack=True), pvcs=pvcs)
         assert PRUNE in reasons_with(Verdict.AFTER_CONSENT, obj, pvcs=pvcs, rules=ROLLBACK)
+        assert PRUNE in reasons_with(Verdict.AFTER_CONSENT, obj, pvcs=pvcs, rules=PARENT_ROLLBACK)
 
     def test_confirm_data_asks_before_it_is_pruned(self, obj, pvcs):
         assert reasons_with(Verdict.AFTER_CONSENT, obj, pvcs=pvcs, confirms_pruning=True) == {PRUNE, RECREATE}

@@ -297,7 +297,7 @@ def _needs_confirmation(
         return True
     if not _may_destroy_data(reason, item, live, policies, pvcs):
         return False
-    # A CRD that has objects is kept in any case (`Prune.KEEP_USED`), so its pruning is harmless.
+    # A CRD that has objects is deleted in no operation (`act.deletion_guards`), so its pruning is harmless.
     is_harmless = reason is DeleteReason.PRUNE and item.key[:2] == CRD
     if Ask.ALL_DATA in ask and (Ask.HARMLESS in ask or not is_harmless):
         return True
