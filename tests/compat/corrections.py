@@ -47,7 +47,7 @@ CORRECTIONS: dict[str, list[str]] = {
         "helm/component-operator > defaults > options > sharedSources: removed",
         "helm/component-operator > options.crossNamespaceSources: False is now refused",
         # `finalizers` replaces it.
-        "commands > release: removed",
+        "commands: lost 'release'",
         # The extra was empty. pip only warns about an unknown extra.
         "package > extras: lost 'local'",
     ],

@@ -24,7 +24,7 @@ from tests.support.types import Object
 
 USERS = {1: ("ann",), 2: ("bob", "ann"), 3: ("eve", "bob", "ann")}
 """The users in each version of the source, in the order of their calls of a random function."""
-COMPONENT = SimpleNamespace(name="app", namespace="default")
+COMPONENT = SimpleNamespace(name="app", namespace="default", status=SimpleNamespace(release=None, operation=None))
 
 
 class Rules(NamedTuple):

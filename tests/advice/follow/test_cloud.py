@@ -476,7 +476,6 @@ async def secrets_are_forbidden(system):
 
 async def adopted_user(system):
     await shop.apply_and_wait(system, *shop.network(), *shop.database_server()[:2])  # the DBaaS and its database
-    await databases.allow_any_adoption(system)
     await databases.create_in_console(system, "DBaaSUser")
     user, grant = deepcopy(shop.database_server()[2:])
     await system.apply(renamed(user, "shop", adoption_policy="if-unowned"), grant)

@@ -304,11 +304,6 @@ async def forget_manifest(problem: Problem) -> None:
     problem.manifest = None  # no tool applies the Component again
 
 
-async def removal_without_cluster_wide_list(problem: Problem) -> None:
-    await problem.deploy_by_command(OLD)
-    problem.kubectl.forbidden = ("v1alpha1/components",)  # Components cannot be listed in all Namespaces
-
-
 ROWS = [  # remedy, what produces the problem, and perhaps a manual step and what shows that it is solved
     Row(shared.RESUME, suspended_by_command, solved=has_text("new")),  # the text of the ConfigMap `a`
     Row(shared.RESUME_APPLIED, suspended_in_manifest, lambda problem: problem.edit({"spec": {"suspend": None}})),
@@ -345,7 +340,6 @@ ROWS = [  # remedy, what produces the problem, and perhaps a manual step and wha
         prune="automatic",
     ),
     Row(remove.REMOVE_AT_SOURCE, removal_with_data_under_flux, delete_and_confirm, Problem.is_gone),
-    Row(remove.DELETE_SOURCE, removal_without_cluster_wide_list, solved=is_absent("Blueprint", "app")),
 ]
 # These remedies destroy data. RELEASE_VOLUME deletes a finished Pod that holds a PVC.
 WITHOUT_SAFE_ALTERNATIVE = (why.RELEASE_VOLUME, component_operator.DELETE_OBJECT, remove.REMOVE_AT_SOURCE)
@@ -689,6 +683,23 @@ async def suspended_repository(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
 
 
 @asynccontextmanager
+async def removal_without_cluster_wide_list(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
+    async with running_source_controller() as flux:
+        assert await deploying.deploy_git(flux.user, URL, "--tag", "v1", "--path", "prod") == 0
+        kubectl = Commands(flux.user)
+        kubectl.forbidden = ("v1alpha1/components",)  # Components cannot be listed in all Namespaces
+        printed = await kubectl("component remove app")
+
+        async def message() -> Message:
+            return parse_advice(printed, [remove.DELETE_SOURCE])
+
+        async def is_deleted() -> bool:
+            return await flux.user.get("GitRepository", "app") is None
+
+        yield ScriptedProblem(message, lambda line: run_line(line, flux.user.client), check=is_deleted)
+
+
+@asynccontextmanager
 async def dropped_values(remedy, _tool: Tool) -> AsyncIterator[ScriptedProblem]:
     async with running_components() as cluster:
         user = cluster.user()
@@ -770,6 +781,7 @@ CASES = [
     Case(ADOPT_AGAIN, "orphaned", orphaned_volume),
     Case(MARK_RENAME, "volume", renamed_volume),
     Case(RESUME_SOURCE, "deploy", suspended_repository),
+    Case(remove.DELETE_SOURCE, "no list of all Namespaces", removal_without_cluster_wide_list),
     *(Case(remedy, "deploy", partial(dropped_values, remedy)) for remedy in (REUSE_VALUES, DEPLOY_WITHOUT_DATA)),
     Case(SUSPEND_REST, "Project", suspended_project),
     Case(NAME_CHART, "import", release_with_subchart),

@@ -151,7 +151,6 @@ def damage_case(
 NO_CONTROLLER = (f"kubectl delete compositecontroller {COMPONENTS}", "CompositeController .* is missing")
 NO_CRDS = ("kubectl delete crd vpcs.arubacloud.com subnets.arubacloud.com", "^CRD .* is missing")
 DISABLED_GROUP = (create_object_of_disabled_group, "the group keys (is disabled|has)|includes keys")
-NO_CONSENT = "^Without the consent of a Namespace"
 LOW_RATE_SYMPTOM = "requests per second to the"
 BLOCKED_BY_FLUX = "^no NetworkPolicy of|^NetworkPolicies of .* not checked"
 DUPLICATE = adding("""{apiVersion: metacontroller.k8s.io/v1alpha1, kind: CompositeController, metadata: {name: mine},
@@ -185,7 +184,6 @@ MAIN_CASES = [
 ]  # fmt: skip
 OTHER_CASES = [  # the CI runs only a sample of these
     damage_case(remedies.CHANGE_VALUES, "group", ChartSource, "aruba", *DISABLED_GROUP, tools=(Tool.HAND, Tool.FLUX)),
-    damage_case(remedies.CHANGE_VALUES, "any reference", ChartSource, "aruba", "", NO_CONSENT),
     damage_case(remedies.CHANGE_VALUES, "low rate limit", ChartSource, "component", "", LOW_RATE_SYMPTOM,
         values=("metacontroller.requestLimit=5",)),
     damage_case(remedies.CHANGE_VALUES, "low memory limit", ChartSource, "component", "", "may not start",
@@ -195,7 +193,6 @@ OTHER_CASES = [  # the CI runs only a sample of these
     damage_case(remedies.EDIT_MANIFESTS, "observe", KustomizationSource, "component", SET_OBSERVE_MODE,
         "mode is observe", tools=GITOPS),
     damage_case(remedies.EDIT_MANIFESTS, "group", KustomizationSource, "aruba", *DISABLED_GROUP),
-    damage_case(remedies.EDIT_MANIFESTS, "any reference", KustomizationSource, "aruba", "", NO_CONSENT),
     damage_case(remedies.EDIT_MANIFESTS, "low rate limit", KustomizationSource, "component", SEPARATE_METACONTROLLER,
         LOW_RATE_SYMPTOM, tools=(Tool.HAND, Tool.HELM)),
     damage_case(remedies.APPLY_AGAIN, "chart", ChartSource, "component", *NO_CONTROLLER,

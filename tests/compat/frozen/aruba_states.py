@@ -19,7 +19,7 @@ from tests.support.samples import sample_secrets
 from tests.support.schedules import schedule
 from tests.support.stacks import stack_of
 from tests.support.system import System
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 STATES = States("aruba")
 
@@ -83,7 +83,8 @@ async def database_users(cluster: UpgradeCluster) -> None:
     """The operator has sent the password of the user `shop`. The adopted user `legacy` has no Secret."""
     await databases.create_dbaas(cluster)
     await databases.create_in_console(cluster, "DBaaSUser", "legacy")
-    await databases.allow_any_adoption(cluster)
+    consent = {"metadata": {"annotations": {"arubacloud.com/allow-adoption-in": "*"}}}  # the releases need it
+    await cluster.kube.patch("/api/v1/namespaces/default", json=consent, headers=MERGE_PATCH_HEADERS)
     adopted = with_resource_id(databases.dbaas_user("legacy", username="legacy"), "legacy")
     del adopted["spec"]["passwordFrom"]
     await cluster.apply_until_active(databases.dbaas_user(), adopted)

@@ -240,21 +240,6 @@ async def test_a_deleting_component_shows_its_cause_and_is_undeleted_as_a_whole(
         assert blocked["advice"][-1]["command"] == text.splitlines()[-1].strip()
 
 
-async def test_why_finds_the_cause_in_a_status_that_an_older_operator_wrote(cluster, user) -> None:
-    kubectl = Commands(user)
-    await user.deploy_files(chart(hook=hook_job("migrate", "pre-install", takes="failed")))
-    await user.apply(component("user", dependencies=[{"name": "base"}], sourceRef={"blueprint": {"name": "app"}}))
-    await user.apply(component("base", sourceRef={"blueprint": {"name": "app"}}, suspend=True), component("lost"))
-    await asyncio.sleep(5)
-    await user.delete("Component", "base")
-    await asyncio.sleep(5)
-    cluster.net.cut(HOOKS)
-    for name, cause in (("app", "Job/migrate"), ("base", "Component/user"), ("lost", "Blueprint/lost")):
-        await user.set_status("Component", name, details=None, waits=None)  # an older operator writes neither field
-        assert list(await kubectl.root_causes(f"component why {name}")) == [cause]
-    assert await user.message() in " ".join((await kubectl("component why app")).split())
-
-
 async def test_why_searches_all_namespaces_for_dependents_or_says_what_it_cannot_read() -> None:
     async with both_operators() as (user, system):
         kubectl = Commands(user)

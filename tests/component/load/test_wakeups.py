@@ -1,7 +1,7 @@
 """Tests which changes wake a Component, that is, start a pass at once, and which do not.
 
-DecoratorControllers watch workloads and sources, and wake a Component by changing one of its labels. `all_controllers`
-includes them; `composite_controllers` relies on related resources instead. A Lease reveals a workload's deletion.
+DecoratorControllers watch workloads and sources, and wake a Component by changing one of its labels.
+A Lease reveals a workload's deletion.
 """
 
 from __future__ import annotations
@@ -14,7 +14,6 @@ from starlette.responses import JSONResponse
 
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import DIGEST, HAS_DEPENDERS, OWNER_ID, STORED_FOR, WATCHES_DELETION, WOKEN
-from hooks.manifests import all_controllers, composite_controllers
 from tests.support.artifacts import ArtifactServer, FakeSourceController
 from tests.support.component import scenarios_watching as scenarios
 from tests.support.component.app import deployment
@@ -72,9 +71,8 @@ async def list_watch_leases(cluster: ComponentSystem) -> list[dict]:
 
 
 @pytest.mark.core
-@pytest.mark.parametrize("controllers", [all_controllers, composite_controllers])
-async def test_a_workload_that_fails_is_noticed_at_once(controllers) -> None:
-    async with running_components(controllers=controllers) as cluster:
+async def test_a_workload_that_fails_is_noticed_at_once() -> None:
+    async with running_components() as cluster:
         await deploy_ready_workload(cluster)
         user = cluster.user()
         await user.set_status("Deployment", "web", availableReplicas=0, readyReplicas=0)
@@ -83,13 +81,7 @@ async def test_a_workload_that_fails_is_noticed_at_once(controllers) -> None:
         await user.mark_deployment_ready("web")
         await user.until_ready(revision=1, within=0.2)
         labels = (await user.live("Component", "app"))["metadata"].get("labels", {})
-        assert (WOKEN in labels) == (controllers is all_controllers)  # the label that a wake-up changes
-
-
-@pytest.mark.parametrize("scenario", [scenarios.a_deleted_workload_comes_back, scenarios.a_chain_and_a_cycle])
-async def test_the_composite_controllers_also_work_alone(scenario) -> None:
-    async with running_components(controllers=composite_controllers) as cluster:
-        await scenario(cluster.user(), within=5)
+        assert WOKEN in labels  # the label that a wake-up changes
 
 
 async def test_a_deleted_workload_is_noticed_in_any_namespace(user) -> None:
