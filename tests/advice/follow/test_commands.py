@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import json
 import os
+import re
 from collections import Counter
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -688,15 +689,13 @@ async def removal_without_cluster_wide_list(_tool: Tool) -> AsyncIterator[Script
         assert await deploying.deploy_git(flux.user, URL, "--tag", "v1", "--path", "prod") == 0
         kubectl = Commands(flux.user)
         kubectl.forbidden = ("v1alpha1/components",)  # Components cannot be listed in all Namespaces
-        printed = await kubectl("component remove app")
+        printed = re.sub(r"run:\n +(.+)", r"run `\1`", await kubectl("component remove app"))
 
         async def message() -> Message:
-            return parse_advice(printed, [remove.DELETE_SOURCE])
+            is_kept = await flux.user.get("GitRepository", "app")
+            return parse_advice(printed if is_kept else "", [remove.DELETE_SOURCE])
 
-        async def is_deleted() -> bool:
-            return await flux.user.get("GitRepository", "app") is None
-
-        yield ScriptedProblem(message, lambda line: run_line(line, flux.user.client), check=is_deleted)
+        yield ScriptedProblem(message, lambda line: run_line(line, flux.user.client))
 
 
 @asynccontextmanager

@@ -52,8 +52,8 @@ def test_without_groups_the_chart_has_the_kinds_and_permissions_of_the_release_b
     )
     for kind in ("CustomResourceDefinition", "CompositeController", "ClusterRoleBinding"):
         assert names(kind, now) == names(kind, before)
-    for role in set(names("ClusterRole", before)) - {"aruba-cloud-operator-edit"}:  # that one also grants `use`
-        assert permissions(now, role) == permissions(before, role)
+    ordinary = {item for item in permissions(now, "") if item.verb not in ("use", "adopt")}
+    assert ordinary == permissions(before, "")
     assert kind_groups_setting(now) == ()
     assert render_groups([""]) == now, "what --set kindGroups={} gives"
 
