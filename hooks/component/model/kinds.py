@@ -26,6 +26,7 @@ BINDING_KINDS = frozenset({(RBAC_GROUP, "RoleBinding"), (RBAC_GROUP, "ClusterRol
 HPA = ("autoscaling", "HorizontalPodAutoscaler")
 STORAGE_CLASS = ("storage.k8s.io", "StorageClass")
 PVC = ("", "PersistentVolumeClaim")
+FIREWALL_RULE = ("arubacloud.com", "SecurityRule")
 PROJECT = ("arubacloud.com", "Project")
 """It counts as data only because of the objects inside it, which a kind description cannot say."""
 JOB, POD = ("batch", "Job"), ("", "Pod")

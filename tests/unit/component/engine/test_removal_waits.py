@@ -1,4 +1,4 @@
-"""A dropped object waits for its possible users and successors, and for nothing else."""
+"""A dropped object waits for every object that has not been ready, with a few exceptions."""
 
 import json
 from datetime import timedelta
@@ -63,45 +63,43 @@ def waiting(dropped, new, change, holds_all=False, **options):
     return {key.name for key in awaited}
 
 
+@pytest.mark.parametrize("change", [SAME_CHANGE, OLDER_CHANGE, OLDER_UPDATE])
+@pytest.mark.parametrize("new", [PROJECT, WEB, live("Server", "b", status=UNCREATED)])
+@pytest.mark.parametrize("old", [SUBNET, cloud("Server", "data"), live("Secret"), live("Server"), live(PVC)])
+def test_a_dropped_object_waits_for_any_object_that_has_not_been_ready(old, new, change):
+    assert waiting([old], new, change) == {old["metadata"]["name"]}
+
+
+def test_an_object_without_a_resource_does_not_wait():
+    assert waiting([live("Server", status=UNCREATED)], PROJECT, SAME_CHANGE) == set()
+
+
+def aruba(kind, name, **spec):
+    status = {"resourceID": name, "observedGeneration": 1}
+    return live(kind, name, spec=spec, status=status) | {"apiVersion": "arubacloud.com/v1alpha1"}
+
+
+GROUP = aruba("SecurityGroup", "web")
+SSH, HTTPS = (aruba("SecurityRule", name, securityGroupReference={"name": "web"}) for name in ("ssh", "https"))
+SERVER, OLD_SERVER = (aruba("CloudServer", name, securityGroupReferences=[{"name": "web"}]) for name in ("new", "old"))
+
+
 @pytest.mark.parametrize(
-    ("old", "new", "change", "must_wait"),
+    ("others", "new", "change", "ready", "must_wait"),
     [
-        pytest.param(SUBNET, PROJECT, SAME_CHANGE, False, id="known to be unrelated"),
-        pytest.param(SUBNET, WEB, SAME_CHANGE, True, id="unknown relation in the same change"),
-        pytest.param(SUBNET, WEB, OLDER_CHANGE | {"phase": "ScheduledForApplication"}, True, id="unwritten"),
-        pytest.param(SUBNET, live("Component"), OLDER_CHANGE, True, id="files of a child"),
-        pytest.param(SUBNET, WEB, OLDER_UPDATE, False, id="workload of an older change"),
-        pytest.param(cloud("Server", "data"), PROJECT, SAME_CHANGE, True, id="data in the same change"),
-        pytest.param(cloud("Server", "data"), PROJECT, OLDER_CHANGE, False, id="data and an older change"),
-        pytest.param(cloud("Server", "data"), WEB, OLDER_CHANGE, True, id="data and any workload"),
-        pytest.param(live(PVC), WEB, OLDER_CHANGE, True, id="volume and any workload"),
-        pytest.param(live("Secret"), PROJECT, SAME_CHANGE, True, id="undescribed in the same change"),
-        pytest.param(live("Secret"), PROJECT, OLDER_CHANGE, False, id="undescribed and an older cloud object"),
-        pytest.param(live("Secret"), WEB, OLDER_CHANGE, False, id="no old Pods"),
-        pytest.param(live("Secret"), WEB, OLDER_UPDATE, True, id="old Pods"),
-        pytest.param(live("Secret"), WEB, OLDER_CHANGE | {"readyWith": "older"}, True, id="has been ready"),
-        pytest.param(live("Secret"), live("Job"), OLDER_CHANGE, True, id="running Job"),
-        pytest.param(live("Secret"), live("Widget"), OLDER_CHANGE, True, id="unknown custom user"),
-        pytest.param(live("Widget"), WEB, OLDER_CHANGE, True, id="unknown custom predecessor"),
-        pytest.param(live("StatefulSet"), WEB, OLDER_CHANGE, True, id="successor of another kind"),
-        pytest.param(live("Endpoints"), live("Endpoints", "b"), OLDER_CHANGE, True, id="successor of the same kind"),
-        pytest.param(SUBNET, cloud("Subnet", "b", network="net"), OLDER_CHANGE, True, id="same parent"),
-        pytest.param(SUBNET, cloud("Subnet", "b", network="other"), OLDER_CHANGE, False, id="another parent"),
-        pytest.param(SUBNET, cloud("Subnet", "b", network="other"), SAME_CHANGE, True, id="moved to another parent"),
-        pytest.param(cloud("Server", "a", project="main"), cloud("Server", "b"), OLDER_CHANGE, True, id="moved data"),
-        pytest.param(NETWORK, cloud("Machine", "m", network="other"), OLDER_UPDATE, True, id="former reference"),
-        pytest.param(NETWORK, cloud("Machine", "m", network="other"), OLDER_CHANGE, False, id="new user of another"),
-        pytest.param(NETWORK, cloud("Machine", "m", network="net"), OLDER_CHANGE, True, id="reference"),
-        pytest.param(live("Server", status=UNCREATED), cloud("Server", "b"), SAME_CHANGE, False, id="no resource"),
-        pytest.param(live("Server"), cloud("Server", "b"), SAME_CHANGE, True, id="unknown resource"),
+        pytest.param([], SERVER, SAME_CHANGE, [], False, id="a new server"),
+        pytest.param([], WEB, OLDER_UPDATE, [], False, id="a workload of an older change"),
+        pytest.param([SUBNET], SERVER, OLDER_CHANGE, [HTTPS], False, id="a ready rule and another removal"),
+        pytest.param([], HTTPS, OLDER_CHANGE, [], True, id="an unready rule"),
+        pytest.param([GROUP], SERVER, OLDER_CHANGE, [], True, id="its group is dropped"),
+        pytest.param([], WEB, SAME_CHANGE, [], True, id="a workload of the same change"),
+        pytest.param([], SERVER, SAME_CHANGE, [HTTPS], True, id="a new rule for a new server"),
+        pytest.param([OLD_SERVER], SERVER, OLDER_CHANGE, [], True, id="dropped with a server of its group"),
+        pytest.param([live("Deployment", "old")], WEB, OLDER_CHANGE, [], True, id="dropped with a workload"),
     ],
 )
-def test_what_a_dropped_object_waits_for(old, new, change, must_wait):
-    assert bool(waiting([old], new, change)) == must_wait
-
-
-def test_a_replaced_object_waits_for_its_whole_change():
-    assert waiting([SUBNET], PROJECT, SAME_CHANGE, ready=[cloud("Subnet", "b", network="other")]) == {"sub"}
+def test_a_firewall_rule_waits_only_as_part_of_a_replacement(others, new, change, ready, must_wait):
+    assert ("ssh" in waiting([SSH, *others], new, change, ready=ready)) == must_wait
 
 
 @pytest.mark.parametrize("annotations", [{"x.io/handed-over": "b"}, None])
@@ -114,42 +112,19 @@ def test_an_object_that_has_handed_over_to_an_unknown_successor_is_not_withdrawn
     assert waiting([live("Machine", "a", {"x.io/handed-over": "b"}, status=UNCREATED)], WEB, SAME_CHANGE) == {"a"}
 
 
-def test_a_waiting_workload_keeps_what_it_may_use():
-    later = record(live("ConfigMap", "later"), since=EARLIER + timedelta(minutes=1))
-    dropped = [live("Deployment", "old"), live("ConfigMap", "later"), SUBNET]
-    assert waiting(dropped, WEB, OLDER_CHANGE, records=[later]) == {"old", "later", "sub"}
-
-
-def test_a_waiting_cloud_object_keeps_what_it_uses_and_the_parts_of_that():
-    old, new = cloud("Machine", "old", network="net", secret="login"), cloud("Machine", "new", network="other")
-    assert waiting([old, SUBNET, cloud("Subnet", "other", network="other")], new, OLDER_CHANGE) == {"old", "sub"}
-    later = record(live("Secret", "login"), since=EARLIER + timedelta(minutes=1))
-    assert waiting([old, live("Secret", "login")], new, OLDER_CHANGE, records=[later]) == {"old", "login"}
-
-
-def test_a_part_that_is_dropped_later_does_not_wait_with_a_user_of_its_parent():
-    old, new = cloud("Machine", "old", network="net"), cloud("Machine", "new", network="other")
-    later = record(SUBNET, since=EARLIER + timedelta(minutes=1))
-    assert waiting([old, SUBNET], new, OLDER_CHANGE, records=[later]) == {"old"}
-
-
-def test_a_waiting_parent_keeps_its_parts():
-    assert waiting([NETWORK, SUBNET], cloud("Network", "new"), OLDER_CHANGE) == {"net", "sub"}
-
-
-@pytest.mark.parametrize(("order", "names"), [(1, {"old", "sub"}), (0, {"old"})])
+@pytest.mark.parametrize(("order", "names"), [(1, {"old", "ssh"}), (0, {"old"})])
 def test_a_later_delete_wave_waits_for_an_earlier_one(order, names):
-    dropped, new = [cloud("Machine", "old"), SUBNET], cloud("Machine", "new")
-    assert waiting(dropped, new, OLDER_CHANGE, records=[record(SUBNET, deleteOrder=order)]) == names
+    dropped, new = [cloud("Machine", "old"), SSH], cloud("Machine", "new")
+    assert waiting(dropped, new, OLDER_CHANGE, records=[record(SSH, deleteOrder=order)]) == names
 
 
 def test_before_a_hook_only_an_object_without_a_resource_is_withdrawn():
-    assert waiting([SUBNET, live("Server", status=UNCREATED)], PROJECT, OLDER_CHANGE, holds_all=True) == {"sub"}
+    assert waiting([SSH, live("Server", status=UNCREATED)], PROJECT, OLDER_CHANGE, holds_all=True) == {"ssh"}
 
 
 def test_a_converted_operation_waits_with_everything():
-    dropped = [SUBNET, live("Server", status=UNCREATED)]
-    for rules, deleted in ((UPGRADE, {"sub", "a"}), (GATED, set())):
+    dropped = [SSH, live("Server", status=UNCREATED)]
+    for rules, deleted in ((UPGRADE, {"ssh", "a"}), (GATED, set())):
         plan, _, state = situation(dropped, PROJECT, OLDER_CHANGE, rules=rules)
         assert set(deleted_names(prune_while_waiting(plan, (), state, stops_for_hooks=False))) == deleted
 
@@ -160,8 +135,8 @@ def prune(dropped, new, change, **options):
 
 
 def test_the_other_objects_are_pruned_and_the_waiting_ones_are_named():
-    plan = prune([cloud("Machine", "old"), SUBNET], cloud("Machine", "new"), OLDER_CHANGE)
-    assert deleted_names(plan) == ["sub"]
+    plan = prune([cloud("Machine", "old"), SSH], cloud("Machine", "new"), OLDER_CHANGE)
+    assert deleted_names(plan) == ["ssh"]
     assert "old" in {key.name for key in plan.removals}
 
 
@@ -173,5 +148,5 @@ def test_the_guards_of_data_apply_unless_it_has_no_resource(rules, status, delet
 
 
 def test_an_obstacle_stops_the_pruning_but_is_no_error_yet():
-    plan = prune([cloud("Subnet", "sub", PROTECTED)], PROJECT, OLDER_CHANGE)
+    plan = prune([live("Server", "a", PROTECTED, status=UNCREATED)], PROJECT, OLDER_CHANGE)
     assert (plan.steps, plan.faults, plan.waits) == ((), (), ("not ready",))

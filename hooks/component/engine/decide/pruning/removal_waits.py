@@ -1,13 +1,17 @@
 """Decides which dropped objects wait for the objects that have not been ready with their manifest (`past_readiness`).
 
-A dropped object waits for whatever may still use it, and for an object that may be its successor. An object that waits
-is a user in turn. Where the relations are unknown, all objects of the same change count as related.
+All of them wait, because a wrong wait costs a delay, and a wrong deletion an outage. These are the exceptions:
 
-Nothing waits that has no external resource yet, or that is in the way of its successor (`early_pruning`). With
-`spec.wait: false`, only data waits once everything is written. `PrunePlanner` deletes the rest, with all its guards.
+- An admission rule (`admission_rules`).
+- An object that has no external resource yet.
+- An object that is in the way of its successor (`early_pruning`).
+- A firewall rule whose group stays, unless its removal is part of a replacement.
+
+With `spec.wait: false`, only data waits once everything is written. `PrunePlanner` deletes the rest, with its guards.
 """
 
 from collections.abc import Sequence
+from math import inf
 
 from hooks.component.engine.decide.pruning.early_pruning import find_in_the_way
 from hooks.component.engine.decide.pruning.inventory_verdicts import find_dropped
@@ -15,27 +19,21 @@ from hooks.component.engine.decide.steps import Plan, Snapshot
 from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.observe.relations import Relations
 from hooks.component.engine.read.described import has_handed_over, lacks_resource
-from hooks.component.model.descriptions import target_kind
-from hooks.component.model.kinds import COMPONENT_KIND, RUN_KINDS, SERVING_KINDS, is_custom
-from hooks.component.model.status import Item, Key, Phase
+from hooks.component.model.kinds import COMPONENT_KIND, FIREWALL_RULE, SERVING_KINDS
+from hooks.component.model.status import Item, Key, Phase, Readiness
 
 
 def find_awaited(plan: Plan, starting: Sequence[Item], snapshot: Snapshot, holds_all: bool = False) -> dict[Key, Key]:
     """Returns the dropped objects that wait, each with the `starting` object for which it waits."""
     unneeded = [item for item in plan.inventory if not item.is_needed]
     existing = (item for item in unneeded if item.key in snapshot.live and not is_deleting(snapshot.live[item.key]))
-    remaining = {item.key: item for item in existing if not _is_uncreated(item.key, snapshot)}
-    in_the_way = find_in_the_way(plan, find_dropped(unneeded, snapshot), snapshot)
-    rule, awaited = _WaitRule(plan.inventory, snapshot), {}
-    pending = [(item, item.key) for item in reversed(starting)]
-    while pending and remaining:
-        other, cause = pending.pop()
-        for item in list(remaining.values()):
-            comes_later = not other.is_needed and other.deleteOrder < item.deleteOrder
-            if comes_later or (item.key not in in_the_way and (holds_all or rule.must_wait(item, other))):
-                awaited[item.key] = cause
-                pending.append((remaining.pop(item.key), cause))
-    return {key: cause for key, cause in awaited.items() if not plan.all_written or snapshot.has_data(key)}
+    remaining = [item for item in existing if not _is_uncreated(item.key, snapshot)]
+    early = find_in_the_way(plan, find_dropped(unneeded, snapshot), snapshot)
+    if not holds_all:
+        early |= _find_closing_rules(remaining, starting, plan, snapshot)
+    first_wave = min((item.deleteOrder for item in remaining if item.key not in early), default=inf)
+    waiting = (item.key for item in remaining if item.key not in early or item.deleteOrder > first_wave)
+    return {key: starting[0].key for key in waiting if not plan.all_written or snapshot.has_data(key)}
 
 
 def _is_uncreated(key: Key, snapshot: Snapshot) -> bool:
@@ -45,57 +43,32 @@ def _is_uncreated(key: Key, snapshot: Snapshot) -> bool:
     return lacks_resource(key, live, kinds) and not is_renamed
 
 
-class _WaitRule:
-    """Relates a dropped object to another one, which is either starting, or dropped and waiting."""
+def _find_closing_rules(dropped: Sequence[Item], starting: Sequence[Item], plan: Plan, snapshot: Snapshot) -> set[Key]:
+    """Returns the dropped firewall rules that do not wait, so that a port closes while a server waits for a quota."""
+    rules = [item for item in dropped if item.key[:2] == FIREWALL_RULE and item.key not in snapshot.policies.renamed]
+    needed_rules = [item for item in plan.inventory if item.is_needed and item.key[:2] == FIREWALL_RULE]
+    if not rules or any(item in starting or item.status not in (None, Readiness.CURRENT) for item in needed_rules):
+        return set()
+    kinds = snapshot.policies.kinds
+    relations = Relations(snapshot.live, snapshot.dependents, kinds)
+    dropped_keys = {item.key for item in dropped}
 
-    def __init__(self, inventory: Sequence[Item], snapshot: Snapshot) -> None:
-        self._snapshot = snapshot
-        self._kinds = snapshot.policies.kinds
-        self._relations = Relations(snapshot.live, snapshot.dependents, self._kinds)
-        self._needed = [item for item in inventory if item.is_needed]
-
-    def must_wait(self, item: Item, other: Item) -> bool:
-        if item.key in self._snapshot.policies.renamed:
+    def is_part_of_replacement(rule: Item) -> bool:
+        """Old Pods or an old server may still serve on the port, if the same change has touched them or the rules."""
+        unready = [item for item in starting if _has_changed_with(rule, item)]
+        has_new_rule = any(_has_changed_with(rule, item) for item in needed_rules)
+        if any(has_new_rule or item.key[:2] not in kinds.related for item in unready):
             return True
-        if self._has_changed_with(item, other) and not self._are_relations_known(item, other):
-            return True
-        return self._may_use(other, item) or (other.is_needed and self._may_succeed(other.key, item.key))
+        leaving = (item.key for item in dropped if item.key[:2] != FIREWALL_RULE and _has_changed_with(rule, item))
+        return any(key[:2] in SERVING_KINDS or relations.used[key] & relations.parents[rule.key] for key in leaving)
 
-    def _has_changed_with(self, item: Item, other: Item) -> bool:
-        """Says whether the other object has changed when this one was dropped, or later. A child's files count too."""
-        if other.phase is Phase.SCHEDULED_FOR_APPLICATION or (other.is_needed and other.key[:2] == COMPONENT_KIND):
-            return True
-        changed_at = other.since or other.lastAppliedAt
-        return changed_at is None or item.since is None or changed_at >= item.since
+    in_staying_group = (rule for rule in rules if dropped_keys.isdisjoint(relations.parents[rule.key]))
+    return {rule.key for rule in in_staying_group if not is_part_of_replacement(rule)}
 
-    def _are_relations_known(self, item: Item, other: Item) -> bool:
-        """Anything may be the successor of data. And a successor may need the rest of its change in order to work."""
-        if not (self._is_described(item.key) and self._is_described(other.key)) or self._snapshot.has_data(item.key):
-            return False
-        return not any(new.key[:2] == item.key[:2] and self._has_changed_with(item, new) for new in self._needed)
 
-    def _may_use(self, user: Item, item: Item) -> bool:
-        """The old Pods of a workload, or the resource of a changed object, may use what its manifest does not name."""
-        is_new = user.is_needed and user.phase is Phase.CREATING and user.readyWith is None
-        key, kind, relations = item.key, user.key[:2], self._relations
-        if not self._is_described(user.key):
-            may_run = not is_new or kind in RUN_KINDS or is_custom(user.key)
-            return self._snapshot.has_data(key) or (may_run and not self._is_described(key))
-        if not user.is_needed:  # it also needs the parts that were dropped with it, such as its group's rules
-            wholes = {user.key, *relations.used[user.key]} if self._has_changed_with(item, user) else {user.key}
-            return key in relations.needed_by(user.key) or bool(relations.parents[key] & wholes)
-        references = (*self._kinds[kind].partOf, *self._kinds[kind].uses)
-        had_reference = not is_new and any(target_kind(kind, reference) == key[:2] for reference in references)
-        return had_reference or key in relations.needed_by(user.key)
-
-    def _may_succeed(self, new: Key, old: Key) -> bool:
-        """An object without data has its successor in its own parent, such as its security group, if that stays."""
-        if not self._is_described(old):
-            return new[:2] == old[:2] or {new[:2], old[:2]} <= SERVING_KINDS or is_custom(old)
-        parents = self._relations.parents
-        staying = {parent for parent in parents[old] if parent in self._snapshot.dependents}
-        may_be_anywhere = self._snapshot.has_data(old) or new not in self._snapshot.live
-        return new[:2] == old[:2] and (may_be_anywhere or staying <= parents[new])
-
-    def _is_described(self, key: Key) -> bool:
-        return key[:2] in self._kinds.related
+def _has_changed_with(dropped: Item, other: Item) -> bool:
+    """Says whether the other object has changed when this one was dropped, or later. A child's files count too."""
+    if other.phase is Phase.SCHEDULED_FOR_APPLICATION or (other.is_needed and other.key[:2] == COMPONENT_KIND):
+        return True
+    changed_at = other.since or other.lastAppliedAt
+    return changed_at is None or dropped.since is None or changed_at >= dropped.since
