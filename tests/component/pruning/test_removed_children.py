@@ -35,11 +35,11 @@ async def existing_needs(user):
 
 
 async def remove_and_wait_for_the_question(user):
-    await user.install(OWN, config_map("unrelated"), *shop())
+    await user.install(OWN, config_map("may-serve"), *shop())
     await user.set_manifests(OWN)
     await user.until_status("Ready", "need your confirmation")
     await asyncio.sleep(120)
-    assert await user.get("ConfigMap", "unrelated") is None
+    assert await user.get("ConfigMap", "may-serve")
     assert len(await existing_needs(user)) == len(NEEDS)
 
 
@@ -59,6 +59,21 @@ async def test_the_answer_for_a_child_also_applies_to_what_it_needs(answer, rema
         assert (await user.status())["state"] == "Ready"
         assert len(await existing_needs(user)) == remaining
         assert bool(await user.get(PVC, "uploads")) == bool(remaining)
+        assert bool(await user.get("ConfigMap", "may-serve")) == bool(remaining)
+
+
+async def test_a_confirmed_namespace_is_deleted_after_the_child_that_was_removed_with_it():
+    namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "red"}}
+    tenant = (namespace, blueprint("red", claim("uploads")), component("red", namespace="red"))
+    tenant[2]["metadata"]["namespace"] = "default"
+    tenant[2]["spec"]["namespace"] = "red"
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.install(OWN, *map(json.dumps, tenant))
+        await user.set_manifests(OWN)
+        await user.until_status("Ready", "need your confirmation")
+        await Commands(user)("component confirm app --yes")
+        await user.until_gone("Namespace", "red")
 
 
 @pytest.mark.parametrize("step", ["prune", "delete"])

@@ -63,7 +63,7 @@ class Deletions(NamedTuple):
     harmless: frozenset[Key] = frozenset()
     """The objects that need no confirmation only because their deletion has turned out to destroy nothing."""
     needing_children: Mapping[Key, Key] = MappingProxyType({})
-    """For each object that a removed child Component needs until it is gone: that child."""
+    """For each object that a removed child Component or Namespace may need until it is gone: that one."""
 
     @property
     def with_loss(self) -> list[Key]:
@@ -216,7 +216,7 @@ class _DeletionDecider:
         self._staying = {key for key, verdict in self._verdicts.items() if verdict in _STAYING} - self._kept_containers
         self._password_times = self._find_times_of_waiting_data()
         self._offer_times = self._find_times_of_possible_moves()
-        self._needing_children = self._find_needing_children()
+        self._needing_children = self._find_held_by_questions() | self._find_needing_children()
 
     def decide(self) -> Deletions:
         objects = {key: self._decide_object(key, alone) for key, alone in self._alone.items()}
@@ -282,8 +282,8 @@ class _DeletionDecider:
         if user := removal.awaited.get(key):
             name = removal.describe(user) if user in removal.hidden else f"{user} of another Component"
             return f"after {name}"
-        if key[:2] == NAMESPACE and (inner := next(self._remaining_in(key.name), None)):
-            return f"after {inner}"
+        if key[:2] == NAMESPACE and (earlier := next(self._find_deleted_before(key), None)):
+            return f"after {earlier}"
         return ""
 
     def _find_kept_containers(self) -> set[Key]:
@@ -305,6 +305,19 @@ class _DeletionDecider:
                 removed_with_it = {key for key in self._alone if self._records[key].since == since}
                 needing |= dict.fromkeys(find_needs(live[child], live, removed_with_it), child)
         return needing
+
+    def _find_held_by_questions(self) -> dict[Key, Key]:
+        """Returns what was removed together with a child or a Namespace that waits for an answer, each with that one.
+
+        Its applications keep running, and nothing shows which of these objects serve them, as a NetworkPolicy does.
+        """
+        asking = (key for key, verdict in self._verdicts.items() if verdict is Verdict.AFTER_CONSENT)
+        containers = (key for key in asking if key[:2] in (COMPONENT_KIND, NAMESPACE) and key not in self._removal.kept)
+        by_time = {self._records[key].since: key for key in containers}
+        live, tokens = self._snapshot.live, self._snapshot.policies.tokens
+        together = (key for key in self._verdicts if self._records[key].since in by_time)
+        unanswered = (key for key in together if key not in self._staying and consent_token(live[key]) not in tokens)
+        return {key: by_time[self._records[key].since] for key in unanswered}
 
     def _find_times_of_waiting_data(self) -> set[datetime | None]:
         """Returns when data was dropped that waits, unless a rollback would bring its Secrets back.
@@ -337,6 +350,12 @@ class _DeletionDecider:
                 times.add(item.since)
         return times
 
-    def _remaining_in(self, namespace: str) -> Iterator[Key]:
-        """Yields the unneeded objects in a Namespace that still exist."""
-        return (key for key in self._alone if key.namespace == namespace)
+    def _find_deleted_before(self, namespace: Key) -> Iterator[Key]:
+        """Yields the remaining objects in a Namespace, and the children that may still have objects there."""
+        record = self._records[namespace]
+        for key, deletion in self._alone.items():
+            is_leaving_child = key[:2] == COMPONENT_KIND and not deletion.is_kept and key not in self._removal.kept
+            other = self._records[key]
+            is_removed_with_it = other.since == record.since and other.deleteOrder <= record.deleteOrder
+            if key.namespace == namespace.name or (is_leaving_child and is_removed_with_it):
+                yield key
