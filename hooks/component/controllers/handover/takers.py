@@ -11,6 +11,7 @@ from hooks.component.engine.decide.handover.progress import needed_objects, unwr
 from hooks.component.engine.decide.handover.takers import Takers, find_claims, find_peers, has_unwritten_child
 from hooks.component.engine.decide.other_components.dependencies import ComponentName, qualified_source
 from hooks.component.engine.read.component import Component
+from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Key
@@ -52,13 +53,16 @@ class TakerReader:
         source = qualified_source(self._giver.raw)
         used_folders = {_folder_of(raw) for raw in components if qualified_source(raw) == source}
         claims: dict[Key, str] = {}
+        possible: dict[Key, str] = {}
+        with_data = [key for key, parts in contents.items() if any(map(_may_be_data, parts))]
         for peer in peers.undecided:
             reason = f"until Component {ComponentName.of(peer)} has applied this source, which may move it there"
             claims |= dict.fromkeys(await self._search_files(contents, peer, used_folders), reason)
+            possible |= dict.fromkeys(with_data, reason)
         for key, part, peer in find_claims(contents, peers.all):
             self._claimants[ComponentName.of(peer)] = peer
             claims[key] = f"until Component {ComponentName.of(peer)} has taken {'it' if part == key else part} over"
-        return takers._replace(claims=claims)
+        return takers._replace(claims=claims, possible=possible)
 
     async def _list_components(self) -> list[Raw]:
         kube, plural = self._ports.kube, COMPONENT.plural
@@ -95,6 +99,11 @@ class TakerReader:
         if name.namespace != self._giver.namespace and not allows_other_namespaces(self._ports):
             return None
         return checked(await self._ports.kube.get_shared(COMPONENT.plural, *name, self._deadline))
+
+
+def _may_be_data(key: Key) -> bool:
+    """A child Component counts only by the objects below it."""
+    return key[:2] != COMPONENT_KIND and may_hold_data(key)
 
 
 def _folder_of(component: Raw) -> str:

@@ -7,6 +7,8 @@ A Component cannot render the manifests of another one, so it learns of a move i
 - The other Component has the same source, but cannot render it, or is suspended. The object is kept if its files have
   a manifest of that kind and name. To keep everything would let one broken Component stop all pruning.
 
+A search misses computed names, so no data is deleted without a confirmation while such a Component is undecided.
+
 If the sources differ, nothing shows that the other Component has a new version to read. `inventory_verdicts` then only
 delays the pruning by `OFFER_TIME`.
 """
@@ -50,6 +52,8 @@ class Takers(NamedTuple):
     """The Components that will soon know whether they take something."""
     has_other_sources: bool = False
     """A parent, child or sibling has another source, which the same commit may have changed."""
+    possible: Mapping[Key, str] = MappingProxyType({})
+    """The objects that may hold data, each with the reason why an undecided Component may still take it."""
 
 
 NO_TAKERS = Takers()

@@ -201,7 +201,20 @@ def _decide_alone(reason: DeleteReason, item: Item, live: Raw, snapshot: Snapsho
         return Deletion(Verdict.LATER, deletion.loss, Wait.READINESS, f"it is deleted when {awaited} is ready")
     if claim := snapshot.takers.claims.get(item.key):
         return Deletion(Verdict.LATER, deletion.loss, Wait.TAKER, claim)
+    if item.key in snapshot.takers.possible and _would_lose_unasked(deletion, item, live, snapshot):
+        return Deletion(Verdict.LATER, deletion.loss, Wait.TAKER, snapshot.takers.possible[item.key])
     return deletion
+
+
+def _would_lose_unasked(deletion: Deletion, item: Item, live: Raw, snapshot: Snapshot) -> bool:
+    """Says whether only a consent in advance allows the loss of data, and the usual wait for a taker is over."""
+    if deletion.verdict is not Verdict.YES or not deletion.loss or consent_token(live) in snapshot.policies.tokens:
+        return False
+    return not (_awaits_reader(item, snapshot) or lacks_resource(item.key, live, snapshot.policies.kinds))
+
+
+def _awaits_reader(item: Item, snapshot: Snapshot) -> bool:
+    return bool(snapshot.takers.reading) and snapshot.now < (item.since or snapshot.now) + PATIENCE
 
 
 class _DeletionDecider:
@@ -269,7 +282,7 @@ class _DeletionDecider:
         """Says whether a Component may still turn out to take the object. A new resource is not worth a long wait."""
         snapshot = self._snapshot
         age = snapshot.now - (item.since or snapshot.now)
-        if snapshot.takers.reading and age < PATIENCE:
+        if _awaits_reader(item, snapshot):
             return True
         has_resource = not lacks_resource(item.key, snapshot.live[item.key], snapshot.policies.kinds)
         return item.since in self._offer_times and age < OFFER_TIME and has_resource
