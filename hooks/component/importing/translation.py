@@ -120,8 +120,6 @@ def _has_escaped_variables(item: Translated, spec: Raw) -> bool:
 def _notes_for_git(item: Translated, spec: Raw) -> Iterator[ImportNote]:
     """Yields what to observe when the Component takes the place of the manifest."""
     key = item.flux.key
-    if item.setup.parents.get(key) == key:
-        yield ImportNote("it applies itself, which a Component cannot: keep the Component's manifest in another folder")
     # A live object does not show where a variable was.
     refs = item.setup.post_build_above(key).get("substituteFrom") or ()
     if "uid" in item.flux.raw["metadata"] and any(ref.get("kind") != "ConfigMap" for ref in refs):

@@ -218,3 +218,15 @@ async def test_an_object_that_another_component_has_taken_and_given_up_is_owned_
         await team.user.patch("ConfigMap", "settings", {"metadata": released})
         await asyncio.sleep(15 * 60)
         assert (await team.user.live("ConfigMap", "settings"))["metadata"].get("labels") == {OWNER_ID: owner}
+
+
+@pytest.mark.quick
+@pytest.mark.prune_automatic
+async def test_data_waits_for_an_undecided_component_whose_files_do_not_name_it(tmp_path):
+    async with git_team(tmp_path, repository("left")) as team:
+        await team.merge(repository("", right={"suspend": True}))
+        assert await team.user.get("ConfigMap", "settings") is None
+        assert f"{PVC} default/data is kept until Component default/right has" in await team.message("left")
+        assert (await team.states())["left"] == "Ready"
+        await team.merge(repository(""))
+        assert await team.user.get(PVC, "data") is None

@@ -190,7 +190,6 @@ MISTAKES = {
     "two-owners-of-hook": Case(
         two_apps(config_map(HOOK), config_map(HOOK, f"settings {MARK}"), "templates/"), "default/one"
     ),
-    "own-manifest": Case({"app/app.yaml": component(f"path: app {MARK}")}, "cannot apply itself", "app is not ready"),
     "two-owners-by-adoption": Case(
         two_apps(config_map(), config_map(annotated(f"{OURS}/adoption-policy: always"), f"settings {MARK}")),
         "default/one",

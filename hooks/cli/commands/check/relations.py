@@ -61,9 +61,7 @@ def check_duplicates(objects: Sequence[CheckedObject]) -> Iterator[CheckFinding]
         other = first.setdefault((obj.key, owner and cluster and (owner.key.namespace, cluster)), obj)
         if other is obj or (owner and owner is other.origin.component):  # a Helm hook can precede its object
             continue
-        if owner is other:
-            yield error("a Component cannot apply itself: move its manifest out of spec.path", other, "spec.path")
-        else:
+        if owner is not other:  # a Component may apply its own manifest
             place = other.origin.component.key if other.origin.component else other.origin.path or "."
             advice = "rename one of them. If they are for different clusters, check their folders separately"
             yield error(f"it is also defined by {place}: {advice}", obj, "metadata.name")._replace(other=other)

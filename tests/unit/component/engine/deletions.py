@@ -111,7 +111,7 @@ def record(obj, **changes):
 
 
 def policies(**fields):
-    return DeletePolicies(KINDS, **fields)
+    return DeletePolicies(KINDS, component_uid="uid-app", **fields)
 
 
 def by_key(objects):

@@ -291,7 +291,7 @@ def test_a_dependency_on_the_parent_is_left_out_because_the_parent_waits_for_its
     parent, other, child = with_deps("parent"), with_deps("other", "parent"), with_deps("child", "other")
     results = import_results(parent, other, child, parents=[(child, parent), (parent, parent)])
     assert [bool(results[name].component["spec"].get("dependencies")) for name in ("other", "child")] == [True, False]
-    assert "it applies itself" in notes(results["parent"])
+    assert "applies itself" not in notes(results["parent"])
 
 
 def test_a_helm_release_with_the_name_of_a_kustomization_keeps_its_release_name():

@@ -290,7 +290,8 @@ class ObjectPlanner(PlanBuilder):
         key = Key.of(live)
         item = self._records[key]
         is_late = key in self._snapshot.related.pvcs_awaiting_pod
-        found = CURRENT if is_late else self._snapshot.readiness(live, self._snapshot.now)
+        is_itself = self._snapshot.policies.is_component_itself(live)
+        found = CURRENT if is_late or is_itself else self._snapshot.readiness(live, self._snapshot.now)
         if isinstance(found, HintFault):
             self._faults.append(about(key, f"{key}: {found.text}"))
             return

@@ -26,7 +26,8 @@ def label_children(records: Iterable[Item], snapshot: Snapshot) -> Iterator[Step
     """Yields the steps that add or remove the labels."""
     for item in records:
         live = snapshot.live.get(item.key) if item.key[:2] == COMPONENT_KIND else None
-        if live and is_owned_by(live, snapshot.owner) and not is_deleting(live):
+        is_child = live is not None and not snapshot.policies.is_component_itself(live)
+        if live and is_child and is_owned_by(live, snapshot.owner) and not is_deleting(live):
             wanted = {
                 PARENT_ROLLBACK: _needs_rollback_label(item, live, snapshot),
                 DROPPED: _needs_dropped_label(item, live, snapshot),
@@ -60,6 +61,8 @@ def _is_orphaned(item: Item, live: Raw, snapshot: Snapshot) -> bool:
 def with_rollback_label(dependent: Dependent, snapshot: Snapshot) -> Dependent:
     """Adds the label to the manifest of a child, so that a new child has it and an update does not remove it."""
     if dependent.key[:2] != COMPONENT_KIND or Guard.CHILDREN not in snapshot.rules.guard:
+        return dependent
+    if (live := snapshot.live.get(dependent.key)) and snapshot.policies.is_component_itself(live):
         return dependent
     meta = dependent.body["metadata"]
     labels = (meta.get("labels") or {}) | {PARENT_ROLLBACK: "true"}

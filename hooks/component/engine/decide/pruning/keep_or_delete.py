@@ -160,6 +160,11 @@ class DeletePolicies(NamedTuple):
     """The same for the deletions that `tokens` confirm."""
     harmless: frozenset[Key] = frozenset()
     """The objects whose deletion destroys nothing, although their kinds hold data. No rule for data asks about them."""
+    component_uid: str = ""
+
+    def is_component_itself(self, live: Raw) -> bool:
+        """A Component may apply its own manifest. It never waits for that object, and never deletes it."""
+        return live["metadata"].get("uid") == self.component_uid
 
 
 def delete_policies(component: Component, kinds: Kinds | None = None) -> DeletePolicies:
@@ -183,6 +188,7 @@ def delete_policies(component: Component, kinds: Kinds | None = None) -> DeleteP
         deletion_limit=find_deletion_limit(component),
         token_limit=ConfirmedData.find(confirmed_tokens(component)),
         left_resources=component.status.leftResources,
+        component_uid=component.uid,
     )
 
 
@@ -205,6 +211,8 @@ def decide_deletion(
     """Decides about the deletion of an owned object. `manifest` is None if the manifests no longer have the object."""
     is_renamed = item.key in policies.renamed
     loss = RESOURCE_IS_RENAMED if is_renamed and not pvcs.items else find_loss(live, policies.kinds, pvcs)
+    if policies.is_component_itself(live):
+        return Deletion(Verdict.NO, loss, remark="it is this Component itself")
     if cause := _find_cause_to_keep(reason, item, live, policies, manifest, pvcs):
         return Deletion(Verdict.NO, loss, remark=cause)
     if user_annotations(live):
