@@ -68,13 +68,20 @@ async def test_a_written_delete_policy_is_a_consent_unless_the_user_has_chosen_q
     assert (bool(await question(user)), bool(await user.get(PVC, "data"))) == (asks, asks)
 
 
+@pytest.mark.quick
+async def test_a_policy_that_asks_for_confirmations_asks_about_every_namespace(user):
+    await user.install(BASE, manifest("Namespace", "empty"), profile="recommended-v1")
+    await user.set_manifests(BASE)
+    assert await question(user) == ["Namespace/empty"]
+
+
 @pytest.mark.parametrize("prune", [pytest.param("", marks=pytest.mark.quick), "confirm-deletion"])
 async def test_containers_without_data_are_pruned_without_a_question(prune):
     async with running_components(prune=prune) as cluster:
         user = cluster.user()
         await user.apply(blueprint("child", config_map("a"), child("inner")), blueprint("inner", config_map("b")))
         database = with_metadata(database_stateful_set(), "annotations", **{"simulated/ready-after": "1s"})
-        namespace = manifest("Namespace", "empty"), config_map("c", "empty")
+        namespace = () if prune else (manifest("Namespace", "empty"), config_map("c", "empty"))
         await user.install(BASE, child(), *namespace, database, crd_manifest(WIDGET_GROUP), widget("w"))
         await user.set_manifests(BASE)
         await asyncio.sleep(60)

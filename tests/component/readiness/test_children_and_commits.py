@@ -115,7 +115,7 @@ async def test_a_plan_says_that_a_child_has_data_only_if_it_would_delete_some(tm
         planned = await team.plan(
             {name: text for name, text in files.items() if name not in ("apps/shop.yaml", "apps/db.yaml")}
         )
-        assert planned.verbs == {"shop": "delete", "a": "delete", "db": "hold"}
+        assert planned.verbs == {"shop": "hold", "db": "hold"}  # `shop` may serve `db`
         assert json.loads(planned.json)["risks"] == {
             "holdsData": ["Component default/db", "PersistentVolumeClaim default/data"]
         }

@@ -18,11 +18,15 @@ from hooks.component.model.status import Item, Key
 async def find_cleared(
     inventory: Iterable[Item], snapshot: Snapshot, access: PreviewAccess
 ) -> dict[Key, ConfirmedData]:
-    """Returns the dropped children and Namespaces that need no confirmation, each with the data that it may delete."""
+    """Returns the dropped children and Namespaces that need no confirmation, each with the data that it may delete.
+
+    With a policy that asks for confirmations, a Namespace always asks, because it takes along what people put into it.
+    """
     inventory = list(inventory)
     verdicts = find_verdicts((item for item in inventory if item.since), snapshot)
     asking = [key for key, verdict in verdicts.items() if verdict is Verdict.AFTER_CONSENT]
-    containers = [key for key in asking if key[:2] in (COMPONENT_KIND, NAMESPACE)]
+    kinds = (COMPONENT_KIND,) if snapshot.policies.confirms_pruning else (COMPONENT_KIND, NAMESPACE)
+    containers = [key for key in asking if key[:2] in kinds]
     if not containers:
         return {}
     tokens = snapshot.policies.tokens | {consent_token(snapshot.live[key]) for key in asking}
