@@ -186,6 +186,7 @@ spec:
       || object.metadata.?annotations != oldObject.metadata.?annotations
       || object.metadata.?labels[?'component-operator.cs.sap.com/dropped'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/dropped']
       || object.metadata.?labels[?'component-operator.cs.sap.com/parent-rollback'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/parent-rollback']
+      || object.metadata.?labels[?'component-operator.cs.sap.com/root'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/root']
       || object.metadata.?ownerReferences.orValue([]).exists(owner,
         !oldObject.metadata.?ownerReferences.orValue([]).exists(old, old.uid == owner.uid)))
       && !authorizer.group('*').resource('*').check('*').allowed())

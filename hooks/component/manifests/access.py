@@ -4,7 +4,7 @@ import json
 from collections.abc import Sequence
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.model.names import DROPPED, GROUP, PARENT_ROLLBACK
+from hooks.component.model.names import DROPPED, GROUP, PARENT_ROLLBACK, ROOT
 from hooks.component.model.resources import COMPONENT
 from hooks.component.sources.registry import SOURCE_TYPES
 from hooks.manifests.access import ALL_PERMISSIONS, GENERATION_CHANGES, Need, access_policy, differs, writes_of
@@ -48,7 +48,7 @@ def _uses_identity() -> str:
     or keep it from pruning. A new owner lets the garbage collector delete it. That collector, and the controller that
     empties Namespaces, may delete everything.
     """
-    labels = "\n|| ".join(differs(f"?labels[?'{label}']") for label in (DROPPED, PARENT_ROLLBACK))
+    labels = "\n|| ".join(differs(f"?labels[?'{label}']") for label in (DROPPED, PARENT_ROLLBACK, ROOT))
     has_new_owner = (
         "object.metadata.?ownerReferences.orValue([]).exists(owner,\n"
         "  !oldObject.metadata.?ownerReferences.orValue([]).exists(old, old.uid == owner.uid))"

@@ -15,7 +15,8 @@ from hooks.common.text import list_first
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.handover.progress import is_dropped
 from hooks.component.engine.decide.other_components.dependencies import ComponentName, dependency_names
-from hooks.component.engine.observe.ownership import has_owner, is_deleting, owner_of
+from hooks.component.engine.decide.other_components.parents import parent_of
+from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.resources import COMPONENT
@@ -214,8 +215,7 @@ class Schedule:
 
     def _ancestors(self, raw: Raw | None) -> Iterator[ComponentName]:
         visited = set()
-        while raw and has_owner(raw) and len(parts := owner_of(raw).split("/")) == 3:
-            parent = ComponentName(parts[1], parts[2])
+        while raw and (parent := parent_of(raw)):
             if parent in visited:
                 return
             visited.add(parent)

@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import asyncio
+import re
 
 import pytest
+import yaml
 
-from hooks.component.model.names import OWNER_ID, ROLLBACK
+from hooks.component.model.names import APPLY_ORDER, OWNER_ID, ROLLBACK
+from tests.support.artifacts import pack
 from tests.support.component.app import deployment
-from tests.support.component.git_team import child, folder, git_team
+from tests.support.component.git_team import REPOSITORY, child, folder, git_team
 from tests.support.component.rollbacks import claim
 from tests.support.component.upgrades import PVC, pod_mounting, workload
 from tests.support.component.user import config_map
@@ -230,3 +233,20 @@ async def test_data_waits_for_an_undecided_component_whose_files_do_not_name_it(
         assert (await team.states())["left"] == "Ready"
         await team.merge(repository(""))
         assert await team.user.get(PVC, "data") is None
+
+
+@pytest.mark.quick
+@pytest.mark.prune_automatic
+async def test_a_giver_keeps_everything_for_a_new_chart_in_a_later_wave_and_does_not_block_that_wave(tmp_path):
+    async with git_team(tmp_path, repository("left")) as team:
+        uids = moved_uids(await team.uids())
+        late = yaml.safe_load(child("late"))
+        late["metadata"]["annotations"] = {APPLY_ORDER: "1"}
+        computed = re.sub(r"\b(data|db|settings)\b(?!\"?:)", r'{{ "\1" }}', "\n---\n".join(MOVED))
+        files = repository("", extra={"apps": (yaml.safe_dump(late),)})
+        files |= {"late/Chart.yaml": "name: late\nversion: 1.0.0\n", "late/templates/all.yaml": computed}
+        await team.flux.release(REPOSITORY, "v1", pack(team.root | files))
+        await team.flux.fetch(REPOSITORY)
+        await asyncio.sleep(20)
+        assert (set((await team.states()).values()), moved_uids(await team.uids())) == ({"Ready"}, uids)
+        assert PVC in {item["kind"] for item in (await team.status("late"))["inventory"]}

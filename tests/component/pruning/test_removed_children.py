@@ -86,3 +86,18 @@ async def test_a_child_deletes_its_objects_before_it_loses_its_permissions(step)
         for need in (("Component", "shop"), *NEEDS):
             await user.until_gone(*need)
         assert await user.get(PVC, "uploads") is None
+
+
+@pytest.mark.prune_automatic
+async def test_the_status_names_a_namespace_that_is_kept_until_the_next_upgrade(user):
+    await user.install(OWN, json.dumps({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "red"}}))
+    other = component("other", suspend=True)
+    other["metadata"]["namespace"] = "red"
+    await user.apply(other)
+    await user.set_manifests(OWN)
+    await asyncio.sleep(700)
+    assert (await user.status())["state"] == "Ready"
+    assert "Namespace red is no longer managed, but is kept because it contains Component red/" in await user.message()
+    await user.install(OWN, config_map("next"), as_revision=3)
+    assert {item["name"] for item in (await user.status())["inventory"]} == {"own", "next"}
+    assert await user.get("Namespace", "red")

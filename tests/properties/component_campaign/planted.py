@@ -81,7 +81,7 @@ FAULTS = {
     "a move is ignored": PlantedFault(
         "component.engine.read.helm_hooks:read_objects",
         wrong_result(_without_moved),
-        seed=58,
+        seed=328,
         finding="which has moved|exists outside the stored inventory",
     ),
 }

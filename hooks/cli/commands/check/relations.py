@@ -61,10 +61,16 @@ def check_duplicates(objects: Sequence[CheckedObject]) -> Iterator[CheckFinding]
         other = first.setdefault((obj.key, owner and cluster and (owner.key.namespace, cluster)), obj)
         if other is obj or (owner and owner is other.origin.component):  # a Helm hook can precede its object
             continue
-        if owner is not other:  # a Component may apply its own manifest
+        if not _is_at_or_above(other, owner):  # a Component may apply its own manifest, or that of its root
             place = other.origin.component.key if other.origin.component else other.origin.path or "."
             advice = "rename one of them. If they are for different clusters, check their folders separately"
             yield error(f"it is also defined by {place}: {advice}", obj, "metadata.name")._replace(other=other)
+
+
+def _is_at_or_above(obj: CheckedObject, component: CheckedObject | None) -> bool:
+    while component is not None and component is not obj:
+        component = component.origin.component
+    return component is not None
 
 
 def check_dependencies(objects: Sequence[CheckedObject], everything: Sequence[CheckedObject]) -> Iterator[CheckFinding]:

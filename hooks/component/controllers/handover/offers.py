@@ -11,7 +11,6 @@ from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.act.forecast import forecast_deletion
 from hooks.component.engine.decide.handover.offers import (
-    NO_OFFERS,
     Giver,
     Offers,
     find_contested,
@@ -26,11 +25,12 @@ from hooks.component.engine.decide.pruning.inventory_verdicts import Deletions
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.kinds import read_owner_and_kinds
 from hooks.component.engine.observe.live import read_live_objects
-from hooks.component.engine.observe.ownership import OwnerId
+from hooks.component.engine.observe.ownership import OwnerId, is_owned_by
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.report.outcome import Outcome, StatusChanges
 from hooks.component.model.descriptions import may_hold_data
+from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.names import DROPPED
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT
@@ -53,9 +53,12 @@ class OfferReader:
         self._keys: set[Key] = set()
 
     async def read(self, dependents: Mapping[Key, Dependent], live: Mapping[Key, Raw], owner: OwnerId) -> Offers:
+        components = (live[key] for key in dependents if key[:2] == COMPONENT_KIND and key in live)
+        adopts_component = any(not is_owned_by(raw, owner) for raw in components)
+        ancestors = await self._read_ancestors() if adopts_component else frozenset()
         contested = find_contested(dependents, live, owner)
         if not contested:
-            return NO_OFFERS
+            return Offers(ancestors=ancestors)
         names = sorted(set(contested.values()))
         givers = dict(zip(names, await gather_or_fail(map(self._read_giver, names)), strict=True))
         owners = {key: giver for key, name in contested.items() if (giver := givers[name])}
@@ -63,7 +66,17 @@ class OfferReader:
         for key in (*offers.givers, *offers.expected):
             self._keys.add(key)
             self._givers[contested[key]] = owners[key].component.raw
-        return offers
+        return offers._replace(ancestors=ancestors)
+
+    async def _read_ancestors(self) -> frozenset[str]:
+        uids: set[str] = set()
+        raw: Raw | None = self._taker.raw
+        while raw and (name := parent_of(raw)):
+            raw = checked(await self._ports.kube.get_shared(COMPONENT.plural, *name, self._deadline))
+            if raw is None or raw["metadata"]["uid"] in uids:
+                break
+            uids.add(raw["metadata"]["uid"])
+        return frozenset(uids)
 
     async def _read_giver(self, name: ComponentName) -> Giver | None:
         chain: dict[ComponentName, Component] = {}

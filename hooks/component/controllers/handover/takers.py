@@ -57,7 +57,8 @@ class TakerReader:
         with_data = [key for key, parts in contents.items() if any(map(_may_be_data, parts))]
         for peer in peers.undecided:
             reason = f"until Component {ComponentName.of(peer)} has applied this source, which may move it there"
-            claims |= dict.fromkeys(await self._search_files(contents, peer, used_folders), reason)
+            wanted = contents if peer in peers.creating else await self._search_files(contents, peer, used_folders)
+            claims |= dict.fromkeys(wanted, reason)
             possible |= dict.fromkeys(with_data, reason)
         for key, part, peer in find_claims(contents, peers.all):
             self._claimants[ComponentName.of(peer)] = peer

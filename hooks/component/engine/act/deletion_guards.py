@@ -77,7 +77,9 @@ async def check_namespace(
         return lists if lists.throttled else cannot_check(lists.text)
     for live in (live for listing in lists for live in listing):
         if reason := _reason_to_keep(live, namespace, owner, kinds):
-            return Kept(f"{key} is kept, because it contains {Key.of(live)}, which {reason}")
+            return Kept(
+                f"{key} is kept, because it contains {Key.of(live)}, which {reason}", needed_by=str(Key.of(live))
+            )
     return None
 
 

@@ -189,6 +189,8 @@ class Plan(NamedTuple):
     """The waits are for a hand-over, and this is when the next pass checks it."""
     claims: Mapping[Key, str] = MappingProxyType({})
     """The objects that are kept for other Components, each with the reason. Nothing else waits for that."""
+    claims_poll: float | None = None
+    """Seconds until the next pass checks them."""
     unconfirmed: tuple[str, ...] = ()
     """The tokens with which a person can confirm the deletion of the first objects. Nothing else waits for that."""
     consent: Message = Message()

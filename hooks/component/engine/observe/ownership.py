@@ -9,14 +9,14 @@ from typing import Any, NamedTuple
 from hooks.common.advice import Message
 from hooks.common.advice.details import read_message
 from hooks.common.kube_types.conditions import conditions_by_type
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first, one_line
 from hooks.component.engine.observe.kstatus import quote_message
 from hooks.component.model import remedies
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.kinds import CONFIG_MAP, SECRET, is_custom
 from hooks.component.model.messages import ObjectWait, explain, object_wait
-from hooks.component.model.names import ADOPTION_POLICY, FINALIZERS, OWNER_ID
+from hooks.component.model.names import ADOPTION_POLICY, FINALIZERS, OWNER_ID, ROOT
 from hooks.component.model.policies import AdoptionPolicy
 from hooks.component.model.status import Key
 
@@ -71,6 +71,11 @@ def owner_id(cluster_id: str, namespace: str, name: str) -> OwnerId:
     """Returns the ID of a Component. `cluster_id` is the UID of the Namespace kube-system where the Component is."""
     text = f"{cluster_id}/{namespace}/{name}"
     return OwnerId(text, b32encode(sha256(text.encode()).digest()).decode().rstrip("=").lower())
+
+
+def is_root(live: Raw) -> bool:
+    """Says whether the manifest of this Component is applied from below."""
+    return dig(live, "metadata", "labels", ROOT) is not None
 
 
 def is_owned_by(live: Raw, owner: OwnerId) -> bool:

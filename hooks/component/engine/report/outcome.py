@@ -46,8 +46,6 @@ _DENIED_NAMESPACE = re.compile(r'User "[^"]+" cannot \w+ resource .* in the name
 """Only these words of the API server tell the operator's missing permission from one of the ServiceAccount."""
 RETRY_DELAY = 10.0
 """Seconds until the next attempt after a fault that can end without a change of the Component."""
-CLAIM_POLL_DELAY = 60.0
-"""Seconds until the next pass while an object is kept for another Component, which wakes only after taking it."""
 
 
 class Attempt(NamedTuple):
@@ -267,7 +265,7 @@ def rollout_outcome(plan: Plan) -> Outcome:
     if plan.done:
         count = sum(item.is_needed for item in plan.inventory)
         text = "The manifests have no objects" if not count else f"All objects are ready ({count})"
-        outcome = Outcome(State.READY, Reason.READY, Message(text), NextPass(CLAIM_POLL_DELAY if plan.claims else None))
+        outcome = Outcome(State.READY, Reason.READY, Message(text), NextPass(plan.claims_poll))
         if failures := tuple(failure.message for failure in plan.reported_failures):
             outcome = outcome._replace(message=sentences(join_messages(failures)), waits=_divide_waits(failures))
     else:

@@ -33,7 +33,7 @@ from hooks.component.engine.decide.fields.ignored_fields import drops_stored_ver
 from hooks.component.engine.decide.fields.kept_fields import with_kept_fields
 from hooks.component.engine.decide.fields.managed_fields import is_managed_by_other_tool
 from hooks.component.engine.decide.order import apply_key
-from hooks.component.engine.decide.other_components.children import with_rollback_label
+from hooks.component.engine.decide.other_components.children import with_labels
 from hooks.component.engine.decide.plan_builder import PlanBuilder
 from hooks.component.engine.decide.pruning.consent import unlisted_tokens
 from hooks.component.engine.decide.pruning.data_loss import describe_pvcs, find_loss, identify_lost
@@ -116,7 +116,7 @@ class ObjectPlanner(PlanBuilder):
             return
         dependent, remarks = with_kept_fields(dependent, self._records[dependent.key], self._snapshot)
         self.remarks += remarks
-        self._plan_object(with_rollback_label(dependent, self._snapshot))
+        self._plan_object(with_labels(dependent, self._snapshot))
 
     def _plan_object(self, dependent: Dependent) -> None:
         """Plans the next step of one object that the manifests ask for, or says what it waits for."""
@@ -290,7 +290,7 @@ class ObjectPlanner(PlanBuilder):
         key = Key.of(live)
         item = self._records[key]
         is_late = key in self._snapshot.related.pvcs_awaiting_pod
-        is_itself = self._snapshot.policies.is_component_itself(live)
+        is_itself = self._snapshot.policies.is_itself_or_above(live)
         found = CURRENT if is_late or is_itself else self._snapshot.readiness(live, self._snapshot.now)
         if isinstance(found, HintFault):
             self._faults.append(about(key, f"{key}: {found.text}"))

@@ -48,6 +48,8 @@ class Offers(NamedTuple):
     """The objects that may be offered soon, so that they are not an error yet."""
     former_names: Mapping[Key, Raw] = MappingProxyType({})
     """For the other objects: their owner, if this Component looks like its new name."""
+    ancestors: frozenset[str] = frozenset()
+    """The UIDs of the Components above this one, if it is about to adopt a Component."""
 
     def allows(self, live: Raw) -> bool:
         """Says whether the object is offered by the Component that has it now."""

@@ -1,9 +1,10 @@
 """Finds the Components that may take over what this one has dropped, so that a move deletes nothing.
 
-A Component cannot render the manifests of another one, so it learns of a move in one of three ways:
+A Component cannot render the manifests of another one, so it learns of a move in one of these ways:
 
 - The other Component *claims* the object: its status names it as not yet written. The object is kept for it.
 - The other Component has the same source, and is still reading the commit. The pruning waits for that, for `PATIENCE`.
+- The other Component has the same source, and has still to write a child. Everything is kept until it has.
 - The other Component has the same source, but cannot render it, or is suspended. The object is kept if its files have
   a manifest of that kind and name. To keep everything would let one broken Component stop all pruning.
 
@@ -34,7 +35,7 @@ from hooks.component.engine.decide.other_components.parents import (
 )
 from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.model.kinds import COMPONENT_KIND, CONFIG_MAP, SECRET
-from hooks.component.model.names import DROPPED, OWNER_ID
+from hooks.component.model.names import DROPPED, OWNER_ID, ROOT
 from hooks.component.model.status import Key, Phase, State
 
 _GENERATED_NAME = re.compile(r"(.+)-[2456789bcdfghkmt]{10}")
@@ -67,6 +68,8 @@ class Peers(NamedTuple):
     """Those with the same source of which it is not known what they, or their new children, take from the commit."""
     reading: list[Raw]
     """Those of them that are working on it."""
+    creating: list[Raw]
+    """Those that have still to write a child. That may wait for the giver to be ready, so the giver must not wait."""
     has_other_sources: bool
 
 
@@ -75,7 +78,7 @@ def peer_summary(plural: str, component: Raw) -> Raw:
     summary, meta = dependency_summary(plural, component), component["metadata"]
     summary["metadata"] |= {
         "generation": meta.get("generation"),
-        "labels": {DROPPED: dig(meta, "labels", DROPPED)},
+        "labels": {name: dig(meta, "labels", name) for name in (DROPPED, ROOT)},
         "annotations": {OWNER_ID: dig(meta, "annotations", OWNER_ID)},
     }
     summary["spec"] |= {name: dig(component, "spec", name) for name in _SPEC_FIELDS}
@@ -113,7 +116,9 @@ def find_peers(giver: Raw, components: Iterable[Raw], digest: str | None) -> Pee
     peers = [raw for raw in others if not _is_leaving(raw, by_name)]
     following = (raw for raw in peers if qualified_source(raw) == source and not (is_pinned(raw) or is_pinned(giver)))
     undecided = [raw for raw in following if not _has_decided(raw, digest)]
-    return Peers(peers, undecided, [raw for raw in undecided if _is_reading(raw, digest)], has_other_sources)
+    working = [raw for raw in undecided if _is_reading(raw, digest)]
+    creating = [raw for raw in working if has_read(raw, digest) and has_rendered(raw)]
+    return Peers(peers, undecided, [raw for raw in working if raw not in creating], creating, has_other_sources)
 
 
 def can_hand_over(giver: Raw, taker: Raw) -> bool:

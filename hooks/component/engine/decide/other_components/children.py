@@ -1,7 +1,7 @@
 """Tells child Components with labels that their parent is rolled back, or has dropped them.
 
 A child of a parent that is rolled back applies the guards of a rollback too. A dropped child offers its objects to
-other Components (`handover`).
+other Components (`handover`). A Component above this one gets the label `root` before this one applies its manifest.
 
 A rollback can reach a child through its spec, its Blueprint, its Flux source or a Secret with values. So all children
 get a label before any other object is written, and lose it before the next upgrade writes anything. A child stores each
@@ -15,10 +15,10 @@ from hooks.component.engine.decide.handover.progress import is_dropped
 from hooks.component.engine.decide.pruning.keep_or_delete import DeleteReason, Verdict, decide_deletion
 from hooks.component.engine.decide.rules import Guard
 from hooks.component.engine.decide.steps import Snapshot, Step, WriteAction
-from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
+from hooks.component.engine.observe.ownership import is_deleting, is_owned_by, is_root
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.kinds import COMPONENT_KIND
-from hooks.component.model.names import DROPPED, PARENT_ROLLBACK
+from hooks.component.model.names import DROPPED, PARENT_ROLLBACK, ROOT
 from hooks.component.model.status import Item
 
 
@@ -26,7 +26,9 @@ def label_children(records: Iterable[Item], snapshot: Snapshot) -> Iterator[Step
     """Yields the steps that add or remove the labels."""
     for item in records:
         live = snapshot.live.get(item.key) if item.key[:2] == COMPONENT_KIND else None
-        is_child = live is not None and not snapshot.policies.is_component_itself(live)
+        if live and live["metadata"].get("uid") in snapshot.offers.ancestors and not is_root(live):
+            yield Step(WriteAction.PATCH_METADATA, item, live=live, metadata_patch={"labels": {ROOT: "true"}})
+        is_child = live is not None and not snapshot.policies.is_itself_or_above(live)
         if live and is_child and is_owned_by(live, snapshot.owner) and not is_deleting(live):
             wanted = {
                 PARENT_ROLLBACK: _needs_rollback_label(item, live, snapshot),
@@ -58,12 +60,17 @@ def _is_orphaned(item: Item, live: Raw, snapshot: Snapshot) -> bool:
     return decide_deletion(DeleteReason.PRUNE, item, live, snapshot.policies).verdict is Verdict.NO
 
 
-def with_rollback_label(dependent: Dependent, snapshot: Snapshot) -> Dependent:
-    """Adds the label to the manifest of a child, so that a new child has it and an update does not remove it."""
-    if dependent.key[:2] != COMPONENT_KIND or Guard.CHILDREN not in snapshot.rules.guard:
+def with_labels(dependent: Dependent, snapshot: Snapshot) -> Dependent:
+    """Adds the labels to the manifest of a Component, so that a new one has them and an update does not remove them."""
+    if dependent.key[:2] != COMPONENT_KIND:
         return dependent
-    if (live := snapshot.live.get(dependent.key)) and snapshot.policies.is_component_itself(live):
+    live = snapshot.live.get(dependent.key)
+    if live and is_root(live):
+        label = ROOT
+    elif Guard.CHILDREN in snapshot.rules.guard and not (live and snapshot.policies.is_itself_or_above(live)):
+        label = PARENT_ROLLBACK
+    else:
         return dependent
     meta = dependent.body["metadata"]
-    labels = (meta.get("labels") or {}) | {PARENT_ROLLBACK: "true"}
+    labels = (meta.get("labels") or {}) | {label: "true"}
     return dependent._replace(body=dependent.body | {"metadata": meta | {"labels": labels}})

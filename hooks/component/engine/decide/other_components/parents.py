@@ -9,7 +9,7 @@ from datetime import timedelta
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.handover.progress import ready_reason
 from hooks.component.engine.decide.other_components.dependencies import ComponentName, qualified_source
-from hooks.component.engine.observe.ownership import is_deleting, owner_of
+from hooks.component.engine.observe.ownership import is_deleting, is_root, owner_of
 from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.status import Phase, Reason, State
@@ -19,7 +19,9 @@ MAX_PARENT_WAIT = timedelta(seconds=30)
 
 
 def parent_of(component: Raw) -> ComponentName | None:
-    """Returns the Component that applies this one."""
+    """Returns the Component that applies this one, unless that is this one or a Component below it."""
+    if is_root(component):
+        return None
     parts = owner_of(component).split("/")
     parent = ComponentName(*parts[1:]) if len(parts) == 3 else None
     return parent if parent and parent.valid and parent != ComponentName.of(component) else None

@@ -36,7 +36,7 @@ from hooks.component.engine.decide.pruning.data_loss import (
     takes_pvcs_along,
 )
 from hooks.component.engine.decide.rules import DELETION, UPGRADE, Ask, Guard, Prune, Rules, find_rules
-from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
+from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, is_root
 from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.component import Component, confirms_pruning
 from hooks.component.engine.read.confirmation import confirmed_tokens, find_deletion_limit, is_deletion_confirmed
@@ -162,9 +162,10 @@ class DeletePolicies(NamedTuple):
     """The objects whose deletion destroys nothing, although their kinds hold data. No rule for data asks about them."""
     component_uid: str = ""
 
-    def is_component_itself(self, live: Raw) -> bool:
-        """A Component may apply its own manifest. It never waits for that object, and never deletes it."""
-        return live["metadata"].get("uid") == self.component_uid
+    def is_itself_or_above(self, live: Raw) -> bool:
+        """A Component may apply its own manifest, or that of its root. It never waits for those, or deletes them."""
+        is_itself = live["metadata"].get("uid") == self.component_uid
+        return is_itself or (is_root(live) and Key.of(live)[:2] == COMPONENT_KIND)
 
 
 def delete_policies(component: Component, kinds: Kinds | None = None) -> DeletePolicies:
@@ -211,8 +212,8 @@ def decide_deletion(
     """Decides about the deletion of an owned object. `manifest` is None if the manifests no longer have the object."""
     is_renamed = item.key in policies.renamed
     loss = RESOURCE_IS_RENAMED if is_renamed and not pvcs.items else find_loss(live, policies.kinds, pvcs)
-    if policies.is_component_itself(live):
-        return Deletion(Verdict.NO, loss, remark="it is this Component itself")
+    if policies.is_itself_or_above(live):
+        return Deletion(Verdict.NO, loss, remark="it is this Component or its root")
     if cause := _find_cause_to_keep(reason, item, live, policies, manifest, pvcs):
         return Deletion(Verdict.NO, loss, remark=cause)
     if user_annotations(live):

@@ -1,7 +1,7 @@
 """Plans the steps that carry out the verdicts about unneeded objects (docs/background/component-inventory.md)."""
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 from itertools import accumulate, groupby, starmap
 
 from hooks.common.advice import Message
@@ -55,6 +55,7 @@ from hooks.component.model.names import DELETE_POLICY, OWNER_ID
 from hooks.component.model.policies import DeletePolicy, to_kebab
 from hooks.component.model.status import Item, Key, Phase, Readiness
 
+_MAX_CLAIM_POLL_DELAY = timedelta(seconds=60)
 _MAX_TOKENS_LENGTH = 900
 """Characters of the tokens in one message. Two of the longest names fit."""
 _MAX_QUESTION_LENGTH = 180_000
@@ -85,7 +86,15 @@ class PrunePlanner(PlanBuilder):
         allowed = (Verdict.YES, Verdict.AFTER_UPGRADE, Verdict.LATER)
         doomed = (key for key, deletion in self._deletions.objects.items() if deletion.verdict in allowed)
         removals = (key for key in doomed if key not in staying and not is_deleting(self._snapshot.live[key]))
+        if claims:
+            plan = plan._replace(claims_poll=self._poll_delay_of(claims))
         return plan._replace(prunes=True, removals=tuple(sorted(removals)), claims=claims)
+
+    def _poll_delay_of(self, claimed: Iterable[Key]) -> float:
+        """A Component that takes nothing does not wake this one. Most have decided within seconds."""
+        now = self._snapshot.now
+        age = now - max(self._records[key].since or now for key in claimed)
+        return min(max(age, POLL_DELAY), _MAX_CLAIM_POLL_DELAY).total_seconds()
 
     def plan_ahead(self, keys: Collection[Key]) -> tuple[Step, ...]:
         """Returns the deletions of those of these objects that are in the first delete wave, and wait for nothing."""
@@ -257,6 +266,9 @@ class PrunePlanner(PlanBuilder):
             self._remove_finalizer(item, live)
         elif item.key in self._snapshot.unmanaged and is_owned_by(live, owner):
             self._patch_metadata(item, live, {"labels": {OWNER_ID: None}})
+        elif self._is_newly_kept_namespace(item):
+            text = f"{item.key} is no longer managed, but is kept because it contains {item.keptFor}"
+            self.remarks.append(about(item.key, text))
         elif self._is_left_alone(item, live):
             self._drop_record(item)
         elif is_deleting(live):
@@ -264,6 +276,11 @@ class PrunePlanner(PlanBuilder):
             self._waits.append(describe_deletion(live))
         else:
             self._delete_when_due(item, live)
+
+    def _is_newly_kept_namespace(self, item: Item) -> bool:
+        """Its record stays until the next upgrade, so that the status names it."""
+        began = None if self._snapshot.deleting else self._snapshot.upgraded_at
+        return item.key[:2] == NAMESPACE and bool(item.keptFor and began and item.since and item.since >= began)
 
     def _delete_when_due(self, item: Item, live: Raw) -> None:
         deletion = self._deletions.objects[item.key]
