@@ -49,7 +49,7 @@ GIVER = peer("app", owner=ROOT)
         (peer(status=UNRENDERED), "reading"),
         (peer(status={"observedGeneration": 0}), "reading"),
         (peer(status={"conditions": [{"type": "Ready", "reason": "Restarting"}]}), "reading"),
-        (peer(status=scheduled(live("Component"))), "reading"),
+        (peer(status=scheduled(live("Component"))), "creating"),
         (peer(status=scheduled(live("ConfigMap"))), "decided"),
         (peer(status=UNREAD | {"state": "Error"}), "reading"),
         (peer(status=UNRENDERED | {"state": "Error"}), "stuck"),
@@ -71,7 +71,7 @@ GIVER = peer("app", owner=ROOT)
 )
 def test_how_far_a_peer_is_with_the_commit(other, expected):
     peers = find_peers(GIVER, [other, peer("leaving", labels={DROPPED: "true"})], "commit")
-    states = {"reading": peers.reading, "stuck": peers.undecided, "decided": peers.all}
+    states = {"reading": peers.reading, "creating": peers.creating, "stuck": peers.undecided, "decided": peers.all}
     assert next((state for state, found in states.items() if found), "no peer") == expected
 
 
