@@ -227,7 +227,7 @@ def component_rows(default_account: str, listed_url: str) -> Iterator[Row]:
     for name in ("confirm", "rollback", "reconcile-at", "test-at", "cluster", "prune", "undelete"):
         patch = {"metadata": {"annotations": {APP_PREFIX + name: "1"}}}
         yield Row(f"the annotation {name}", strong, f"{impersonate}strong", patch)
-    for name in ("dropped", "parent-rollback"):
+    for name in ("dropped", "parent-rollback", "root"):
         yield Row(
             f"the label {name}", strong, f"{impersonate}strong", {"metadata": {"labels": {APP_PREFIX + name: "true"}}}
         )
