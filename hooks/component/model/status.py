@@ -240,7 +240,10 @@ class Item(ApiModel):
     failedIn: str | None = None
     """Digest of the Component when this Job or hook failed. It runs again when the digest changes."""
     changedIn: int | None = None
-    """For a child Component: the revision of the operation that last changed its manifest."""
+    """For a child Component: the revision of the operation that last changed its manifest.
+
+    For a removed Namespace: the revision of the operation that has kept it.
+    """
     readyWith: str | None = None
     """Unless the phase is Ready: short digest of the last manifest with which the object was ready."""
     wasUnready: bool = False

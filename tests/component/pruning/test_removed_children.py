@@ -4,7 +4,9 @@ import asyncio
 import json
 
 import pytest
+import yaml
 
+from hooks.component.model.names import PRUNE
 from tests.support.component.commands import Commands
 from tests.support.component.rollbacks import claim, config_map_text
 from tests.support.component.running import running_components
@@ -14,6 +16,7 @@ from tests.support.rbac import bare_object, binding, role, rule
 
 pytestmark = [pytest.mark.core, pytest.mark.quick]
 OWN = config_map("own")
+RED = json.dumps({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "red"}})
 NEEDS = (("Blueprint", "shop"), ("ServiceAccount", "deployer"), ("Role", "deployer"), ("RoleBinding", "deployer"))
 
 
@@ -90,7 +93,7 @@ async def test_a_child_deletes_its_objects_before_it_loses_its_permissions(step)
 
 @pytest.mark.prune_automatic
 async def test_the_status_names_a_namespace_that_is_kept_until_the_next_upgrade(user):
-    await user.install(OWN, json.dumps({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "red"}}))
+    await user.install(OWN, RED)
     other = component("other", suspend=True)
     other["metadata"]["namespace"] = "red"
     await user.apply(other)
@@ -101,3 +104,27 @@ async def test_the_status_names_a_namespace_that_is_kept_until_the_next_upgrade(
     await user.install(OWN, config_map("next"), as_revision=3)
     assert {item["name"] for item in (await user.status())["inventory"]} == {"own", "next"}
     assert await user.get("Namespace", "red")
+
+
+async def test_the_status_names_a_confirmed_namespace_that_is_kept(user):
+    await user.install(OWN, RED)
+    await user.apply(config_map("protected", "red", delete_policy="orphan"))
+    await user.annotate("Component", "app", {PRUNE: "confirm-data"})
+    await user.set_manifests(OWN)
+    await user.until_status("Ready", "need your confirmation")
+    await asyncio.sleep(60)
+    await Commands(user)("component confirm app --yes")
+    await asyncio.sleep(700)
+    assert "Namespace red is no longer managed, but is kept because it contains ConfigMap" in await user.message()
+
+
+async def test_a_question_about_a_volume_holds_what_was_removed_with_its_namespace(user):
+    uploads = yaml.safe_load(claim("uploads"))
+    uploads["metadata"]["namespace"] = "red"
+    await user.install(OWN, RED, json.dumps(uploads), config_map("may-serve", "red"))
+    await user.set_manifests(OWN)
+    await user.until_status("Ready", "need your confirmation")
+    await asyncio.sleep(120)
+    assert await user.get("ConfigMap", "may-serve", "red")
+    await Commands(user)("component confirm app --yes")
+    await user.until_gone("Namespace", "red")

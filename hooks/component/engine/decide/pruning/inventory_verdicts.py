@@ -322,11 +322,13 @@ class _DeletionDecider:
     def _find_held_by_questions(self) -> dict[Key, Key]:
         """Returns what was removed together with a child or a Namespace that waits for an answer, each with that one.
 
-        Its applications keep running, and nothing shows which of these objects serve them, as a NetworkPolicy does.
+        Its applications keep running, and nothing shows which of these objects serve them, as a NetworkPolicy does. A
+        Namespace also waits for the answer about an object in it.
         """
+        namespaces = {key.name for key in self._verdicts if key[:2] == NAMESPACE}
         asking = (key for key, verdict in self._verdicts.items() if verdict is Verdict.AFTER_CONSENT)
-        containers = (key for key in asking if key[:2] in (COMPONENT_KIND, NAMESPACE) and key not in self._removal.kept)
-        by_time = {self._records[key].since: key for key in containers}
+        holding = (key for key in asking if key[:2] in (COMPONENT_KIND, NAMESPACE) or key.namespace in namespaces)
+        by_time = {self._records[key].since: key for key in holding if key not in self._removal.kept}
         live, tokens = self._snapshot.live, self._snapshot.policies.tokens
         together = (key for key in self._verdicts if self._records[key].since in by_time)
         unanswered = (key for key in together if key not in self._staying and consent_token(live[key]) not in tokens)

@@ -267,6 +267,7 @@ class PrunePlanner(PlanBuilder):
         elif item.key in self._snapshot.unmanaged and is_owned_by(live, owner):
             self._patch_metadata(item, live, {"labels": {OWNER_ID: None}})
         elif self._is_newly_kept_namespace(item):
+            self._update_record(item.key, changedIn=self._snapshot.operation)
             text = f"{item.key} is no longer managed, but is kept because it contains {item.keptFor}"
             self.remarks.append(about(item.key, text))
         elif self._is_left_alone(item, live):
@@ -279,8 +280,10 @@ class PrunePlanner(PlanBuilder):
 
     def _is_newly_kept_namespace(self, item: Item) -> bool:
         """Its record stays until the next upgrade, so that the status names it."""
-        began = None if self._snapshot.deleting else self._snapshot.upgraded_at
-        return item.key[:2] == NAMESPACE and bool(item.keptFor and began and item.since and item.since >= began)
+        snapshot = self._snapshot
+        is_upgrade = snapshot.upgraded_at is not None and not snapshot.deleting
+        is_kept_namespace = item.key[:2] == NAMESPACE and bool(item.keptFor)
+        return is_upgrade and is_kept_namespace and item.changedIn in (None, snapshot.operation)
 
     def _delete_when_due(self, item: Item, live: Raw) -> None:
         deletion = self._deletions.objects[item.key]
