@@ -94,7 +94,7 @@ class OperatorObjects(ShadowCluster):
     """Replaces the operator's own client. It reads with the user's permissions, and writes only to memory."""
 
     def __init__(self, real: ClusterClient, redactor: Redactor) -> None:
-        self.states: dict[str, ShadowState] = defaultdict(ShadowState)
+        self.states: dict[str, ShadowState] = defaultdict(ShadowState, {LOCAL: ShadowState(runs_components=True)})
         """The planned state of each cluster, by server."""
         self.observed = PassObservations()
         self.has_fake_key = False

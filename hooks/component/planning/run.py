@@ -247,7 +247,8 @@ class ComponentRun:
         reply = build_reply(component, outcome, self._context.kube.now())
         self.raw = self.raw | {"status": reply.status}
         if not self._skipped and not self.is_deleted:  # those that depend on it must see that it waits
-            self._context.own.state.objects[Key.of(self.raw)] = self.raw
+            objects, key = self._context.own.state.objects, Key.of(self.raw)
+            objects[key] = (objects.get(key) or self.raw) | {"status": reply.status}  # the pass may have applied it
         return reply.resyncAfterSeconds
 
     def _waits_for_others(self, outcome: Outcome) -> bool:
@@ -441,7 +442,7 @@ class ComponentRun:
         recorded = {item.key for item in outcome.changes.inventory or ()}
         was_needed = {item.key for item in self._first_inventory() if item.is_needed}
         for item in (item for key, item in self._records.items() if key in remaining):
-            if item.key not in recorded:
+            if item.key not in recorded or (item.keptFor and item.key in was_needed):
                 yield _orphan_change(item, *([f"is kept for {item.keptFor}"] if item.keptFor else []))
             elif item.key in was_needed:
                 loss = deletions[item.key].loss if item.key in deletions else NO_LOSS

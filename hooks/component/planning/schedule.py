@@ -15,7 +15,7 @@ from hooks.common.text import list_first
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.handover.progress import is_dropped
 from hooks.component.engine.decide.other_components.dependencies import ComponentName, dependency_names
-from hooks.component.engine.decide.other_components.parents import parent_of
+from hooks.component.engine.decide.other_components.parents import has_written, parent_of
 from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.kinds import COMPONENT_KIND
@@ -47,6 +47,8 @@ class Schedule:
         self._runs: dict[ComponentName, ComponentRun] = {}
         self._queue: dict[ComponentName, None] = {}
         self._started: dict[ComponentName, ComponentRun] = {}
+        self._deleting_parents: dict[ComponentName, ComponentRun] = {}
+        """For each deleted child that has not run since: the parent, which waits for it."""
         self._is_resuming = False
         self._live: dict[ComponentName, Raw] | None = None
         self._users: dict[Key, list[ComponentName]] = defaultdict(list)
@@ -132,9 +134,13 @@ class Schedule:
         seen = None
         while self._queue:
             while self._queue:
-                await self._advance(self._take_next(), progress)
+                run = self._take_next()
+                if not self._awaits_new_spec(run):
+                    await self._advance(run, progress)
             state = [(len(run.writes), run.outcome and run.outcome.reason) for run in self._runs.values()]
-            if state != seen:
+            postponed = (run for name, run in self._runs.items() if name not in self._started)
+            self._queue |= {run.name: None for run in postponed if not self._awaits_new_spec(run)}
+            if state != seen or self._queue:
                 self._queue |= dict.fromkeys(self._find_continuable())
             elif waiting := [run for run in self._runs.values() if run.is_waiting]:
                 impatient = self._find_first_to_continue(waiting)
@@ -142,14 +148,23 @@ class Schedule:
                 self._queue[impatient.name] = None
             seen = state
 
+    def _awaits_new_spec(self, run: ComponentRun) -> bool:
+        """A child does not apply new files with its old spec while its parent holds the new spec back in a wave."""
+        name = parent_of(run.raw)
+        parent = self._runs.get(name) if name else None
+        return parent is not None and parent.is_waiting and not has_written(parent.raw, run.name)
+
     async def _advance(self, run: ComponentRun, progress: ProgressCallback) -> None:
         writes = await run.advance()
         if run.name not in self._started:
             self._started[run.name] = run
             progress("Components planned", 1, len(self._runs))
+        if parent := self._deleting_parents.pop(run.name, None):
+            self._own.state.objects[Key(*COMPONENT_KIND, *run.name)] = None
+            self._queue[parent.name] = None
         for write in writes:
             if write.key[:2] == COMPONENT_KIND:
-                self._follow_write(write)
+                self._follow_write(write, run)
         written = {write.key for write in writes}
         await self.add_users(written)
         for name in run.children:
@@ -157,12 +172,14 @@ class Schedule:
             if raw and not is_deleting(raw) and await self._is_affected(raw, written):
                 self.add(raw)
 
-    def _follow_write(self, write: ShadowWrite) -> None:
+    def _follow_write(self, write: ShadowWrite, parent: ComponentRun) -> None:
         if write.after:
             self.add(write.after)
         elif write.before:
             self.add(write.before)
             self._runs[ComponentName.of(write.before)].delete()
+            self._deleting_parents[ComponentName.of(write.before)] = parent
+            parent.is_outdated = True
 
     async def _is_affected(self, child: Raw, written: set[Key]) -> bool:
         return is_dropped(child) or not written.isdisjoint(inputs_of(child)) or await self._has_new_source(child)

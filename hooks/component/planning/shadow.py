@@ -19,7 +19,7 @@ from hooks.component.engine.act.dry_run import try_removing_reclaimed
 from hooks.component.engine.act.stored_versions import is_kind_empty, is_refused_for_stored_version
 from hooks.component.engine.decide.fields.exclusive_fields import find_displaced
 from hooks.component.engine.decide.fields.managed_fields import REMOVED_VERSION_ERROR
-from hooks.component.model.kinds import CRD
+from hooks.component.model.kinds import COMPONENT_KIND, CRD
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.status import Key
@@ -74,6 +74,8 @@ class ShadowState:
     """The `managedFields` with which an apply of an object would start."""
     unchecked: dict[Key, str] = field(default_factory=dict)
     """Why the API server could not validate an object."""
+    runs_components: bool = False
+    """The plan runs this cluster's Components, so a deleted one remains until its own objects have been deleted."""
 
     def defined_kinds(self) -> Iterator[ApiResource]:
         """Yields the kinds of the CRDs that were written."""
@@ -203,7 +205,9 @@ class ShadowCluster:
                 return result
         self.state.deleted.add(key)
         self._record_write(ShadowWrite(key, before, None, orphan))
-        return None
+        if self.state.runs_components and key[:2] == COMPONENT_KIND:
+            self.state.objects[key] = _with_metadata(before, deletionTimestamp=before["metadata"]["creationTimestamp"])
+        return self.state.objects[key]
 
     async def _send_patch(self, resource: ApiResource, obj: Raw, change: Raw, deadline: Deadline) -> WriteResult:
         return await self.real.patch(resource, obj, change, deadline)

@@ -7,6 +7,7 @@ the true state of those objects.
 from collections.abc import Collection, Iterable, Mapping
 
 from hooks.component.engine.decide.applying.past_readiness import has_been_ready
+from hooks.component.engine.decide.pruning.admission_rules import find_due_rules
 from hooks.component.engine.decide.pruning.inventory_verdicts import decide_deletions
 from hooks.component.engine.decide.pruning.removal_waits import find_awaited
 from hooks.component.engine.decide.steps import Plan, Snapshot
@@ -36,6 +37,10 @@ def mark_waiting_removals(
     inventory = {**records, **{item.key: item for item in unready}, **dropped, **held_back}
     plan = Plan(tuple(inventory.values()), all_written=not snapshot.waits)
     awaited = find_awaited(plan, [*starting, *held_back.values()], snapshot)
+    first_wave = min((inventory[key].deleteOrder for key in awaited), default=0)
+    due_rules, _ = find_due_rules(plan.inventory, snapshot)
+    ahead = {key for key in due_rules if inventory[key].deleteOrder <= first_wave}
+    awaited = {key: cause for key, cause in awaited.items() if key not in ahead}
     postponed = deleted & _find_postponed(inventory, awaited, snapshot, is_finished=not starting)
     awaited = dict.fromkeys(postponed, starting[0].key if starting else first.key) | awaited
 

@@ -14,11 +14,11 @@ from hooks.component.model.status import Key
 from hooks.kube.transport import MERGE_PATCH
 from tests.component.previews.checkouts import SETTINGS, SHOP, VENDOR, source
 from tests.support.artifacts import Repository, pack
-from tests.support.component.app import WIDGET_GROUP, widget
+from tests.support.component.app import WIDGET_GROUP, deployment, widget
 from tests.support.component.git_team import REPOSITORY, child, folder, git_team
 from tests.support.component.rollbacks import claim
 from tests.support.component.runs import hook_job, with_helm_annotations
-from tests.support.component.user import config_map, crd_manifest, secret
+from tests.support.component.user import config_map, crd_manifest, operator_annotations, secret
 
 TEMPLATE = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: shown}\ndata: {text: '{{ .text }}'}"
 
@@ -251,3 +251,54 @@ async def test_a_suspended_child_is_named_and_a_broken_root_file_ends_the_plan(t
         broken = await team.plan(SHOP | {"extra.yaml": f"{SETTINGS}\n  broken: ["})
         assert (broken.code, broken.json) == (1, "")
         assert broken.says("plan: extra.yaml, document 1")
+
+
+@pytest.mark.quick
+@pytest.mark.prune_automatic
+@pytest.mark.parametrize("policy", ["delete", "orphan"])
+async def test_a_namespace_is_planned_after_the_child_that_is_removed_with_it(tmp_path, policy):
+    tenant = yaml.safe_load(child("shop"))
+    tenant["spec"]["namespace"] = "red"
+    namespace = "{apiVersion: v1, kind: Namespace, metadata: {name: red}}"
+    shop = folder("shop", config_map("settings", delete_policy=policy))
+    async with git_team(tmp_path, folder("apps", config_map("own"), namespace, json.dumps(tenant)) | shop) as team:
+        output = await team.commit(folder("apps", config_map("own")))
+        assert output.verbs == {"shop": "delete", "settings": policy, "red": policy}
+        assert (await team.user.get("Namespace", "red") is None) == (policy == "delete")
+
+
+@pytest.mark.quick
+async def test_a_child_is_not_planned_with_a_spec_that_a_later_wave_replaces(tmp_path):
+    def repository(*settings, **spec):
+        late = yaml.safe_load(child("late", **spec))
+        late["metadata"]["annotations"] = operator_annotations({"apply_order": 1})
+        apps = folder("apps", child("early"), json.dumps(late))
+        return apps | folder("early", config_map("early")) | folder("late", config_map("late"), *settings)
+
+    async with git_team(tmp_path, repository()) as team:
+        files = repository(config_map("added"), valuesFrom=[{"name": "missing"}])
+        output = await team.plan(files)
+        await team.merge(files)
+        assert output.verbs == {"late": "change"}
+        assert await team.user.get("ConfigMap", "added") is None
+
+
+@pytest.mark.quick
+async def test_a_root_takes_its_own_manifest_over_from_a_child(tmp_path):
+    root, shop = child("root", "apps"), config_map("shop")
+    async with git_team(tmp_path, folder("apps", child("shop")) | folder("shop", shop, root)) as team:
+        team.root = {}
+        edited = child("root", "apps", timeout="7m")
+        output = await team.commit(folder("apps", child("shop"), edited) | folder("shop", shop))
+        assert output.text.endswith("2 of 2 Components would be Ready")
+
+
+@pytest.mark.quick
+async def test_a_removed_admission_rule_does_not_wait_for_a_stuck_workload(tmp_path):
+    rule = "{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: rule}}"
+    stuck = deployment("web")
+    async with git_team(tmp_path, folder("apps", rule, config_map("old"))) as team:
+        await team.merge(folder("apps", rule, config_map("old"), stuck))
+        plan = json.loads((await team.plan(folder("apps", stuck))).json)
+        remarks = {change["name"]: change["remarks"] for change in plan["component"]["components"][0]["changes"]}
+        assert remarks == {"rule": [], "old": ["waits until Deployment default/web is ready"]}

@@ -39,14 +39,22 @@ def prune_admission_rules(inventory: Sequence[Item], snapshot: Snapshot) -> tupl
 
     A quota or LimitRange needs no server, so a replacement of these kinds is written ahead of its wave too.
     """
-    if Prune.NOT_EARLY in snapshot.rules.prune:
+    due, limits = find_due_rules(inventory, snapshot)
+    if not (due or limits):
         return ()
+    records = {item.key: item for item in inventory}
+    untried = (dependent for key, dependent in limits.items() if key not in snapshot.refused_ahead)
+    writes = ObjectPlanner(dict(records), snapshot).plan_each(untried)
+    return (*writes, *PrunePlanner(records, snapshot).plan_ahead(due))
+
+
+def find_due_rules(inventory: Sequence[Item], snapshot: Snapshot) -> tuple[list[Key], dict[Key, Dependent]]:
+    """Returns the dropped rules that wait for no wave, and the quotas and LimitRanges that replace dropped ones."""
     rules = [item for item in inventory if item.key[:2] in _RULE_KINDS]
-    if all(item.is_needed for item in rules):
-        return ()
+    if Prune.NOT_EARLY in snapshot.rules.prune or all(item.is_needed for item in rules):
+        return [], {}
     dropped = find_dropped(inventory, snapshot)
     has_data = any(snapshot.has_data(item.key) for item in dropped)
-    records = {item.key: item for item in inventory}
     due = []
     limits: dict[Key, Dependent] = {}
     for item in dropped:
@@ -57,9 +65,7 @@ def prune_admission_rules(inventory: Sequence[Item], snapshot: Snapshot) -> tupl
             limits |= {key: snapshot.dependents[key] for key in replacements if key[:2] in _LIMIT_KINDS}
         if not replacements and not (has_data and _may_refuse_deletions(snapshot.live[item.key], snapshot)):
             due.append(item.key)
-    untried = (dependent for key, dependent in limits.items() if key not in snapshot.refused_ahead)
-    writes = ObjectPlanner(dict(records), snapshot).plan_each(untried)
-    return (*writes, *PrunePlanner(records, snapshot).plan_ahead(due))
+    return due, limits
 
 
 def _may_replace(other: Item, dropped: Item, snapshot: Snapshot) -> bool:
