@@ -12,6 +12,7 @@ from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
 from hooks.common.settings import SettingsWatcher
 from hooks.common.telemetry import Telemetry
+from hooks.component.clusters import lookup_reader
 from hooks.component.clusters.remotes import Connect, RemoteClusterCache
 from hooks.component.clusters.target import ClusterResolver
 from hooks.component.controllers import build_controllers
@@ -49,6 +50,8 @@ METRICS = "component"
 
 ABSENT_CACHE_SIZE = 20_000
 """Size of `Ports.absent_cache`, which only saves requests."""
+LOOKUP_CACHE_BYTES = 16 * 2**20
+"""Memory for `Ports.lookup_cache`, which only saves requests."""
 
 
 async def serve(settings: SettingsWatcher[Settings], args: Namespace) -> int:
@@ -139,6 +142,7 @@ def assemble(  # noqa: PLR0913 - tests replace each part
         history,
         HealthChecker(renderer.pool, clock),
         LRUCache(ABSENT_CACHE_SIZE),
+        LRUCache(LOOKUP_CACHE_BYTES, lookup_reader.size_of),
     )
     return assembly.assemble_app(
         [build_controllers(ports, recorder)],

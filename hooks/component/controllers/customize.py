@@ -30,7 +30,7 @@ DRIFT_POLL = 5.0
 """Seconds between two passes if `drift: correct` is set for a kind that is not watched. Each costs about four
 requests, plus one for each kind and Namespace."""
 CONFIG_POLL = 30.0
-"""Seconds between two passes with a restart policy or `spec.valuesFrom`, whose Secrets are usually not watched."""
+"""Seconds between two passes with a restart policy, `spec.valuesFrom` or lookups, whose objects are not watched."""
 SECOND_PASS_DELAY = 0.2
 """Seconds after the first pass of a Component, which a change of its source does not wake yet."""
 MIN_BLOCKED_POLL, MAX_BLOCKED_POLL = 0.05, 60.0

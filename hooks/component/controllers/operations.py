@@ -8,11 +8,12 @@ from contextlib import closing
 from typing import Any, TypeVar
 
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.results import RequestFailed, checked, or_failure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, or_failure
 from hooks.component.clusters.remotes import no_slot_failure
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.dependencies import LiveDependencies, check_dependencies
 from hooks.component.controllers.desired.inputs import Inputs
+from hooks.component.controllers.desired.own_objects import needs_polling
 from hooks.component.controllers.desired.passwords import Question
 from hooks.component.controllers.desired.state import render_or_ask
 from hooks.component.controllers.handover.offers import check_handed_over
@@ -33,6 +34,7 @@ from hooks.component.engine.read.digest import component_digest
 from hooks.component.engine.report.outcome import (
     RESTARTING,
     Attempt,
+    NextPass,
     Outcome,
     StatusChanges,
     check_cluster_change,
@@ -43,6 +45,9 @@ from hooks.component.model.faults import FaultError
 from hooks.component.model.names import ROLLBACK
 from hooks.component.model.remedies import MANIFEST_EDITS
 from hooks.component.model.status import PendingChange, SourceStatus
+from hooks.component.render.job import RenderJob
+from hooks.component.render.process import RenderResult
+from hooks.component.render.renderer import ResolveQuery
 
 _WorkResult = TypeVar("_WorkResult", bound=Outcome | None)
 
@@ -110,9 +115,22 @@ async def wait(
 async def release(
     component: Component, inputs: Inputs, stored: Release, target: TargetCluster, ports: Ports, deadline: Deadline
 ) -> Outcome:
-    """Installs or upgrades: renders the manifests, rolls them out, records the revision, and remediates a failure."""
-    work = _render_and_apply(component, inputs, stored, target, ports, deadline)
-    return await _run_in_cluster(work, component, target, ports)
+    """Installs or upgrades: renders the manifests, rolls them out, records the revision, and remediates a failure.
+
+    Lookups are polled also if the manifests are refused, because the cause may be an object that does not exist yet.
+    """
+    polls_lookups = False
+
+    async def render(cache_key: str, job: RenderJob, ask: ResolveQuery) -> RenderResult | KubeFailure:
+        nonlocal polls_lookups
+        result = await ports.steps.render(cache_key, job, ask)
+        polls_lookups |= isinstance(result, RenderResult) and needs_polling(result, component)
+        return result
+
+    noting_ports = ports._replace(steps=ports.steps._replace(render=render))
+    work = _render_and_apply(component, inputs, stored, target, noting_ports, deadline)
+    outcome = await _run_in_cluster(work, component, target, ports)
+    return outcome.merge(NextPass(follows_config=polls_lookups))
 
 
 async def repair(

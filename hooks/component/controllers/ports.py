@@ -7,6 +7,7 @@ from cachetools import LRUCache
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
+from hooks.component.clusters.lookup_reader import LookupResults
 from hooks.component.clusters.target import ClusterResolver, TargetCluster
 from hooks.component.controllers.dependencies import DependencyChecker, LiveDependencies, Subscribe
 from hooks.component.controllers.health_checks import HealthChecker
@@ -69,6 +70,8 @@ class Ports(NamedTuple):
     health: HealthChecker
     absent_cache: LRUCache[str, set[Key]]
     """`Rollout.absent` of each Component, by its UID."""
+    lookup_cache: LRUCache[tuple[str, str], LookupResults]
+    """What the last render has looked up, by its key in the render cache and the server of its cluster."""
     wrap_readiness: Callable[[ReadinessCheck], ReadinessCheck] = lambda assess: assess
     """Wraps each readiness check. The command `plan` uses it to treat all objects as ready."""
     note_manifests: Callable[[PrepareStored], None] = lambda _: None

@@ -118,6 +118,7 @@ class ComponentPlanner:
             history=PlannedHistory(client, RandomKey(client, settings.namespace)),
             health=HealthChecker(workers, clock),
             absent_cache=LRUCache(1),
+            lookup_cache=LRUCache(1),
         )
         self._schedule = Schedule(self._ports, client, self._kube, self._sources)
 

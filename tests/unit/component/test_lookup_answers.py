@@ -2,6 +2,7 @@
 
 import pytest
 
+from hooks.component.clusters.lookup_reader import LookupReader
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.lookups import QueryResolver
 from hooks.component.engine.read.location import LOCAL, ClusterLocation
@@ -32,6 +33,7 @@ async def look_up(cluster, name="login", kubeconfig="", local=None, owner=None):
         owner=OURS,
         release=("home", "app"),
         read_missing=read_missing,
+        reader=LookupReader({}),
     )
     return await resolver.answer(("object" if name else "list", "v1", "Secret", "home", name, kubeconfig))
 

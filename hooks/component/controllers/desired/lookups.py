@@ -1,6 +1,6 @@
 """Answers the queries of templates about the source, the Component and clusters."""
 
-from collections.abc import Awaitable, Callable, Container, Iterable, Mapping
+from collections.abc import Awaitable, Callable, Container, Iterable, Mapping, Sequence
 from contextlib import nullcontext
 from typing import Any, NamedTuple
 
@@ -10,6 +10,7 @@ from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.common.kube_types.tool_keys import HELM_RELEASE, MANAGED_BY
+from hooks.component.clusters.lookup_reader import MAX_LIST_ITEMS, Lookup, LookupReader
 from hooks.component.clusters.remotes import catch_malformed, no_slot_failure
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.own_writes import OwnView
@@ -27,7 +28,6 @@ from hooks.component.stored.release import SECRET_TYPE as RELEASE_TYPE
 from hooks.kube.dynamic import ClusterClient
 from hooks.kube.kubeconfig import KubeconfigError
 
-MAX_LIST_ITEMS = 2000
 ReadSeed = Callable[[], Awaitable[bytes]]
 ReadMissing = Callable[[Key], Awaitable[Raw | None]]
 IsHidden = Callable[[Raw], bool]
@@ -46,6 +46,7 @@ class QueryResolver(NamedTuple):
     """The Namespace and the name of the release, if the source is a chart."""
     read_missing: ReadMissing
     """Returns the stored manifest of a Secret that the Component has written, and that no longer exists."""
+    reader: LookupReader
     view: OwnView | None = None
     """Undoes the writes of the current operation."""
     is_hidden: IsHidden | None = None
@@ -116,9 +117,9 @@ class QueryResolver(NamedTuple):
         return live | {"metadata": meta | {"annotations": annotations, "labels": {MANAGED_BY: "Helm"} | meta["labels"]}}
 
     async def _query_cluster(self, *query: str) -> Any:
-        *lookup, kubeconfig = query
+        kubeconfig = query[-1]
         if kubeconfig in ("", LOCAL_CLUSTER):
-            return await self._look_up(self.target.local_client if kubeconfig else self.target.client, *lookup)
+            return await self._look_up(self.target.local_client if kubeconfig else self.target.client, query)
         self.redactor.learn_kubeconfig(kubeconfig)
         clusters, namespace = self.ports.clusters, self.component["metadata"]["namespace"]
         remote = await clusters.connect(kubeconfig, namespace)
@@ -129,23 +130,21 @@ class QueryResolver(NamedTuple):
             check = await remote.cluster_id()
             found: Any = check
             if not isinstance(check, KubeFailure):
-                found = await catch_malformed(self._look_up(remote.new_client(), *lookup))
+                found = await catch_malformed(self._look_up(remote.new_client(), query))
         # The status must show that the remote cluster is unreachable, because the user can repair that.
         return found._replace(permanent=not found.throttled) if isinstance(found, KubeFailure) else found
 
-    async def _look_up(
-        self, client: ClusterClient, query_type: str, api_version: str, kind: str, namespace: str, selector: str
-    ) -> Raw | list[Raw] | KubeFailure | None:
+    async def _look_up(self, client: ClusterClient, query: Sequence[str]) -> Raw | list[Raw] | KubeFailure | None:
         """Reads an `object` or a `list`. `selector` is the object's name, or the label selector of the list."""
+        query_type, api_version, kind, namespace, selector, kubeconfig = query
         resource = await self._find_resource(client, api_version, kind)
         if isinstance(resource, KubeFailure):
             return resource
         namespace = namespace if resource.namespaced else ""
-        if query_type == "object":
-            lacks_namespace = resource.namespaced and not namespace
-            return None if lacks_namespace else await client.get(resource, namespace, selector, self.deadline)
-        limit = MAX_LIST_ITEMS + 1
-        found = await client.list(resource, self.deadline, selector=selector, namespace=namespace, limit=limit)
+        if query_type == "object" and resource.namespaced and not namespace:
+            return None
+        lookup = Lookup(namespace, name=selector) if query_type == "object" else Lookup(namespace, selector=selector)
+        found = await self.reader.read(client, kubeconfig, resource, lookup, self.deadline)
         if isinstance(found, list) and len(found) > MAX_LIST_ITEMS:
             message = (
                 f"there are more than {MAX_LIST_ITEMS} objects of the kind {kind}: specify a Namespace or a selector"

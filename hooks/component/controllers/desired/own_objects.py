@@ -145,6 +145,21 @@ def looks_up_own_secret(rendered: RenderResult, component: Component) -> bool:
     return any(can_find(lookup, key) for key in keys for lookup in lookups)
 
 
+def needs_polling(rendered: RenderResult, component: Component) -> bool:
+    """Says whether the templates look up anything but the Component's own Secrets.
+
+    Most charts look up a Secret only to keep the password that they have generated, which is no reason for more passes.
+    A template that calls `failRetriable` has chosen the time of its next attempt.
+    """
+    lookups = lookups_of(rendered)
+    if not lookups or rendered.retry_after is not None:
+        return False
+    own = {item.key for item in (*component.status.inventory, *component.hooks)}
+    own.update(key for manifest in rendered.objects for key in possible_keys(manifest, component))
+    own_lookups = {("object", "v1", "Secret", key.namespace, key.name, "") for key in own if key[:2] == ("", "Secret")}
+    return not own_lookups.issuperset(lookups)
+
+
 def can_find(lookup: tuple[str, ...], key: Key) -> bool:
     query_type, api_version, kind, namespace, name, _ = lookup
     in_scope = not namespace or key.namespace in (namespace, "")

@@ -17,6 +17,7 @@ from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked
 from hooks.common.parsing.documents import merge_values
 from hooks.common.parsing.text import normalize_text
+from hooks.component.clusters.lookup_reader import LookupReader
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.lookups import IsHidden, QueryResolver, ReadSeed
@@ -328,6 +329,8 @@ async def _render_source(
     variants["decoy"] = request.decoy is not None
     cache_key = "/".join((component.uid, *(name for name, applies in variants.items() if applies)))
     read_missing = partial(_read_missing_secret, component, owner, request.release, ports, deadline)
+    results_key = cache_key, target.location.server
+    reader = LookupReader(ports.lookup_cache.get(results_key, {}))
     try:
         job = build_job(raw, source.files, secrets, now)
         calls, found = plain_table(request.release.private.calls), tuple(sorted(request.found_values.items()))
@@ -335,7 +338,9 @@ async def _render_source(
         release = (job.namespace, job.name) if posixpath.join(job.folder, "Chart.yaml") in source.files else None
         access = target, ports, deadline, request.read_seed, component.redactor
         crds = {item.key for item in component.status.inventory if item.chartCrd}
-        resolver = QueryResolver(raw, source.files, *access, owner, release, read_missing, view, is_hidden, crds)
+        resolver = QueryResolver(
+            raw, source.files, *access, owner, release, read_missing, reader, view, is_hidden, crds
+        )
         ends_at = asyncio.get_running_loop().time() + deadline.remaining(ports.clock.monotonic())
         async with asyncio.timeout_at(ends_at + 0.1):  # the pool stops first, because it knows the cause
             result = checked(await ports.steps.render(cache_key, job._replace(ends_at=ends_at), resolver.answer))
@@ -352,6 +357,10 @@ async def _render_source(
         raise RequestFailed(KubeFailure(message)) from None
     except TimeoutError:
         raise RequestFailed(KubeFailure("the render workers are busy with other Components")) from None
+    ports.lookup_cache.pop(results_key, None)
+    if results := reader.results():
+        with suppress(ValueError):  # they are too large to keep
+            ports.lookup_cache[results_key] = results
     if request.decoy is None:
         component.redactor.learn(result.objects)
         component.redactor.learn_texts(result.secrets)

@@ -97,7 +97,7 @@ class NextPass(NamedTuple):
     corrects_drift: frozenset[Key] = frozenset()
     """The dependents with `drift: correct`."""
     follows_config: bool = False
-    """A workload is restarted when its ConfigMaps or Secrets change."""
+    """A workload is restarted when its ConfigMaps or Secrets change, or the templates look up objects."""
 
 
 class Progress(NamedTuple):

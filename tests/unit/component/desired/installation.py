@@ -49,6 +49,7 @@ class Installation(PreparedStores):
     def __init__(self, *objects, **spec):
         super().__init__(*objects)
         self.steps.render = _render
+        self.lookup_cache = {}
         self.records = []
         self.status = {}
         self.spec = spec
