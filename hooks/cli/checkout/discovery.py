@@ -9,9 +9,10 @@ from __future__ import annotations
 import json
 import posixpath
 import re
+from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import suppress
-from typing import NamedTuple
+from typing import NamedTuple, TypeVar
 
 from hooks.aruba.model.phases import GROUP as CLOUD_GROUP
 from hooks.cli.checkout.inputs import KUSTOMIZATIONS, SUFFIXES
@@ -21,6 +22,7 @@ from hooks.component.archive import CHART_FILE
 from hooks.component.model.resources import COMPONENT
 from hooks.component.render.files import MAX_FOLDER_BYTES, not_ignored, resolve_path, size_of
 
+_Node = TypeVar("_Node")
 _IGNORE_FILE = ".component-ignore"
 _FIELD = re.compile(r"""(?im)(?:^|[{,])[ \t]*["']?(apiVersion|kind|metadata)["']?[ \t]*:""")
 _OWN_API = re.compile(rf"\b({re.escape(CLOUD_GROUP)}|{re.escape(COMPONENT.group)})/v\d")
@@ -122,14 +124,34 @@ def path_of_component(raw: Raw) -> str:
     return path if (folder := resolve_path("", path.strip("/"))) is None else folder
 
 
-def outermost(units: Mapping[str, Collection[str]]) -> list[str]:
+def outermost(units: Mapping[str, Collection[str]], others: Iterable[str] = ()) -> list[str]:
     """Returns the files and folders that no Component of another one renders. `units` has the paths that each renders.
 
-    One that is inside its own path counts as outermost, because something else must have applied it.
+    `others` are further rendered paths. A unit that is inside its own path, directly or through other units, counts as
+    outermost, because something else must have applied it.
     """
-    rendered = {path for paths in units.values() for path in paths}
     above = {unit: {unit, *parents_of(unit)} for unit in units}
-    return [unit for unit, paths in units.items() if above[unit] & set(paths) or not above[unit] & rendered]
+    paths_below: dict[str, set[str]] = defaultdict(set)
+    for unit, paths in units.items():
+        for place in above[unit]:
+            paths_below[place].update(paths)
+    rendered = {*others, *(path for paths in units.values() for path in paths)}
+    return [
+        unit
+        for unit, paths in units.items()
+        if above[unit].isdisjoint(rendered) or reachable(paths, paths_below) & above[unit]
+    ]
+
+
+def reachable(starts: Iterable[_Node], edges: Mapping[_Node, Iterable[_Node]]) -> set[_Node]:
+    """Returns these nodes of a graph, and all nodes to which they lead."""
+    found: set[_Node] = set()
+    waiting = list(starts)
+    while waiting:
+        if (node := waiting.pop()) not in found:
+            found.add(node)
+            waiting += edges.get(node, ())
+    return found
 
 
 def folders_of(paths: Iterable[str]) -> frozenset[str]:

@@ -1,8 +1,14 @@
-"""Reads the root objects of a checkout: those that no Component of the same repository renders."""
+"""Reads the root objects of a checkout: those that no Component of the same repository renders.
+
+The files show only the Components that are written out in them. A child that a template or a kustomization produces is
+known only after a render, so `check` and `plan` then remove its folder from the roots, and start again.
+"""
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping
+from typing import NamedTuple
 
 from hooks.cli.checkout.discovery import (
     find_contents,
@@ -11,6 +17,7 @@ from hooks.cli.checkout.discovery import (
     has_remote_base,
     is_searchable,
     outermost,
+    reachable,
     visible_paths,
 )
 from hooks.cli.checkout.findings import CheckedObject, CheckFinding, FileOrigin, Loaded, error, unchecked
@@ -22,13 +29,54 @@ from hooks.common.parsing.documents import find_objects
 from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.model.kinds import CRD
 from hooks.component.model.resources import COMPONENT
+from hooks.component.model.status import Key
 from hooks.component.planning.offline import ClusterFacts, load_offline
 from hooks.component.render.files import MAX_FOLDER_BYTES
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.renderer import Renderer
 
 
-async def read_roots(checkout: Checkout, namespace: str, facts: ClusterFacts, pool: WorkerPool) -> Loaded:
+class Child(NamedTuple):
+    """A Component that another Component applies."""
+
+    key: Key
+    parent: Key
+    folder: str | None
+    """The folder that it renders, unless it has another source than the checkout."""
+
+
+class Roots(NamedTuple):
+    units: Mapping[str, Loaded]
+    """The objects and mistakes of each manifest and kustomization, by its path."""
+    unread: list[CheckFinding]
+
+    @property
+    def objects(self) -> list[CheckedObject]:
+        return [obj for objects, _ in self.units.values() for obj in objects]
+
+    @property
+    def findings(self) -> list[CheckFinding]:
+        return [*(finding for _, findings in self.units.values() for finding in findings), *self.unread]
+
+    def only(self, paths: Iterable[str]) -> Roots:
+        return self._replace(units={path: self.units[path] for path in paths})
+
+    def without_folders_of(self, children: Iterable[Child]) -> Roots:
+        """Leaves out what these children render, except for the manifests of their own ancestors."""
+        by_parent: dict[Key, list[Key]] = defaultdict(list)
+        folders: dict[Key, set[str]] = defaultdict(set)
+        for child in children:
+            by_parent[child.parent].append(child.key)
+            if child.folder is not None:
+                folders[child.key].add(child.folder)
+        rendered = {}
+        for path, (objects, _) in self.units.items():
+            descendants = reachable((key for obj in objects for key in by_parent.get(obj.key, ())), by_parent)
+            rendered[path] = {folder for key in descendants for folder in folders.get(key, ())}
+        return self.only(outermost(rendered, set().union(*folders.values())))
+
+
+async def read_roots(checkout: Checkout, namespace: str, facts: ClusterFacts, pool: WorkerPool) -> Roots:
     """Returns the objects of the manifests and kustomizations that are applied as they are, and their mistakes.
 
     Objects without a Namespace are put into `namespace`. Raises BadInput if an ignore file is invalid, and OSError.
@@ -41,10 +89,7 @@ async def read_roots(checkout: Checkout, namespace: str, facts: ClusterFacts, po
     for path in _outermost(units | unbuilt, folders):
         if path in unbuilt:
             units[path] = await _build(files, path, namespace, facts, pool)
-    roots = [units[path] for path in _outermost(units, folders)]
-    objects = [obj for found, _ in roots for obj in found]
-    findings = [finding for _, found in roots for finding in found]
-    return objects, [*findings, *_find_unread(checkout)]
+    return Roots(units, list(_find_unread(checkout))).only(_outermost(units, folders))
 
 
 def _find_unread(checkout: Checkout) -> Iterator[CheckFinding]:

@@ -63,7 +63,7 @@ async def print_plan(args: Namespace, connect: Connect, host: Host) -> int:
     notes: list[str] = []
     try:
         _check_options(args)
-        inputs = await _read_checkout(args, notes, connect, host) if args.folder else _read_files(args, notes)
+        inputs = await _read_checkout(args, connect, host) if args.folder else _read_files(args, notes)
         reports = await _build_reports(inputs, notes, args, connect, host)
         print(render(reports, args, args.output))
     except (CannotPlan, InvalidFileError, KubeconfigError, InvalidURL, OSError) as error:
@@ -87,16 +87,14 @@ def _check_options(args: Namespace) -> None:
         raise CannotPlan("--selector needs --prune, and one label as KEY=VALUE")
 
 
-async def _read_checkout(args: Namespace, notes: list[str], connect: Connect, host: Host) -> CheckoutRoots:
+async def _read_checkout(args: Namespace, connect: Connect, host: Host) -> CheckoutRoots:
     if problem := check_installed("component"):
         raise CannotPlan(problem)
     namespace = args.namespace
     if not namespace:
         async with connect(SAP_OPERATOR_NAME) as cluster:
             namespace = cluster.namespace
-    roots = await read_checkout(args.folder, args.files, namespace, host.new_worker())
-    notes += roots.notes
-    return roots
+    return await read_checkout(args.folder, args.files, namespace, host.new_worker())
 
 
 @interruptible()
@@ -121,6 +119,8 @@ async def _build_reports(
     if isinstance(inputs, CheckoutRoots) and not (has_components or args.delete):
         async with connect(SAP_OPERATOR_NAME) as cluster:
             has_components = await components.is_applied_by_component(cluster, inputs, notes)
+    if isinstance(inputs, CheckoutRoots) and not has_components:
+        notes[:0] = inputs.notes
     if has_components and args.delete:
         raise CannotPlan("--delete does not support Components or Blueprints: remove them from the files")
     if has_components and (problem := check_installed("component")):

@@ -1,5 +1,7 @@
 """Reads what `plan FOLDER` previews: the root objects of a checkout, and the sources that stand for it."""
 
+from __future__ import annotations
+
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from contextlib import aclosing
@@ -7,10 +9,10 @@ from pathlib import Path
 from secrets import token_bytes
 from typing import NamedTuple
 
-from hooks.cli.checkout.discovery import folders_of, parents_of, path_of_component
+from hooks.cli.checkout.discovery import folders_of, is_component, parents_of, path_of_component
 from hooks.cli.checkout.findings import CheckedObject, CheckFinding, FileOrigin, Severity
 from hooks.cli.checkout.folder import open_checkout, open_commit
-from hooks.cli.checkout.roots import read_roots, with_namespace
+from hooks.cli.checkout.roots import Child, Roots, read_roots, with_namespace
 from hooks.cli.checkout.source_folder import SourceFolder
 from hooks.cli.checkout.sources import OwnSources, source_of
 from hooks.cli.previews.manifests import CannotPlan
@@ -18,7 +20,10 @@ from hooks.cli.usage.render import KUBE_VERSION
 from hooks.common.clock import SystemClock
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
+from hooks.component.engine.decide.other_components.parents import parent_of
+from hooks.component.engine.observe.ownership import has_owner
 from hooks.component.engine.read.component import Component, read_component
+from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.status import Key
 from hooks.component.planning.offline import ClusterFacts
 from hooks.component.planning.sources import LocalFiles
@@ -31,57 +36,87 @@ Documents = list[tuple[str, Raw]]
 
 
 class CheckoutRoots(NamedTuple):
-    """`objects` are those that no Component in the checkout renders."""
+    """`objects` are those that no Component renders, as far as the files alone show that."""
 
     objects: list[CheckedObject]
+    loose: Roots
+    """The manifests that the user applies. A plan narrows them down as it learns what Components render."""
     files: SourceFolder
-    notes: list[str]
     folder: str
     """The planned folder, relative to the top of the repository."""
     namespace: str
     """The Namespace of the objects whose manifests have none."""
+
+    @property
+    def errors(self) -> list[str]:
+        return [_describe(finding) for finding in self.loose.findings if finding.severity is Severity.ERROR]
+
+    @property
+    def notes(self) -> list[str]:
+        """Names the manifests that the plan leaves out."""
+        unread = (finding for finding in self.loose.findings if finding.severity is not Severity.ERROR)
+        notes = [f"not planned: {_describe(finding)}" for finding in unread]
+        if encrypted := [str(obj.key) for obj in self.loose.objects if "sops" in obj.raw]:
+            notes.append(f"not planned, because it is encrypted and no Component applies it: {list_first(encrypted)}")
+        return notes
+
+    def documents(self) -> Documents:
+        return [(obj.origin.path, obj.raw) for obj in self.loose.objects if "sops" not in obj.raw]
 
     def local_files(self, live_components: Iterable[Raw]) -> LocalFiles:
         """Returns the checkout with its sources. A repository without Components is known only from the live ones."""
         sources = [*_own_sources(self.objects, self.files), *map(_flux_source, self.find_appliers(live_components))]
         return LocalFiles(self.files, list(dict.fromkeys(filter(None, sources))), is_whole_checkout=True)
 
-    def documents(self, live_components: Iterable[Raw] = ()) -> Documents:
-        """Returns the objects, except those in the folder of a live Component whose own manifest is elsewhere.
+    def without_applied(self, live_components: Sequence[Raw]) -> CheckoutRoots:
+        """Leaves out the folders that live Components apply. Only the plan of such a Component shows what it prunes."""
+        applied = {path_of_component(raw) for raw in self.find_appliers(live_components)}
+        loose = self.loose.only(path for path in self.loose.units if applied.isdisjoint((path, *parents_of(path))))
+        sources = self.local_files(live_components).sources
+        components = ((raw, _flux_source(raw) in sources) for raw in live_components)
+        return self._replace(loose=loose).without_children(components)
 
-        That Component applies them, and only its plan shows what it prunes.
-        """
-        rendered = {path_of_component(raw) for raw in self.find_appliers(live_components)}
-        roots = (obj for obj in self.objects if rendered.isdisjoint(_places_of(obj)))
-        return [(obj.origin.path, obj.raw) for obj in roots]
+    def without_children(self, components: Iterable[tuple[Raw, bool]]) -> CheckoutRoots:
+        """Leaves out the folders of the children among the Components. Each comes with whether it has these files."""
+        children = [
+            Child(Key.of(raw), Key(*COMPONENT_KIND, *parent), path_of_component(raw) if uses_checkout else None)
+            for raw, uses_checkout in components
+            if (parent := parent_of(raw))
+        ]
+        return self._replace(loose=self.loose.without_folders_of(children))
 
     def find_appliers(self, live_components: Iterable[Raw]) -> list[Raw]:
-        """Returns the live Components outside the checkout that have applied objects from their folder in it."""
+        """Returns the live Components that have applied objects from their folder in the checkout.
+
+        That leaves out the roots of the checkout, unless a Component applies their manifests.
+        """
         keys_by_folder: dict[str, set[Key]] = defaultdict(set)
         for obj in self.objects:
             for place in _places_of(obj):
                 keys_by_folder[place].add(obj.key)
         keys = {obj.key for obj in self.objects}
-        outside = (raw for raw in live_components if Key.of(raw) not in keys and _flux_source(raw))
-        return [raw for raw in outside if _has_applied_any(raw, keys_by_folder[path_of_component(raw)])]
+        others = (raw for raw in live_components if Key.of(raw) not in keys or has_owner(raw))
+        with_source = (raw for raw in others if _flux_source(raw))
+        return [raw for raw in with_source if _has_applied_any(raw, keys_by_folder[path_of_component(raw)])]
 
 
 async def read_checkout(folder: Path, top: Path | None, namespace: str, worker: Worker) -> CheckoutRoots:
-    """Finds the objects as `check` does. Raises `CannotPlan`, `InvalidFileError` and `OSError`."""
+    """Finds the objects as `check` does. Raises `CannotPlan`, `InvalidFileError` and `OSError`.
+
+    If there are Components, the caller must report `errors`, because a file may turn out to be a template of a child.
+    """
     facts = ClusterFacts(KUBE_VERSION, (), 1, token_bytes(32), SystemClock().now())
     try:
         checkout = open_checkout(folder, top)
         async with aclosing(WorkerPool([worker])) as pool:
-            objects, findings = await read_roots(checkout, namespace, facts, pool)
+            roots = await read_roots(checkout, namespace, facts, pool)
     except BadInput as error:
         raise CannotPlan(str(error)) from None
-    if errors := [_describe(finding) for finding in findings if finding.severity is Severity.ERROR]:
-        raise CannotPlan(*errors)
-    notes = [f"not planned: {_describe(finding)}" for finding in findings]
-    if encrypted := [str(obj.key) for obj in objects if "sops" in obj.raw]:
-        notes.append(f"not planned, because it is encrypted and no Component applies it: {list_first(encrypted)}")
-    readable = [obj for obj in objects if "sops" not in obj.raw]
-    return CheckoutRoots(readable, checkout.files, notes, checkout.folder, namespace)
+    readable = [obj for obj in roots.objects if "sops" not in obj.raw]
+    found = CheckoutRoots(readable, roots, checkout.files, checkout.folder, namespace)
+    if found.errors and not any(is_component(obj.raw) for obj in readable):
+        raise CannotPlan(*found.errors)
+    return found
 
 
 def replace_source(documents: Documents, folder: Path, namespace: str) -> LocalFiles:

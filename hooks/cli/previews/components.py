@@ -1,7 +1,7 @@
 """The part of `plan` for Components: finds out what the operator would do (hooks.component.planning)."""
 
 from argparse import Namespace
-from collections.abc import AsyncIterator, Sequence
+from collections.abc import AsyncIterator, Iterator, Sequence
 from contextlib import aclosing, asynccontextmanager
 from functools import partial
 from pathlib import Path
@@ -62,16 +62,21 @@ async def plan_components(
     Raises `CannotPlan`.
     """
     namespace = args.namespace or cluster.namespace
-    progress = ProgressLine()
     download = ChartDownloads().download if args.download_charts else None
-    async with open_planner(cluster, cluster.host.new_worker(), args.config_dir, args.secret_dir, download) as planner:
-        planner.notes[:0] = warnings
-        args.permissions = await read_team_permissions(cluster, namespace)
-        with progress.display():
-            planned = await plan_inputs(planner, inputs, args.files, namespace, progress.count)
-            edits = await find_planned_edits(cluster, planned.plans)
-            unchanged = (key for plan in planned.plans if plan.is_local for key in plan.unchanged or ())
-            suspended = await read_suspended(cluster, unchanged)
+    while True:
+        progress, worker = ProgressLine(), cluster.host.new_worker()
+        async with open_planner(cluster, worker, args.config_dir, args.secret_dir, download) as planner:
+            planner.notes[:0] = warnings
+            args.permissions = await read_team_permissions(cluster, namespace)
+            with progress.display():
+                planned = await plan_inputs(planner, inputs, args.files, namespace, progress.count)
+                if isinstance(planned, CheckoutRoots):
+                    inputs = planned
+                    continue
+                edits = await find_planned_edits(cluster, planned.plans)
+                unchanged = (key for plan in planned.plans if plan.is_local for key in plan.unchanged or ())
+                suspended = await read_suspended(cluster, unchanged)
+                break
     if suspended and _IGNORES_CLOUD in planner.notes:
         planner.notes[planner.notes.index(_IGNORES_CLOUD)] = _COMPARES_ONLY_SUSPENDED
     report = build_report(planned.plans, planner.notes, planner.redactor, edits, planner.direct_changes)
@@ -104,28 +109,34 @@ async def plan_inputs(
     source_folder: Path | None,
     namespace: str,
     progress: ProgressCallback = lambda *_: None,
-) -> PlannedInputs:
-    """Plans a checkout, or single objects. The cloud objects among them have a plan of their own."""
+) -> PlannedInputs | CheckoutRoots:
+    """Plans a checkout, or single objects. The cloud objects among them have a plan of their own.
+
+    If a new child renders files that the plan has applied as loose manifests, the plan is wrong. The result is then the
+    checkout without those files, which needs a new planner.
+    """
     local: LocalFiles | None = None
     pruning = RootPruning([], [], [])
     if isinstance(inputs, CheckoutRoots):
         named = (dig(raw, "metadata", "namespace") for _, raw in inputs.documents())
         live = await planner.list_components({namespace, *filter(None, named)})
-        documents, local = inputs.documents(live), inputs.local_files(live)
+        inputs = inputs.without_applied(live)
+        documents, local = inputs.documents(), inputs.local_files(live)
         pruning = await find_root_pruning(inputs, live, PreviewAccess(*await planner.open_cluster()))
     else:
         documents = inputs
         if source_folder:
             local = replace_source(inputs, source_folder, namespace)
-    if local and isinstance(local.files, SourceFolder) and local.files.skipped:
-        skipped = list_first(local.files.skipped)
-        planner.notes.append(f"a source can contain only regular files, so these are left out: {skipped}")
-    if local and isinstance(local.files, SourceFolder) and not local.is_whole_checkout:
-        planner.notes += local.files.describe_doubts()
-    if local is None and any(dig(raw, "spec", "sourceRef", "fluxGitRepository") for _, raw in documents):
-        planner.notes.append(_IGNORES_CHECKOUT)
+    planner.notes += _describe_files(local, documents)
     manifests = [manifest for manifest in read_manifests(documents) if manifest.group != GROUP]
     plans = await planner.plan(manifests, namespace, local, progress)
+    if isinstance(inputs, CheckoutRoots):
+        remaining = inputs.without_children(await planner.list_planned())
+        if len(remaining.loose.units) < len(inputs.loose.units):
+            return remaining
+        if errors := [*inputs.errors, *map(planner.redactor.redact_message, planner.errors)]:
+            raise CannotPlan(*errors)
+        planner.notes[:0] = inputs.notes
     planner.notes += pruning.notes
     changed = [change.key for plan in plans if plan.is_local for change in plan.changes if change.before]
     if undescribed := await find_undescribed(changed, PreviewAccess(*await planner.open_cluster())):
@@ -136,6 +147,18 @@ async def plan_inputs(
         planner.notes.append(_IGNORES_CLOUD)
     removed = {plan.name: plan for plan in pruning.components}
     return PlannedInputs([*(plan for plan in plans if plan.name not in removed), *removed.values()], documents)
+
+
+def _describe_files(local: LocalFiles | None, documents: Documents) -> Iterator[str]:
+    """Yields the notes about files that the Components get, although the user may expect others."""
+    if local is None:
+        if any(dig(raw, "spec", "sourceRef", "fluxGitRepository") for _, raw in documents):
+            yield _IGNORES_CHECKOUT
+    elif isinstance(local.files, SourceFolder):
+        if local.files.skipped:
+            yield f"a source can contain only regular files, so these are left out: {list_first(local.files.skipped)}"
+        if not local.is_whole_checkout:
+            yield from local.files.describe_doubts()
 
 
 @asynccontextmanager

@@ -137,7 +137,7 @@ class _PruningFinder:
         """Such a Component renders a folder of the checkout. Its own manifest may be in another repository."""
         for raw in self._checkout.find_appliers(self._components):
             applier = _applier_of(raw)
-            if applier.tool in _TOOL_NAMES and applier not in known:
+            if applier.tool in _TOOL_NAMES and applier not in known and Key.of(raw) not in self._keys:
                 yield (
                     f"the checkout has no manifest of {Key.of(raw)}. If this commit removes that manifest, "
                     f"{_name(applier)} may delete the Component. {_ASKS}"

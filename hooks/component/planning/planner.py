@@ -30,7 +30,7 @@ from hooks.component.controllers.stores.releases import ReleaseStore
 from hooks.component.controllers.wake_labels import LabelWriter
 from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.observe.kinds import read_kinds
-from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.read.manifest import Manifest
 from hooks.component.engine.report.outcome import Outcome
@@ -70,7 +70,8 @@ from hooks.kube.dynamic import ClusterClient, DynamicClient
 class ComponentPlanner:
     """Makes one plan. `notes` apply to the whole plan, and `redactor` knows the secrets that it contains.
 
-    `direct_changes` are those of the given objects that the plan of no Component shows.
+    `direct_changes` are those of the given objects that the plan of no Component shows. `errors` say which objects
+    of a whole checkout cannot be applied. They make the plan invalid, unless a Component renders their files.
     """
 
     def __init__(
@@ -85,6 +86,7 @@ class ComponentPlanner:
     ) -> None:
         self.redactor = Redactor()
         self.direct_changes: list[ObjectChange] = []
+        self.errors: list[str] = []
         self.notes = (
             ["the setting mode is observe; this plan shows what mode manage would do"]
             if settings.mode == "observe"
@@ -131,6 +133,15 @@ class ComponentPlanner:
         self._kube.namespaces.update(namespaces)
         return list((await self._schedule.list_live()).values())
 
+    async def list_planned(self) -> list[tuple[Raw, bool]]:
+        """Returns each Component as the plan has left it, and whether the local folder stands for its source."""
+        found = []
+        for raw in self._schedule.components:
+            component = read_component(raw)
+            if isinstance(component, Component) and component.spec:
+                found.append((raw, await self._sources.is_local(component.namespace, component.spec, self._deadline())))
+        return found
+
     async def open_cluster(self) -> tuple[ApiResources, ClusterClient, Deadline]:
         """Returns what is needed to read the cluster as it is, without the planned writes. Raises `NoPlanError`."""
         deadline = self._deadline()
@@ -151,7 +162,7 @@ class ComponentPlanner:
         await self._client.get(NAMESPACES, "", "kube-system", self._deadline())
         self._kube.namespaces.update(manifest.namespace or namespace for manifest in manifests)
         is_whole_checkout = local is not None and local.is_whole_checkout
-        applied, refused = await self._overlay(manifests, namespace, progress)
+        applied, refused = await self._overlay(manifests, namespace, progress, collects_errors=is_whole_checkout)
         components = [item.after for item in applied if item.after["kind"] == COMPONENT.kind]
         if local is not None and (components or is_whole_checkout or not refused):
             await self._sources.use(input_files.with_sources(local, components), self._deadline())
@@ -204,7 +215,7 @@ class ComponentPlanner:
         return {name: raw and raw | {"spec": {}} for name, raw in found.items()}
 
     async def _overlay(
-        self, manifests: Sequence[Manifest], namespace: str, progress: ProgressCallback
+        self, manifests: Sequence[Manifest], namespace: str, progress: ProgressCallback, *, collects_errors: bool
     ) -> tuple[list[input_files.Applied], list[ComponentPlan]]:
         """Returns the objects as they would be applied, and a plan for each Component that would be refused.
 
@@ -217,11 +228,15 @@ class ComponentPlanner:
                     applied.append(found)
                 else:
                     ignored.append(str(manifest))
-            except RefusedError as error:
-                if manifest.kind != COMPONENT.kind:
+            except NoPlanError as error:
+                if isinstance(error, RefusedError) and manifest.kind == COMPONENT.kind:
+                    name = ComponentName(manifest.namespace or namespace, manifest.name)
+                    obstacle = Message(f"! Would be refused: {error}")
+                    refused.append(ComponentPlan(name, obstacles=[obstacle], possible=False))
+                elif collects_errors:
+                    self.errors.append(str(error))
+                else:
                     raise
-                name = ComponentName(manifest.namespace or namespace, manifest.name)
-                refused.append(ComponentPlan(name, obstacles=[Message(f"! Would be refused: {error}")], possible=False))
             progress("Manifests checked by the API server", 1, len(manifests))
         if ignored:
             self.notes.append(f"the plan does not consider {list_first(ignored)}: the cluster does not have the kind")

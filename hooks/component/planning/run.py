@@ -13,6 +13,7 @@ from hooks.common.text import list_first
 from hooks.common.times import format_time
 from hooks.component.controllers.deletion.finalize import delete_inventory
 from hooks.component.controllers.dependencies import LiveDependencies
+from hooks.component.controllers.desired.own_objects import can_find, lookups_of
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.reconcile import apply_component
 from hooks.component.controllers.stores.cascade import Propagation
@@ -50,6 +51,8 @@ from hooks.component.render.text_warnings import describe_warnings
 from hooks.component.stored.manifests import StoredManifests
 
 MAX_PASSES = 100
+MAX_LOOKUP_REPEATS = 10
+"""Ends the plan of templates that never stop changing what they look up."""
 PASS_TIMEOUT = 300.0
 OWN_LOGIN = "previewed with your login (the operator may have other permissions)"
 _Obstacle = tuple[str, Message]
@@ -97,6 +100,7 @@ class ComponentRun:
         self._skipped: list[_Obstacle] = []
         self._takeover_obstacle: Message | None = None
         self._time_skipped = timedelta()
+        self._lookup_repeats = 0
         self.is_resumed = False
         """The passes ignore `spec.suspend`."""
         self._resumed_dependents: set[Key] = set()
@@ -139,6 +143,16 @@ class ComponentRun:
         """Continues with the Component as another one has written it. The API server knows only its old status."""
         self.raw = raw | {"status": self.raw["status"]}
         self.is_outdated = True
+
+    def follow_lookups(self, written: Iterable[Key]) -> bool:
+        """Says whether the run must continue, because a lookup of its templates can find one of these objects."""
+        rendered = self._observed.rendered
+        if rendered is None or self.is_deleted or self._lookup_repeats >= MAX_LOOKUP_REPEATS:
+            return False
+        lookups = lookups_of(rendered)
+        is_affected = any(can_find(lookup, key) for key in written for lookup in lookups)
+        self._lookup_repeats += is_affected
+        return is_affected
 
     def delete(self) -> None:
         meta = self.raw["metadata"] | {"deletionTimestamp": format_time(self._context.kube.now())}
@@ -386,7 +400,7 @@ class ComponentRun:
     def _may_fail_for_now(self) -> bool:
         """A template may fail on purpose until its lookup finds something."""
         rendered = self._observed.rendered
-        looks_up = rendered is not None and any(query[0] in ("object", "list") for query in rendered.queries)
+        looks_up = rendered is not None and lookups_of(rendered)
         return bool(rendered and rendered.fault and looks_up and self._first["status"].get("state") != State.READY)
 
     @property

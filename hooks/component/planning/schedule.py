@@ -1,8 +1,9 @@
 """Finds the Components that a change reaches, and runs them in an order in which they could run in the cluster.
 
 A Component is planned if the user has named it, if its source changes, or if another Component writes it or one of its
-inputs. Parents and dependencies come first. A Component that then waits for another one, or has failed, is continued
-until nothing changes any more. Only then are suspensions ended, because the other Components do not wait for that.
+inputs. Parents and dependencies come first. A Component that then waits for another one, has failed, or has looked up
+a written object is continued until nothing changes any more. Only then are suspensions ended, because the other
+Components do not wait for that.
 """
 
 from collections import defaultdict
@@ -52,6 +53,11 @@ class Schedule:
         self._is_resuming = False
         self._live: dict[ComponentName, Raw] | None = None
         self._users: dict[Key, list[ComponentName]] = defaultdict(list)
+
+    @property
+    def components(self) -> list[Raw]:
+        """The planned Components, as the plan has left them."""
+        return [run.raw for run in self._runs.values()]
 
     async def list_live(self) -> dict[ComponentName, Raw]:
         """Returns the Components in the cluster, as far as the user may list them. Children are found in any case."""
@@ -167,6 +173,8 @@ class Schedule:
                 self._follow_write(write, run)
         written = {write.key for write in writes}
         await self.add_users(written)
+        idle = [other for name, other in self._runs.items() if written and name not in self._queue]
+        self._queue |= {other.name: None for other in idle if other.follow_lookups(written)}
         for name in run.children:
             raw = None if name in self._runs else await self._read(name)
             if raw and not is_deleting(raw) and await self._is_affected(raw, written):

@@ -1,5 +1,7 @@
 """A Component applies its own manifest or that of its root, but never waits for it or deletes it."""
 
+import json
+
 import pytest
 
 from tests.support.component.git_team import child, folder, git_team
@@ -22,7 +24,9 @@ async def test_a_root_follows_its_own_manifest_and_survives_its_removal(tmp_path
     async with git_team(tmp_path, repository(holder, child("root", "apps"))) as team:
         uids, team.root = await team.uids(), {}
         edited = repository(holder, child("root", "apps", timeout="7m"))
-        await team.merge(edited)
+        output = await team.commit(edited)
+        assert "+ spec.timeout: 7m" in output.text
+        assert (output.verbs, json.loads(output.json)["component"].get("objects", [])) == ({"root": "change"}, [])
         assert (await team.user.live("Component", "root"))["spec"]["timeout"] == "7m"
         await team.merge(repository(holder))
         assert (await team.states(), await team.uids()) == ({"root": "Ready", "db": "Ready"}, uids)

@@ -42,6 +42,7 @@ from hooks.component.engine.read.workloads import config_sources
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import CRD, NAMESPACE
 from hooks.component.model.status import Key
+from hooks.component.render.files import is_inside
 from hooks.component.sources import flux
 
 _NEEDS_EXISTING = (RESOURCE_ID, ADOPTION_POLICY, MOVED_FROM, MODE)
@@ -58,10 +59,13 @@ def check_duplicates(objects: Sequence[CheckedObject]) -> Iterator[CheckFinding]
         if obj.is_shared or (owner is None and obj.key[:2] in (NAMESPACE, CRD)):
             continue
         cluster = owner and dig(owner.raw, "spec", "kubeConfig", "secretRef", "name")
-        other = first.setdefault((obj.key, owner and cluster and (owner.key.namespace, cluster)), obj)
+        identity = obj.key, owner and cluster and (owner.key.namespace, cluster)
+        other = first.setdefault(identity, obj)
         if other is obj or (owner and owner is other.origin.component):  # a Helm hook can precede its object
             continue
-        if not _is_at_or_above(other, owner):  # a Component may apply its own manifest, or that of its root
+        if owner and other.origin.component is None and is_inside(obj.origin.path, other.origin.path):
+            first[identity] = obj  # both come from one file, which a root shares with its source, for example
+        elif not _is_at_or_above(other, owner):  # a Component may apply its own manifest, or that of its root
             place = other.origin.component.key if other.origin.component else other.origin.path or "."
             advice = "rename one of them. If they are for different clusters, check their folders separately"
             yield error(f"it is also defined by {place}: {advice}", obj, "metadata.name")._replace(other=other)

@@ -16,7 +16,7 @@ from hooks.cli.checkout.discovery import (
 )
 from hooks.cli.checkout.findings import CheckedObject, CheckFinding, FileOrigin, Loaded, Severity, error, unchecked
 from hooks.cli.checkout.folder import Checkout
-from hooks.cli.checkout.roots import as_manifests, read_roots
+from hooks.cli.checkout.roots import Child, Roots, as_manifests, read_roots
 from hooks.cli.checkout.sources import OwnSources, source_of
 from hooks.cli.commands.check.absent import report_absent
 from hooks.cli.commands.check.encrypted import MaskedFiles
@@ -79,6 +79,9 @@ class RepositoryReader:
         self._pool = pool
         self._schemas = schemas
         self._given = {obj.key: obj.raw for obj in given}
+        self._reset()
+
+    def _reset(self) -> None:
         self._known = dict(self._given)
         self._crds: list[Raw] = []
         self.objects: list[CheckedObject] = []
@@ -97,7 +100,19 @@ class RepositoryReader:
         """The manifests and kustomizations of which some objects may be missing."""
 
     async def read(self) -> None:
-        objects, findings = await read_roots(self._checkout, self._namespace, self._facts, self._pool)
+        roots = await read_roots(self._checkout, self._namespace, self._facts, self._pool)
+        while True:
+            await self._read_from(roots)
+            remaining = roots.without_folders_of(self._find_children())
+            if len(remaining.units) == len(roots.units):
+                break
+            roots = remaining
+            self._reset()
+        self.findings += self._find_unmatched(find_contents(self._files, self._checkout.folder).charts)
+        self.findings += self._find_left_out()
+
+    async def _read_from(self, roots: Roots) -> None:
+        objects, findings = roots.objects, roots.findings
         self.origins += (obj.origin for obj in objects)
         failed = [finding.subject for finding in findings if isinstance(finding.subject, FileOrigin)]
         self.origins += failed
@@ -114,8 +129,12 @@ class RepositoryReader:
                 if sources.folders_of([component]):
                     self.origins.append(FileOrigin(path_of_component(component.raw), component))
                 waiting += self._add(*await self._render_component(component, sources))
-        self.findings += self._find_unmatched(find_contents(self._files, self._checkout.folder).charts)
-        self.findings += self._find_left_out()
+
+    def _find_children(self) -> Iterator[Child]:
+        sources = OwnSources(self.objects, self._folders)
+        for obj in self.objects:
+            if obj.origin.component and is_component(obj.raw):
+                yield Child(obj.key, obj.origin.component.key, next(iter(sources.folders_of([obj])), None))
 
     def _find_unmatched(self, charts: Iterable[str]) -> Iterator[CheckFinding]:
         """Yields the sources that the files lack, and the charts that no Component uses."""
