@@ -87,6 +87,7 @@ nav:
       - apps/kustomize.md
       - apps/secrets.md
       - apps/order.md
+      - apps/many-components.md
       - apps/upgrades.md
       - apps/drift.md
       - apps/deletion.md

@@ -62,6 +62,16 @@ def test_the_guides_about_deploying_can_be_followed(reader: GuideReader) -> None
     assert reader.run(LIST_ALL_OBJECTS) == ""
 
 
+def test_the_guide_about_many_components_can_be_followed(new_reader: GuideReader, checkout: Path) -> None:
+    (checkout / "fleet").mkdir()
+    new_reader.start("aruba-hooks local --repository fleet")
+    new_reader.export("source ~/.local/state/aruba-hooks/local/env")
+    new_reader.follow_page("docs/apps/many-components.md")
+    assert new_reader.run("kubectl get pvc --all-namespaces -o jsonpath='{..namespace}'") == "blue"
+    assert "errors: 0" in new_reader.run("kubectl component check fleet")
+    new_reader.run("kubectl component plan fleet --detailed-exitcode")
+
+
 def test_the_guide_about_secrets_can_be_followed(reader: GuideReader, checkout: Path) -> None:
     """The real sops encrypts. A function replaces age-keygen, which is not installed."""
     key = pyrage.x25519.Identity.generate()

@@ -19,6 +19,7 @@ elasticip: static public floating ip address
 exclud: disable ignore skip
 existing objects: already exists
 firewall: port security group
+for each: applicationset resourceset generator
 grow: increase expand resize size
 hangs: finalizer stuck
 hook failed: helmrelease error
