@@ -7,7 +7,7 @@ import pytest
 from tests.support.component.app import advised_commands, deployment, job, manifest
 from tests.support.component.commands import Commands
 from tests.support.component.rollbacks import WITH_QUICK_ROLLBACK, claim, config_map_text, roll_back, until_rolled_back
-from tests.support.component.user import blueprint, component, config_map
+from tests.support.component.user import blueprint, component, config_map, whole_message
 from tests.support.faults import KUBE_FOR_HOOKS, inject, matching, respond_with_status
 
 RULE = manifest("ValidatingWebhookConfiguration", "rule", "admissionregistration.k8s.io/v1")
@@ -163,6 +163,37 @@ async def test_the_switch_does_not_end_a_rollback(user):
     await user.patch("Component", "app", NOT_WAITING)
     await asyncio.sleep(10)
     assert await config_map_text(user) == "good"
+
+
+POLICY = manifest("NetworkPolicy", "deny", "networking.k8s.io/v1", spec={"podSelector": {}})
+
+
+@pytest.mark.quick
+async def test_no_rollback_returns_to_a_network_policy_under_which_the_workload_had_failed(user):
+    await user.install(web(), POLICY, **WITH_QUICK_ROLLBACK)
+    await crash(user, "web")
+    await user.set_manifests(web("2", takes="never"))
+    await asyncio.sleep(90)
+    await user.until_status("Error/Timeout", "with spec.wait set to false")
+    assert await image_of(user) == "2"
+    await user.patch("Component", "app", NOT_WAITING)
+    await user.until_gone("NetworkPolicy", "deny")
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("has_helped", [False, True])
+async def test_the_switch_ends_a_rollback_that_keeps_a_network_policy_unless_the_rollback_has_helped(user, has_helped):
+    await user.install(web(), OTHER, POLICY, **WITH_QUICK_ROLLBACK)
+    await user.set_manifests(web("2", takes="never"), OTHER)
+    await user.until_status("Processing", "web is not ready")
+    if not has_helped:
+        await crash(user)
+    await asyncio.sleep(120)
+    assert await image_of(user) == "1"
+    assert ("prune the removed network policy" in whole_message(await user.status())) != has_helped
+    await user.patch("Component", "app", NOT_WAITING)
+    await asyncio.sleep(10)
+    assert bool(await user.get("NetworkPolicy", "deny")) == has_helped
 
 
 async def test_why_does_not_blame_a_dependency_that_the_component_has_passed(user):

@@ -2,24 +2,13 @@
 
 from hooks.common.advice import Message
 from hooks.common.text import list_first
-from hooks.component.engine.decide.rollback.history import existing_removed
+from hooks.component.engine.decide.rollback.history import UNREADY, ends_without_waiting, existing_removed
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import NextPass, Outcome
 from hooks.component.model import remedies
 from hooks.component.model.helm import ROLLBACK_EVENTS
 from hooks.component.model.messages import describe_rolling_back, explain, sentences
-from hooks.component.model.status import (
-    HookResult,
-    Operation,
-    OperationStage,
-    Phase,
-    Readiness,
-    Reason,
-    Rollback,
-    State,
-)
-
-_UNREADY = (Readiness.IN_PROGRESS, Readiness.FAILED)
+from hooks.component.model.status import HookResult, Operation, OperationStage, Phase, Reason, Rollback, State
 
 
 def with_rollback_status(outcome: Outcome, operation: Operation, component: Component) -> Outcome:
@@ -43,7 +32,7 @@ def _is_finished_but_unready(outcome: Outcome, operation: Operation) -> bool:
     inventory = outcome.changes.inventory or ()
     if operation.stage is not OperationStage.DONE or any(item.phase is Phase.DELETING for item in inventory):
         return False
-    has_unready = any(item.is_needed and item.status in _UNREADY for item in inventory)
+    has_unready = any(item.is_needed and item.status in UNREADY for item in inventory)
     return outcome.progress.has_only_older_faults or (outcome.progress.waits_for_objects and has_unready)
 
 
@@ -55,6 +44,8 @@ def _report_unfinished(outcome: Outcome, rollback: Rollback, component: Componen
         advice = component.advisor.for_component(remedies.SKIP_HOOKS, {"spec": {"skipHooks": True}}, verb="roll back")
     if outcome.state is State.ERROR and all(step.destroys_data for step in outcome.message.advice):
         advice = sentences(advice, _advise_undo(rollback, component))
+    if component.status.state is State.ERROR:  # the rollback has had its time
+        advice = sentences(advice, _advise_not_waiting(rollback, component))
     progress = describe_rolling_back(rollback.to, is_requested=not rollback.is_automatic)
     removed = _describe_removed(outcome, rollback, component)
     outcome = outcome.with_sentences(
@@ -74,6 +65,7 @@ def _report_finished(outcome: Outcome, rollback: Rollback, component: Component)
         message = sentences(before, after, outcome.kept_data)
         outcome = outcome._replace(message=message).merge(NextPass(after=component.requeue_interval.total_seconds()))
     else:
+        after = sentences(_advise_not_waiting(rollback, component), after)
         unready = outcome.message.with_cause(f"Not everything is ready: {outcome.message.cause}")
         outcome = outcome._replace(message=unready).with_sentences(before=before, after=after)
     outcome = outcome._replace(reason=Reason.ROLLED_BACK)
@@ -96,3 +88,10 @@ def _describe_removed(outcome: Outcome, rollback: Rollback, component: Component
 
 def _advise_undo(rollback: Rollback, component: Component) -> Message:
     return Message() if rollback.is_automatic else component.advisor.for_component(remedies.UNDO_ROLLBACK)
+
+
+def _advise_not_waiting(rollback: Rollback, component: Component) -> Message:
+    if not ends_without_waiting(rollback, component):
+        return Message()
+    goal = "end the rollback and prune the removed network policy"
+    return component.advisor.for_component(remedies.STOP_WAITING, {"spec": {"wait": False}}, goal=goal)

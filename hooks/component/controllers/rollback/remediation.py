@@ -3,16 +3,19 @@
 from collections.abc import Iterable
 
 from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import RequestFailed
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.applying.failed_objects import rolls_back_only_after_timeout
 from hooks.component.engine.decide.rollback.history import (
     end_of_grace,
+    find_dropped_policies,
     has_nothing_to_undo,
     has_retry,
     is_upgrading,
     retry_limit,
     rollback_operation,
+    were_unready_before,
 )
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import AT_ONCE, NextPass, Outcome, Progress, StatusChanges
@@ -40,6 +43,9 @@ async def remediate(component: Component, outcome: Outcome, ports: Ports, deadli
         if timed_out and _has_advanced(component, outcome):  # after downtime of the operator, a wave gets its full time
             return outcome.merge(Progress(resets_timeout=True))
         if not _has_upgrade_failed(outcome, operation, timed_out) or has_nothing_to_undo(component, operation):
+            return outcome
+        is_older_outage = outcome.progress.waits_for_objects and were_unready_before(outcome.inventory_of(component))
+        if is_older_outage and await _would_keep_policy(component, outcome, ports, deadline):
             return outcome
     elif not (has_retry(component, operation) and _has_failed_run(outcome)):
         return outcome
@@ -92,12 +98,26 @@ async def _roll_back(
     target = history[-1]
     progress = describe_rolling_back(target.revision, is_requested=False)
     message = sentences(f"The upgrade failed: {outcome.message.cause}", progress)
-    rollback = rollback_operation(target, operation, component, _quote_failure(component, outcome))
+    keeps_policy = await _would_keep_policy(component, outcome, ports, deadline)
+    failure = _quote_failure(component, outcome)
+    rollback = rollback_operation(target, operation, component, failure, keeps_policy=keeps_policy)
     return (
         _as_processing(outcome)
         ._replace(reason=Reason.ROLLING_BACK, message=message, waits=None)
         .merge(StatusChanges(operation=rollback))
     )
+
+
+async def _would_keep_policy(component: Component, outcome: Outcome, ports: Ports, deadline: Deadline) -> bool:
+    """Says whether the target of a rollback has a network policy that the upgrade has yet to prune."""
+    history, dropped = component.status.history, find_dropped_policies(outcome.inventory_of(component))
+    if not (history and dropped):
+        return False
+    try:
+        stored = await ports.history.read(component, history[-1], deadline)
+    except (FaultError, RequestFailed):
+        return False
+    return any((obj.get("kind"), dig(obj, "metadata", "name")) in dropped for obj in stored.objects)
 
 
 def _announce(outcome: Outcome, remaining: float, is_retry: bool) -> Outcome:

@@ -32,6 +32,7 @@ from hooks.component.engine.decide.rollback.history import (
     pending_rollback,
     requested_revision,
     rollback_operation,
+    with_recovery_noted,
     with_rejected,
     with_removed,
     with_skipped_hooks,
@@ -71,7 +72,7 @@ async def continue_rollback(
         ):
             checked(source)  # after a failed request, the next render would end this rollback and apply the source
         return started
-    operation = with_skipped_hooks(operation, component)
+    operation = with_recovery_noted(with_skipped_hooks(operation, component), component)
     if rendered:
         digests = _digest_render(rendered)
         is_changed = is_superseded(operation, component, rendered.rendered.inputs, digests)

@@ -6,12 +6,22 @@ from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.release.operation import RULES_VERSION, is_unchanged_since_success
-from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.component import Component, waits_for_readiness
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import digest, short_digest
 from hooks.component.engine.read.helm_hooks import split_hooks
 from hooks.component.model.names import CONFIRM, DIGEST, ROLLBACK, TEST_AT
-from hooks.component.model.status import Item, Key, Operation, OperationStage, OperationType, Phase, Revision, Rollback
+from hooks.component.model.status import (
+    Item,
+    Key,
+    Operation,
+    OperationStage,
+    OperationType,
+    Phase,
+    Readiness,
+    Revision,
+    Rollback,
+)
 
 FAILURE_GRACE = timedelta(seconds=30)
 """How long an upgrade must have been failing. An admission webhook that it restarts refuses objects only briefly."""
@@ -19,6 +29,7 @@ MAX_SHARED_REVISIONS = 50
 MAX_REMOVED_NAMES = 20
 _IGNORED_ANNOTATIONS = frozenset({CONFIRM, DIGEST, TEST_AT, "kubectl.kubernetes.io/last-applied-configuration"})
 """These do not end a rollback: a confirmation, a test, and what others change together with `spec.suspend`."""
+UNREADY = (Readiness.IN_PROGRESS, Readiness.FAILED)
 
 
 class ManifestDigests(NamedTuple):
@@ -164,18 +175,19 @@ def retry_limit(component: Component, operation: Operation) -> int:
 
 
 def rollback_operation(
-    target: Revision, last: Operation, component: Component, failure: str | None = None
+    target: Revision, last: Operation, component: Component, failure: str | None = None, *, keeps_policy: bool = False
 ) -> Operation:
     """Returns a rollback, which is automatic if there is a `failure`.
 
-    It keeps the stored Helm hooks of the last operation until it stores its own.
+    It keeps the stored Helm hooks of the last operation until it stores its own. `keeps_policy` says that the target
+    has a network policy which the failed upgrade was to prune.
     """
     status, automatic = component.status, failure is not None
     result = last.result if automatic else None  # for a request, the caller renders the source
     rollback = Rollback(
         to=target.revision,
         failure=failure,
-        intent=_intent_digest(component, automatic),
+        intent=_intent_digest(component, automatic, while_waiting=keeps_policy and waits_for_readiness(component.raw)),
         rejectedRevision=rejected_revision(last) if result or not automatic else None,
         rejected=result.objects if result else None,
         rejectedHooks=result.hooks if result else None,
@@ -266,9 +278,39 @@ def with_skipped_hooks(operation: Operation, component: Component) -> Operation:
     if rollback is None or operation.stage is OperationStage.DONE:
         return operation
     automatic = rollback.is_automatic
-    if rollback.intent != _intent_digest(component, automatic, skipHooks=False):
+    for mark in (False, True):
+        if rollback.intent == _intent_digest(component, automatic, while_waiting=mark, skipHooks=False):
+            return _with_rollback_fields(operation, intent=_intent_digest(component, automatic, while_waiting=mark))
+    return operation
+
+
+def find_dropped_policies(inventory: Iterable[Item]) -> set[tuple[str, str]]:
+    """Returns kind and name of the network policies that are not pruned yet, and may keep the Pods from being ready.
+
+    A harmful policy is ready at once, and the Pods notice it later. So the last ready revision can contain it.
+    """
+    return {(item.kind, item.name) for item in inventory if not item.is_needed and item.kind.endswith("NetworkPolicy")}
+
+
+def were_unready_before(inventory: Iterable[Item]) -> bool:
+    """Says whether all unready objects were unready before the upgrade too, even if it has changed them."""
+    unready = [item for item in inventory if item.is_needed and item.status in UNREADY]
+    return bool(unready) and all(item.wasUnready for item in unready)
+
+
+def ends_without_waiting(rollback: Rollback, component: Component) -> bool:
+    """Says whether `spec.wait: false` ends the rollback, because it keeps a network policy and has not helped yet."""
+    return rollback.intent == _intent_digest(component, rollback.is_automatic, while_waiting=True)
+
+
+def with_recovery_noted(operation: Operation, component: Component) -> Operation:
+    """Lets the rollback outlast `spec.wait: false` once its objects have been ready, so that the policy is harmless."""
+    rollback = operation.rollback
+    if rollback is None or operation.stage is not OperationStage.DONE or not ends_without_waiting(rollback, component):
         return operation
-    return _with_rollback_fields(operation, intent=_intent_digest(component, automatic))
+    if any(item.is_needed and item.status in UNREADY for item in component.status.inventory):
+        return operation
+    return _with_rollback_fields(operation, intent=_intent_digest(component, rollback.is_automatic))
 
 
 def is_superseded(operation: Operation, component: Component, inputs: str, rendered: ManifestDigests) -> bool:
@@ -279,20 +321,26 @@ def is_superseded(operation: Operation, component: Component, inputs: str, rende
     """
     rollback = operation.rollback
     assert rollback is not None, "only a rollback gets here"
-    if rollback.intent != _intent_digest(component, rollback.is_automatic):
+    if ends_without_waiting(rollback, component):
+        if not waits_for_readiness(component.raw):
+            return True
+    elif rollback.intent != _intent_digest(component, rollback.is_automatic):
         return True
     is_rejected = rollback.rejected == rendered.objects and rollback.rejectedHooks in (None, rendered.hooks)
     return inputs != operation.digest and not is_rejected
 
 
-def _intent_digest(component: Component, automatic: bool, **overrides: object) -> str:
+def _intent_digest(component: Component, automatic: bool, *, while_waiting: bool = False, **overrides: object) -> str:
     """Returns a digest of the spec and annotations whose change ends a rollback.
 
     `spec.suspend`, `spec.wait` and `spec.bundledHealthChecks` do not count, because people change them during the
     incident. After a rollback that a person requested, only the rollback annotation counts among the annotations.
+    `while_waiting` gives another digest, which marks a rollback that `spec.wait: false` does end.
     """
     spec = {"skipHooks": False} | component.raw["spec"] | {"suspend": None} | overrides
     spec.pop("wait", None)
     spec.pop("bundledHealthChecks", None)
+    if while_waiting:
+        spec["wait"] = True
     names = component.annotations.keys() - _IGNORED_ANNOTATIONS if automatic else {ROLLBACK}
     return digest([spec, {name: component.annotations.get(name) for name in names}])[:16]
