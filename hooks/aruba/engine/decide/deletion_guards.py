@@ -56,6 +56,8 @@ def find_objections(ctx: Context, facts: DeletionFacts) -> tuple[Objection, ...]
     """Returns nothing if the deletion may continue. A confirmation is asked for last, when it would take effect."""
     guards = (*GUARDS, check_back_in_source)
     objections = tuple(dict.fromkeys(objection for guard in guards for objection in guard(ctx, facts)))
+    if any(objection.is_shown_by_cloud for objection in objections):  # `confirm` could not tell that it remains
+        objections = tuple(item._replace(advice=()) if item.needs_consent else item for item in objections)
     return objections or tuple(check_confirmation(ctx, facts))
 
 

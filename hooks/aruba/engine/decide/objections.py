@@ -50,6 +50,11 @@ class Objection(NamedTuple):
     """Another object asks for the data, so the block remains until `allow-delete` or a takeover."""
 
     @property
+    def is_shown_by_cloud(self) -> bool:
+        """Whether resources in the cloud block the deletion, whatever a person confirms. They give it its reason."""
+        return self.effect is ObjectionEffect.BLOCK and self.reason != BLOCKED and not self.needs_consent
+
+    @property
     def message(self) -> Message:
         return Message(self.text, self.advice, self.objects)
 

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Mapping
 
 from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.engine.read.remembered import BLOCKED
 from hooks.aruba.engine.report.deleting import USERS_ADVICE
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import API_VERSION
@@ -35,13 +36,16 @@ async def find_cloud_losses(
     answered = target.raw | {"apiVersion": API_VERSION, "kind": target.key.kind, "metadata": metadata}
     forecast = await forecast_deletion(answered, catalog, objects, reader.objects.cluster.now())
     lost = (*sorted(forecast.lost, key=str), *forecast.copies)
+    inside = (other for other in forecast.contents if other.uid != target.uid and other not in forecast.kept)
+    blocked = (other for other in inside if other.reason == BLOCKED and other.namespace == target.key.namespace)
     return Losses(
         lost=tuple(_describe(other, catalog) for other in lost),
-        copies=tuple(ObjectKey(str(copy.kind), copy.namespace, copy.name) for copy in forecast.copies),
+        copies=tuple(map(_key_of, forecast.copies)),
         billed=list_billed(map(_as_raw, (*forecast.contents, *forecast.copies)), catalog),
         remaining=list_billed((_as_raw(other) for other in forecast.kept), catalog),
         obstacles=forecast.obstacles or (_describe_users(target.key, forecast) if waits_for_users else Message()),
         notes=notes,
+        blocked=tuple(map(_key_of, blocked)),
     )
 
 
@@ -65,6 +69,10 @@ async def _read_namespaces(reader: CachedReader, names: Iterable[str]) -> dict[s
     """Returns those that the user may read. Their annotations are the defaults of the policies."""
     found = {name: await reader.get(ObjectKey("Namespace", "", name, group="")) for name in sorted(names)}
     return {name: raw for name, raw in found.items() if isinstance(raw, dict)}
+
+
+def _key_of(other: OtherObject) -> ObjectKey:
+    return ObjectKey(str(other.kind), other.namespace, other.name)
 
 
 def _as_raw(other: OtherObject) -> Raw:

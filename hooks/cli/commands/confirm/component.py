@@ -16,8 +16,9 @@ from hooks.component.engine.act.deletion_preview import DeletedObject, DeletionP
 from hooks.component.engine.decide.pruning.data_loss import RESOURCE_IS_KEPT, DataLoss
 from hooks.component.engine.decide.pruning.inventory_verdicts import find_mounting
 from hooks.component.engine.decide.pruning.keep_or_delete import Wait, delete_policies, token_subject
+from hooks.component.engine.decide.pruning.removal_waits import find_awaited_child
 from hooks.component.engine.decide.rules import find_rules
-from hooks.component.engine.observe.ownership import is_deleting
+from hooks.component.engine.observe.ownership import is_deleting, reported_message
 from hooks.component.engine.observe.relations import Relatives
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.confirmation import UNLISTED_PREFIX
@@ -25,6 +26,7 @@ from hooks.component.engine.read.described import copied_keys, find_switch, refe
 from hooks.component.model import remedies
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.kinds import SERVING_KINDS
+from hooks.component.model.messages import about
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.status import Item, Key
 from hooks.component.settings import Settings
@@ -55,6 +57,7 @@ async def find_component_losses(reader: CachedReader, obj: ObjectView, tokens: C
     lost += _list_endangered(preview, deleted)
     kept = await _find_kept(reader, request, confirmed, preview)
     obstacles = await find_obstacles(component, preview) or _describe_mounted(preview, confirmed)
+    obstacles = obstacles or _describe_unready_child(component, preview, confirmed)
     copy_keys = tuple(ObjectKey(item.key.kind, item.key.namespace, item.key.name, item.key.group) for item in copies)
     return Losses(
         lost=tuple(dict.fromkeys(lost)),
@@ -186,4 +189,15 @@ def _describe_mounted(preview: DeletionPreview, confirmed: Collection[Key]) -> M
         if workload := find_mounting(key, snapshot):
             advice = snapshot.advisor.for_component(remedies.RESTORE_CLAIM)
             return advice.with_cause(f"{workload}, which is in the manifests, still mounts {key}")
+    return Message()
+
+
+def _describe_unready_child(component: Component, preview: DeletionPreview, confirmed: Collection[Key]) -> Message:
+    """Names a child for which the confirmed deletions would wait. They would then start at an unknown time."""
+    snapshot = preview.forecast.snapshot
+    awaited = find_awaited_child(component, snapshot)
+    for key in sorted(awaited.keys() & confirmed):
+        child = awaited[key]
+        cause = reported_message(snapshot.live[child]).cause
+        return about(child, f"{key} is not removed until {child} is ready" + (f": {cause}" if cause else ""))
     return Message()

@@ -44,6 +44,8 @@ class Losses(NamedTuple):
     obstacles: Message = Message()
     """Why the deletion would not start despite a confirmation."""
     notes: tuple[str, ...] = ()
+    blocked: tuple[ObjectKey, ...] = ()
+    """The cloud objects inside the deleted one whose own deletions are blocked."""
 
     @classmethod
     def join(cls, parts: Sequence[Losses]) -> Losses:
@@ -54,6 +56,7 @@ class Losses(NamedTuple):
             remaining=tuple(dict.fromkeys(item for part in parts for item in part.remaining)),
             obstacles=Message.join(part.obstacles for part in parts),
             notes=tuple(dict.fromkeys(note for part in parts for note in part.notes)),
+            blocked=tuple(dict.fromkeys(key for part in parts for key in part.blocked)),
         )
 
     @property

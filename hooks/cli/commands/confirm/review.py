@@ -13,7 +13,6 @@ from hooks.cli.objects.consents import Annotation, consent_annotations, keeping_
 from hooks.cli.objects.object_client import CommandError
 from hooks.cli.objects.views import ObjectKey, ObjectView, component_key
 from hooks.cli.remedies import EXPLAIN
-from hooks.common.advice import Message
 from hooks.common.kube_types.confirmed_data import LIMITS_ALLOW_DELETE, ConfirmedData
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.tool_keys import CONFIRMED_DATA, DELETION_CONFIRMED
@@ -56,13 +55,15 @@ class Review(NamedTuple):
 
 async def review_object(reader: CachedReader, obj: ObjectView) -> Review:
     """Raises `CommandError` if the object needs no consent, or if its losses cannot be found."""
-    annotations = [annotation for advice in obj.message.advice for annotation in consent_annotations(advice)]
+    annotations = _advised_consents(obj)
     if not annotations:
         state = f". {obj.message.cause}" if obj.deleting and obj.message.cause else ""
         raise CommandError(f"{obj.key} does not wait for a confirmation{state}", obj.key.advise(EXPLAIN))
     answers = [await _limit_consent(reader, obj, change) for change in await _as_changes(reader, annotations)]
     if obj.deleting and not obj.key.is_component and all(change.target.uid != obj.uid for change, _ in answers):
         answers.append(await _confirm_blocked_deletion(reader, obj))
+    if obj.reason != CONFIRMATION_REQUIRED:
+        answers += await _answer_contents(reader, answers)
     losses = Losses.join([found for _, found in answers])
     copies = await _as_changes(reader, map(_allow_deletion, losses.copies))
     consents = [*(change for change, _ in answers), *copies]
@@ -72,6 +73,32 @@ async def review_object(reader: CachedReader, obj: ObjectView) -> Review:
     if any(advice.name == KEEP_OBJECTS.name for advice in obj.message.advice):
         keeping.append(Change(obj, {"metadata": {}, "spec": {"deletePolicy": DeletePolicy.ORPHAN}}))
     return Review(obj, consents, keeping, losses)
+
+
+def _advised_consents(obj: ObjectView) -> list[Annotation]:
+    return [annotation for advice in obj.message.advice for annotation in consent_annotations(advice)]
+
+
+async def _answer_contents(
+    reader: CachedReader, answers: Sequence[tuple[Change, Losses]]
+) -> list[tuple[Change, Losses]]:
+    """Answers the questions of the objects inside a cloud object, because its deletion waits for theirs.
+
+    `allow-delete` overrides a protected owner only for the object that has the annotation.
+    """
+    answered = {change.target.uid for change, _ in answers}
+    further = []
+    for key in Losses.join([found for _, found in answers]).blocked:
+        inner = await reader.objects.get(key)
+        if inner is None:
+            continue
+        note = f"Your answer also covers {key}. {inner.message.cause}"
+        for change in await _as_changes(reader, _advised_consents(inner)):
+            if change.target.uid not in answered:
+                answered.add(change.target.uid)
+                limited, losses = await _limit_consent(reader, inner, change)
+                further.append((limited, losses._replace(notes=(*losses.notes, note))))
+    return further
 
 
 async def _limit_consent(reader: CachedReader, waiting: ObjectView, change: Change) -> tuple[Change, Losses]:
@@ -102,7 +129,7 @@ async def _confirm_blocked_deletion(reader: CachedReader, obj: ObjectView) -> tu
     annotations = {DELETION_CONFIRMED: obj.uid}
     losses = await find_cloud_losses(reader, obj, annotations, waits_for_users=False)
     annotations[CONFIRMED_DATA] = _limit_cloud_consent(obj, annotations, losses.confirmed_data)
-    return Change(obj, _annotation_patch(annotations)), losses._replace(obstacles=Message())
+    return Change(obj, _annotation_patch(annotations)), losses
 
 
 def _with_whole_question(component: ObjectView, tokens: Sequence[str], prefix: str = "") -> list[str]:

@@ -38,7 +38,7 @@ def has_been_ready(item: Item, snapshot: Snapshot) -> bool:
         return False
     if last_ready_digest(item) == item.digest[:_DIGEST_LENGTH]:
         return True
-    return live is not None and not _is_unready(live, snapshot)  # the waves may not have reached its record
+    return live is not None and not is_unready(live, snapshot)  # the waves may not have reached its record
 
 
 def awaits_write(item: Item, snapshot: Snapshot) -> bool:
@@ -62,8 +62,8 @@ def with_older_fault_noted(item: Item, snapshot: Snapshot) -> Item:
     live = snapshot.live.get(item.key)
     if live is None or str(applied_digest(live))[:_DIGEST_LENGTH] != last_ready_digest(item):
         return item
-    is_unready = _is_unready(live, snapshot)
-    return item if is_unready == item.wasUnready else item.model_copy(update={"wasUnready": is_unready})
+    unready = is_unready(live, snapshot)
+    return item if unready == item.wasUnready else item.model_copy(update={"wasUnready": unready})
 
 
 def has_older_fault(item: Item, snapshot: Snapshot) -> bool:
@@ -74,7 +74,7 @@ def has_older_fault(item: Item, snapshot: Snapshot) -> bool:
     return item.wasUnready and has_been_ready(item, snapshot)
 
 
-def _is_unready(live: Raw, snapshot: Snapshot) -> bool:
+def is_unready(live: Raw, snapshot: Snapshot) -> bool:
     found = snapshot.readiness(live, snapshot.now)
     return isinstance(found, HintFault) or not found.ready
 

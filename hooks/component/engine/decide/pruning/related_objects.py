@@ -69,7 +69,7 @@ class Removal(NamedTuple):
     """The objects that wait until another Component has deleted an object that needs them, each with that object."""
     obstacles: tuple[Obstacle, ...] = ()
     token: str = ""
-    """Confirms that the obstacles are kept, together with what they need."""
+    """Confirms that the obstacles are kept, together with what they need. Without obstacles: the one that was used."""
     parts: frozenset[Key] = frozenset()
     """The objects outside the inventory that are deleted with their parent or their Component."""
     deleted_with: Mapping[Key, Key] = MappingProxyType({})
@@ -89,6 +89,20 @@ def plan_removal(verdicts: Mapping[Key, Verdict], records: Mapping[Key, Item], s
     """`verdicts` are those of the owned objects that are no longer needed, and are not being deleted yet."""
     if snapshot.related.relatives is None or all(verdict is Verdict.NO for verdict in verdicts.values()):
         return Removal()
+    removal = _plan_with_peers(verdicts, records, snapshot)
+    if removal.token or not snapshot.related.relatives.members:  # the annotation has room for one such token
+        return removal
+    # A kept parent shields the objects of a child Component only until it has left the inventory.
+    remaining = {key: found for key, found in verdicts.items() if found is not Verdict.NO and key not in removal.kept}
+    if remaining and len(remaining) < len(verdicts):
+        later = _plan_with_peers(remaining, records, snapshot)
+        if later.obstacles:
+            return later
+    return removal
+
+
+def _plan_with_peers(verdicts: Mapping[Key, Verdict], records: Mapping[Key, Item], snapshot: Snapshot) -> Removal:
+    assert snapshot.related.relatives is not None, "`plan_removal` has checked that"
     removal = _RemovalPlanner(verdicts, records, snapshot).plan()
     if removal.obstacles and (peers := snapshot.related.relatives.peers):  # each could be the obstacle of the other
         together = _RemovalPlanner(verdicts, records, snapshot, peers).plan()
@@ -127,6 +141,7 @@ class _RemovalPlanner:
         children = sorted(key for key in unneeded if key[:2] == (COMPONENT.group, COMPONENT.kind))
         subjects = (*(found.key for found in obstacles), *children)
         token = f"keep:{digest([self._objects[key]['metadata']['uid'] for key in subjects])[:12]}"
+        token = token if obstacles else ""
         while obstacles and token in self._snapshot.policies.tokens:
             for found in obstacles:
                 self._keep(found.key, found.key, self._kept, self._with_contents, found.switch is not None)
@@ -139,7 +154,7 @@ class _RemovalPlanner:
         kept = {key: self._kept[key] for key in unmarked if key in self._kept}
         parts, orphaned = frozenset(going - self._doomed), frozenset(self._keep_needs_of_orphaned())
         held, awaited = self._find_held(orphaned), self._find_awaited(orphaned)
-        removal = Removal(kept, released, held, awaited, hidden=self._find_hidden())
+        removal = Removal(kept, released, held, awaited, token=token, hidden=self._find_hidden())
         unchecked = frozenset(found.key for found in self._find_unread(going))
         return removal._replace(parts=parts, deleted_with=deleted_with, orphaned=orphaned, unchecked=unchecked)
 

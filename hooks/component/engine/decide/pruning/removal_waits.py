@@ -13,14 +13,17 @@ With `spec.wait: false`, only data waits once everything is written. `PrunePlann
 from collections.abc import Sequence
 from math import inf
 
+from hooks.component.engine.decide.applying.past_readiness import has_been_ready, is_unready
 from hooks.component.engine.decide.pruning.early_pruning import find_in_the_way
 from hooks.component.engine.decide.pruning.inventory_verdicts import find_dropped
 from hooks.component.engine.decide.steps import Plan, Snapshot
 from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.observe.relations import Relations
+from hooks.component.engine.read.component import Component, waits_for_readiness
 from hooks.component.engine.read.described import has_handed_over, lacks_resource
+from hooks.component.model.health_checks import rules_of
 from hooks.component.model.kinds import COMPONENT_KIND, FIREWALL_RULE, SERVING_KINDS
-from hooks.component.model.status import Item, Key, Phase, Readiness
+from hooks.component.model.status import Item, Key, Phase, Readiness, State
 
 
 def find_awaited(plan: Plan, starting: Sequence[Item], snapshot: Snapshot, holds_all: bool = False) -> dict[Key, Key]:
@@ -34,6 +37,27 @@ def find_awaited(plan: Plan, starting: Sequence[Item], snapshot: Snapshot, holds
     first_wave = min((item.deleteOrder for item in remaining if item.key not in early), default=inf)
     waiting = (item.key for item in remaining if item.key not in early or item.deleteOrder > first_wave)
     return {key: starting[0].key for key in waiting if not plan.all_written or snapshot.has_data(key)}
+
+
+def find_awaited_child(component: Component, snapshot: Snapshot) -> dict[Key, Key]:
+    """Returns the dropped objects that the next pass would hold back for a child, although the status is Ready.
+
+    A child does not wake its parent, so the parent's status can lack that the child was rolled back.
+    """
+    status, operation = component.status, component.status.operation
+    has_own_check = COMPONENT_KIND in rules_of(component.spec)
+    if component.deleting or status.state is not State.READY or operation is None or has_own_check:
+        return {}
+    snapshot = snapshot._replace(operation=operation.revision, source_digest=status.lastAttemptedDigest)
+    starting = []
+    for item in (item for item in status.inventory if item.is_needed and item.key[:2] == COMPONENT_KIND):
+        live = snapshot.live.get(item.key)
+        if live and not snapshot.policies.is_itself_or_above(live) and is_unready(live, snapshot):
+            unready = item.model_copy(update={"status": Readiness.IN_PROGRESS})
+            if not has_been_ready(unready, snapshot):
+                starting.append(unready)
+    plan = Plan(status.inventory, all_written=not waits_for_readiness(component.raw))
+    return find_awaited(plan, starting, snapshot) if starting else {}
 
 
 def _is_uncreated(key: Key, snapshot: Snapshot) -> bool:
