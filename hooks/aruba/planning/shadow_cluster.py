@@ -20,7 +20,7 @@ from hooks.common.deadline import Deadline
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.labels import selector_matches
 from hooks.common.kube_types.merging import merge_applied
-from hooks.common.kube_types.objects import Changes, FencedObject, Raw
+from hooks.common.kube_types.objects import Changes, FencedObject, Raw, with_annotations
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.common.kube_types.secrets import SecretValue, secret_value_of
 from hooks.common.reconcile.ports import KubePort
@@ -155,13 +155,15 @@ class ShadowObjects(KubePort):
             if found and status.get("seenSecret") != f"{found.version}/{member}":
                 self.refused.pop(key, None)
 
+    def annotate(self, item: Raw, annotations: Mapping[str, str]) -> None:
+        self._write(self.key(item), with_annotations(item, annotations), {})
+
     def retry(self, item: Raw, annotations: Mapping[str, str]) -> ObjectKey:
         """Annotates an object so that it repeats a refused request, or continues its deletion."""
         key = self.key(item)
-        meta = item["metadata"]
-        self._write(key, item, {**meta, "annotations": {**(meta.get("annotations") or {}), **annotations}})
+        self.annotate(item, annotations)
         self.refused.pop(key, None)
-        if meta.get("deletionTimestamp"):
+        if item["metadata"].get("deletionTimestamp"):
             self.deleted[key] = None
         return key
 

@@ -1,4 +1,7 @@
-"""Runs passes on the copied objects in simulated time, like Metacontroller, until nothing changes any more."""
+"""Runs passes on the copied objects in simulated time, like Metacontroller, until nothing changes any more.
+
+It then confirms the deletions that ask for it, and continues. So a plan shows what a confirmation would destroy.
+"""
 
 import heapq
 from collections.abc import Callable, Iterable
@@ -8,6 +11,7 @@ from functools import partial
 from math import ceil
 from typing import NamedTuple
 
+from hooks.aruba.engine.observe.deletion.dependents import CONFIRMATION_REQUIRED
 from hooks.aruba.engine.observe.differences.values import actual_values, as_set
 from hooks.aruba.engine.observe.preflight.seed_minimum import raise_to_minimums
 from hooks.aruba.engine.observe.replacement.rebuild import OMITTED, parse_values
@@ -33,6 +37,7 @@ from hooks.common.advice.details import read_message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.tool_keys import CONFIRMED_DATA, DELETION_CONFIRMED
 from hooks.common.times import format_time
 from hooks.common.webhook_api.replies import FinalizeReply, RetryLater
 from hooks.common.webhook_api.requests import Parent, SyncCall
@@ -91,6 +96,8 @@ class PlannedAction(NamedTuple):
     """The changed fields that can only grow."""
     after_resume: bool = False
     """It happens only after the object, or what writes the object, is resumed."""
+    after_confirmation: bool = False
+    """It happens only after a person has confirmed a deletion."""
 
 
 class FinalStatus(NamedTuple):
@@ -108,6 +115,10 @@ class FinalStatus(NamedTuple):
     """The object gets this status only after it is resumed."""
     is_observed: bool = False
     """The mode `observe` keeps the operator from making a change."""
+    asks: bool = False
+    """The deletion of the object asks for a confirmation."""
+    after_confirmation: bool = False
+    """The object reaches its goal only after a person has confirmed its deletion, or that of another object."""
 
 
 class _WorkQueue:
@@ -153,7 +164,7 @@ class PlanSimulation:
         self._objects = objects
         self._resources = resources
         self._clock = clock
-        self._settings = settings._replace(assumes_confirmation=True)
+        self._settings = settings
         self._ports = Ports(resources, objects, clock)
         self.planned: list[PlannedAction] = []
 
@@ -173,6 +184,18 @@ class PlanSimulation:
             for other in (*deleted, *self._objects.pop_triggered(), *([key] if changed else ())):
                 queue.wake(other)
             changed_at = now if changed else changed_at
+
+    async def confirm_deletions(self, keys: list[ObjectKey], on_pass: Callable[[], None]) -> set[ObjectKey]:
+        """Answers each question as the command `confirm` would, and continues. Returns the objects that have asked."""
+        objects, first = self._objects, len(self.planned)
+        answered: set[ObjectKey] = set()
+        while asking := [key for key in objects.deleted if key not in answered and _asks(objects.get(key))]:
+            for item in filter(None, map(objects.get, asking)):
+                objects.annotate(item, {DELETION_CONFIRMED: item["metadata"]["uid"], CONFIRMED_DATA: ""})
+            answered.update(asking)
+            await self.run([*keys, *objects.deleted], on_pass)
+        self.planned[first:] = [action._replace(after_confirmation=True) for action in self.planned[first:]]
+        return answered
 
     async def _run_pass(self, key: ObjectKey) -> tuple[bool, float]:
         """Runs one pass. Returns whether it changed anything, and the seconds until the next one."""
@@ -291,8 +314,18 @@ async def simulate(
     simulation = PlanSimulation(catalog, objects, resources, clock, settings)
     await simulation.run(applied, on_pass)
     kinds = {kind.names.plural: kind.names.kind for kind in catalog}
+    done = {key for key in (*applied, *objects.deleted) if _final_status(kinds[key[0]], key, objects).done}
+    answered = await simulation.confirm_deletions(applied, on_pass)
     reported = dict.fromkeys((*(key for key in applied if not _has_moved(objects.get(key))), *objects.deleted))
-    return simulation.planned, [_final_status(kinds[key[0]], key, objects) for key in reported]
+    outcomes = []
+    for key in reported:
+        outcome = _final_status(kinds[key[0]], key, objects)
+        outcomes.append(outcome._replace(asks=key in answered, after_confirmation=outcome.done and key not in done))
+    return simulation.planned, outcomes
+
+
+def _asks(item: Raw | None) -> bool:
+    return bool(condition_of((item or {}).get("status"), "Ready").get("reason") == CONFIRMATION_REQUIRED)
 
 
 def _rebuilt_value(kind: Kind, name: str, item: Raw) -> FieldChange:

@@ -160,7 +160,10 @@ def _find_problems(schedule: Schedule, facts: ScheduleFacts, outcome: ScheduleOu
             advice += ". A source in another Namespace needs a new schedule there"
         yield (
             "WaitingForReferences",
-            Message(f"No copy is created or deleted, because {facts.source_problem}: {advice}"),
+            Message(
+                f"No copy is created or deleted, because {facts.source_problem}: {advice}",
+                objects=(facts.source.object_name,),
+            ),
         )
     if outcome.failure:
         yield "KubernetesRefused", Message(capitalize(outcome.failure))

@@ -4,6 +4,7 @@ import sys
 from argparse import Namespace
 from collections.abc import AsyncIterator, Callable, Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import asynccontextmanager
+from dataclasses import replace
 from functools import partial
 from typing import NamedTuple, Protocol, Self
 
@@ -27,6 +28,12 @@ from hooks.cli.connection.cluster import ApiClient, path_name
 from hooks.cli.objects.cached_reader import MAX_NAMESPACED_REQUESTS
 from hooks.cli.output.formatting import terminal_width
 from hooks.cli.previews.admission import check_admission
+from hooks.cli.previews.cloud_deletions import (
+    copy_confirmations,
+    is_confirm_deletion_installed,
+    note_questions,
+    with_lost_manifests,
+)
 from hooks.cli.previews.cloud_report import build_report
 from hooks.cli.previews.manifests import CannotPlan, RefusedManifest, describe_refusal, validate_manifests
 from hooks.cli.previews.output import Highlight, PlanReport, Risk, as_text, with_cluster_flags, wrap_line
@@ -37,8 +44,9 @@ from hooks.cli.previews.schedules import SchedulePlanner, split_schedules
 from hooks.cli.previews.secrets import load_secrets, secrets_in_manifests
 from hooks.cli.previews.suspended import mark_suspended, note_suspended
 from hooks.common.advice import Message
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dig, with_annotations
 from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.tool_keys import DELETION_CONFIRMED
 from hooks.common.settings import SettingsWatcher
 from hooks.common.text import list_first
 from hooks.common.times import format_time
@@ -122,9 +130,11 @@ async def plan_writes(
 ) -> PlanReport | None:
     """Returns what these writes of a Component do in the cloud, or None if they do not concern it.
 
-    The plan does not succeed if the writes would wait for a suspended object.
+    The plan does not succeed if the writes would wait for a suspended object. It assumes that a person has confirmed
+    the deletions on the Component.
     """
-    rendered = RenderedObjects.of(applied, deleted)
+    confirmed = (with_annotations(obj, {DELETION_CONFIRMED: obj["metadata"]["uid"]}) for obj in deleted)
+    rendered = RenderedObjects.of(applied, confirmed)
     if not rendered:
         return None
     report = await check_rendered(rendered, args, cluster)
@@ -169,6 +179,9 @@ async def plan_aruba(
     prune: str | None = None,
     rendered: RenderedObjects = NOTHING_RENDERED,
 ) -> PlanReport:
+    may_delete = delete or prune is not None or bool(rendered.deleted)
+    if may_delete and not settings.confirm_deletion and await is_confirm_deletion_installed(cluster):
+        settings = replace(settings, confirm_deletion=True)
     plan = await simulate_manifests(documents, cluster, cloud, settings, delete=delete, prune=prune, rendered=rendered)
     pending = find_pending_losses(plan.objects, plan.outcomes)
     notes = [*earlier_notes, *plan.notes, *note_pending_losses(pending, plan.outcomes)]
@@ -213,6 +226,7 @@ async def simulate_manifests(
         notes += await load_secrets(cluster, objects, keys, secrets)
         await planner.apply(schedules)
         keys += objects.delete_all([*planner.surplus, *pruned], ())
+        copy_confirmations(pruned, objects)
     await planner.delete(schedules if delete else pruned_schedules)
     if prune is not None:
         prune_notes, refused = await check_admission(cluster, objects, absent, namespaces, delete=True)
@@ -222,12 +236,16 @@ async def simulate_manifests(
     resources = ShadowCloud(catalog, cloud.for_tenant, clock)
     count_pass, engine = partial(cluster.progress.count, "Passes simulated"), operator.engine_settings(settings)
     planned, outcomes = await simulate(catalog, objects, resources, clock, engine, keys, count_pass)
+    await planner.check_sources(ignored=pruned)
     _check_cloud_reads(resources, [*outcomes, *planner.outcomes], refusals, objects, catalog)
     outcomes = with_blocked_successors(catalog, planned, outcomes, rendered)
-    notes += _warn_of_rejections(manifests, planned, objects)
-    if not settings.vault_enabled and any(KEY_CHANGED in outcome.message.cause for outcome in outcomes):
-        notes.append("this plan has used the API key in your ARUBA_CLIENT_ID, so check that it is the operator's key")
-    notes += _note_likely_mistakes(catalog, () if delete else manifests)
+    outcomes = with_lost_manifests(catalog, outcomes, () if delete else _without_checked(manifests, (), whole))
+    notes += [
+        *note_questions(outcomes),
+        *_warn_of_rejections(manifests, planned, objects),
+        *_note_other_key(settings, outcomes),
+        *_note_likely_mistakes(catalog, () if delete else manifests),
+    ]
     all_notes = [*notes, *(warn_of_renames(catalog, planned, manifests, absent) if documents else ()), *planner.notes]
     plan = CloudPlan(planned + planner.actions, outcomes + planner.outcomes, all_notes, refusals, objects)
     return _with_suspensions(plan, resumed, planner, rendered)
@@ -285,6 +303,11 @@ def _note_kinds(catalog: Catalog, unserved: Iterable[str], foreign: list[Raw]) -
     yield from (f"the cluster has no kind {kind}: {missing_group_hint(catalog[kind].group)}" for kind in unserved)
     if lookalikes := [f"{obj.get('apiVersion')} {obj['kind']}" for obj in foreign if catalog.get(str(obj.get("kind")))]:
         yield f"left out, because the apiVersion is not {API_VERSION}: {list_first(lookalikes)}"
+
+
+def _note_other_key(settings: Settings, outcomes: Iterable[FinalStatus]) -> Iterator[str]:
+    if not settings.vault_enabled and any(KEY_CHANGED in outcome.message.cause for outcome in outcomes):
+        yield "this plan has used the API key in your ARUBA_CLIENT_ID, so check that it is the operator's key"
 
 
 def _note_likely_mistakes(catalog: Catalog, manifests: Iterable[Raw]) -> Iterator[str]:

@@ -50,9 +50,11 @@ def build_report(
     observed = sum(outcome.is_observed for outcome in stuck)
     has_changes = bool(entries or observed)
     summary = f"Plan: {totals}." if has_changes else "No changes."
+    unconfirmed = sum(outcome.after_confirmation and outcome.done for outcome in outcomes)
     if outcomes:
         goals = " or ".join(sorted({outcome.goal for outcome in outcomes}))
-        summary += f" {len(outcomes) - len(stuck)} of {len(outcomes)} objects would be {goals}."
+        summary += f" {len(outcomes) - len(stuck) - unconfirmed} of {len(outcomes)} objects would be {goals}"
+        summary += f", and {unconfirmed} only after a confirmation." if unconfirmed else "."
     suspended = [_identity(outcome) for outcome in outcomes if outcome.is_suspended]
     delayed = sum("afterResume" in entry for entry in entries)
     if suspended:
@@ -73,7 +75,7 @@ def build_report(
     lines = [*lines, ""] if lines else []
     highlights = tuple(_find_highlights(planned))
     report = PlanReport(lines, summary, data, has_changes, not problems, highlights, scope="In Aruba Cloud")
-    return report._replace(waits_for_resume=bool(delayed))
+    return report._replace(waits_for_resume=bool(delayed), asks=any(outcome.asks for outcome in outcomes))
 
 
 def _find_highlights(planned: Sequence[PlannedAction]) -> Iterator[Highlight]:
@@ -81,7 +83,7 @@ def _find_highlights(planned: Sequence[PlannedAction]) -> Iterator[Highlight]:
     for step in planned:
         subject = f"{step.item} of {step.kind} {step.path}" if step.item else f"{step.kind} {step.path}"
         if step.irreversible:
-            yield Highlight(Risk.DELETES_DATA, subject)
+            yield Highlight(Risk.HOLDS_DATA if step.after_confirmation else Risk.DELETES_DATA, subject)
         elif step.item:
             if _adds_item(planned, step):
                 yield Highlight(Risk.REPLACES, subject)
@@ -115,14 +117,16 @@ def _build_entries(planned: Sequence[PlannedAction]) -> list[Raw]:
             entry = entries.setdefault((step.kind, step.path, step.verb, position if destroys else 0), empty)
             for field in step.fields:
                 entry["fields"].setdefault(field.name, {"old": field.old})["new"] = field.new
-        if step.irreversible:
-            entry["irreversible"] = True
+        flags = {
+            "irreversible": step.irreversible,
+            "afterResume": step.after_resume,
+            "afterConfirmation": step.after_confirmation,
+        }
+        entry |= {name: True for name, is_set in flags.items() if is_set}
         if step.irreversible_fields and entry["action"] is not PlanVerb.ADD:
             entry["irreversibleFields"] = [*entry.get("irreversibleFields", ()), *step.irreversible_fields]
         if step.warnings:
             entry["warnings"] = list(dict.fromkeys((*entry.get("warnings", ()), *step.warnings)))
-        if step.after_resume:
-            entry["afterResume"] = True
         if step.item:
             entry["item"] = step.item
         if step.call is not None:
@@ -136,6 +140,8 @@ def _format_entry(entry: Raw) -> Iterator[str]:
     yield f"{SIGNS.get(entry['action'], '=')} {part}{entry['kind']} {entry['namespace']}/{entry['name']}{remark}"
     if entry.get("afterResume"):
         yield "    this happens only after a resume"
+    if entry.get("afterConfirmation"):
+        yield "    this happens only after a confirmation"
     if entry.get("irreversible"):
         yield "    this cannot be undone"
     yield from (f"    {warning}" for warning in entry.get("warnings", ()))

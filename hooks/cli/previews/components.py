@@ -31,6 +31,7 @@ from hooks.common.text import list_first
 from hooks.component.engine.act.deletion_preview import PreviewAccess
 from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.model.names import SAP_OPERATOR_NAME
+from hooks.component.model.status import Key
 from hooks.component.planning.changes import ChangeVerb
 from hooks.component.planning.offline import read_manifests
 from hooks.component.planning.plan import ComponentPlan
@@ -128,8 +129,11 @@ async def plan_inputs(
         if source_folder:
             local = replace_source(inputs, source_folder, namespace)
     planner.notes += _describe_files(local, documents)
-    manifests = [manifest for manifest in read_manifests(documents) if manifest.group != GROUP]
-    plans = await planner.plan(manifests, namespace, local, progress)
+    manifests = read_manifests(documents)
+    cloud_objects = (item for item in manifests if item.group == GROUP)
+    in_cloud = {Key(GROUP, item.kind, item.namespace or namespace, item.name) for item in cloud_objects}
+    others = [item for item in manifests if item.group != GROUP]
+    plans = await planner.plan(others, namespace, local, progress, in_cloud)
     if isinstance(inputs, CheckoutRoots):
         remaining = inputs.without_children(await planner.list_planned())
         if len(remaining.loose.units) < len(inputs.loose.units):

@@ -56,6 +56,8 @@ class PlanReport(NamedTuple):
     """Precedes "No changes" next to another report, where it could be read as the result of the whole plan."""
     waits_for_resume: bool = False
     """Some changes happen only after a suspension has ended."""
+    asks: bool = False
+    """The Aruba operator would ask for a confirmation."""
 
 
 def render(reports: Mapping[str, PlanReport], args: Namespace, output: str = "text") -> str:
@@ -79,12 +81,14 @@ def _with_scope(report: PlanReport) -> PlanReport:
 
 
 def _with_common_verdict(reports: Mapping[str, PlanReport]) -> Mapping[str, PlanReport]:
-    """Keeps the last line from reading as a success if an earlier report has a problem, or waits for a resume."""
+    """Keeps the last line from reading as a success if an earlier report has a problem, or waits for a person."""
     *earlier, (name, last) = reports.items()
     if not last.succeeds:
         return reports
     if not all(report.succeeds for _, report in earlier):
         summary = f"{last.summary}, but only after you correct the cloud objects that are marked with ! above"
+    elif any(report.asks for _, report in earlier):
+        summary = f"{last.summary}, but only after you confirm the deletions in the cloud"
     elif any(report.waits_for_resume for _, report in earlier):
         summary = f"{last.summary}; changes in the cloud wait for a resume"
     else:
@@ -93,7 +97,10 @@ def _with_common_verdict(reports: Mapping[str, PlanReport]) -> Mapping[str, Plan
 
 
 def _group_highlights(reports: Mapping[str, PlanReport]) -> dict[Risk, list[str]]:
+    """A Component may delete an object without asking, whose data the Aruba operator then asks about."""
     found = {highlight for report in reports.values() for highlight in report.highlights}
+    asked = (highlight for report in reports.values() if report.asks for highlight in report.highlights)
+    found -= {Highlight(Risk.DELETES_DATA, subject) for risk, subject in asked if risk is Risk.HOLDS_DATA}
     groups = {risk: sorted(subject for other, subject in found if other is risk) for risk in Risk}
     return {risk: subjects for risk, subjects in groups.items() if subjects}
 

@@ -1,6 +1,6 @@
 """Plans BackupSchedules: how they change, and which copies their retention would delete at once."""
 
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from datetime import datetime
 from math import inf
 
@@ -15,7 +15,7 @@ from hooks.aruba.planning.shadow_cluster import last_applied
 from hooks.aruba.planning.simulation import PlanVerb
 from hooks.aruba.planning.values import FieldChange, created_values
 from hooks.aruba.schedules.decide import reason_to_keep, release_annotations, surplus_copies
-from hooks.aruba.schedules.model import SCHEDULE, SCHEDULE_GROUP, has_schedules
+from hooks.aruba.schedules.model import SCHEDULE, SCHEDULE_GROUP, SourceName, has_schedules, named_source
 from hooks.aruba.schedules.observe import find_user, observe_schedule
 from hooks.aruba.schedules.report import describe_short_retention
 from hooks.aruba.schedules.schedule import Schedule, read_schedule
@@ -53,6 +53,7 @@ class SchedulePlanner:
         self.suspended: list[Raw] = []
         """The schedules that are planned as if they were resumed."""
         self._delayed_by: dict[tuple[str, str], set[tuple[str, str]]] = {}
+        self._applied: dict[str, Schedule] = {}
 
     def find_delayed(self, suspended: Container[tuple[str, str]]) -> list[tuple[str, str]]:
         """Returns the surplus copies that are kept while their schedule or its source is suspended."""
@@ -85,6 +86,31 @@ class SchedulePlanner:
                 continue
             self.actions.extend(_describe_change(schedule, live.get(path), now))
             await self._plan_retention(schedule, now)
+            self._applied[path] = schedule
+
+    async def check_sources(self, ignored: Iterable[Raw]) -> None:
+        """Reports the remaining schedules whose sources the plan has deleted. Call it after the simulation.
+
+        The `ignored` objects are deleted by Components, which check themselves what still needs an object.
+        """
+        deleted = self._objects.deleted.keys() - set(map(self._objects.key, ignored))
+
+        def find_deleted_source(namespace: str, source: SourceName | None) -> str:
+            kind = self._catalog.get(source.kind) if source else None
+            if source and kind and (kind.names.plural, namespace, source.name) in deleted:
+                return f"{source.kind} {namespace}/{source.name}"
+            return ""
+
+        for index, outcome in enumerate(self.outcomes):
+            schedule = self._applied.get(outcome.path)
+            if source := schedule and find_deleted_source(schedule.namespace, schedule.source):
+                message = Message(f"It creates no more copies, because its source {source} is deleted")
+                self.outcomes[index] = outcome._replace(phase=Phase.PENDING, done=False, message=message)
+        planned = {item.path for item in self.actions} | {item.path for item in self.outcomes}
+        for path, raw in (await self._list_in({namespace for _, namespace, _ in deleted})).items():
+            source = find_deleted_source(raw["metadata"]["namespace"], named_source(raw["spec"]))
+            if source and path not in planned:
+                self.notes.append(f"{SCHEDULE.kind} {path} creates no more copies, because {source} is deleted")
 
     async def _plan_retention(self, schedule: Schedule, now: datetime) -> None:
         catalog, objects = self._catalog, self._objects
@@ -110,9 +136,11 @@ class SchedulePlanner:
 
     async def _list(self, manifests: Sequence[Raw]) -> dict[str, Raw]:
         """Returns the live schedules in the Namespaces of these manifests, by `namespace/name`."""
+        return await self._list_in({item["metadata"]["namespace"] for item in manifests})
+
+    async def _list_in(self, namespaces: set[str]) -> dict[str, Raw]:
         found: dict[str, Raw] = {}
-        namespaces = sorted({item["metadata"]["namespace"] for item in manifests})
-        for namespace in namespaces if namespaces and await self._are_served() else ():
+        for namespace in sorted(namespaces) if namespaces and await self._are_served() else ():
             listed = await self._cluster.list_items(path_of(ARUBA_API, SCHEDULE.plural, namespace))
             if isinstance(listed, KubeFailure):
                 raise CannotPlan(f"{SCHEDULE.kind}: {listed.text}")

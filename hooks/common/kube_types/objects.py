@@ -24,6 +24,11 @@ def dict_at(item: Any, *steps: str | int) -> Raw:
     return found if isinstance(found, dict) else {}
 
 
+def with_annotations(item: Raw, annotations: Mapping[str, Any]) -> Raw:
+    merged = {**dict_at(item, "metadata", "annotations"), **annotations}
+    return item | {"metadata": item["metadata"] | {"annotations": merged}}
+
+
 def raw_at(item: Any, path: str) -> Any:
     """Like `dig`, for a dotted path. It also accepts read-only mappings."""
     for step in path.split("."):

@@ -3,7 +3,7 @@
 `schedule` finds those Components, `run` runs the passes of each, and `sources` decides which files they get.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 from io import StringIO
 
@@ -156,8 +156,12 @@ class ComponentPlanner:
         namespace: str,
         local: LocalFiles | None = None,
         progress: ProgressCallback = lambda *_: None,
+        planned_elsewhere: Collection[Key] = (),
     ) -> list[ComponentPlan]:
-        """Plans the Components among the manifests, and all others that their changes reach. Raises `NoPlanError`."""
+        """Plans the Components among the manifests, and all others that their changes reach. Raises `NoPlanError`.
+
+        `planned_elsewhere` are the objects that are applied too, and that have a plan of their own.
+        """
         # Without its UID, which is part of each owner label, all objects would seem to belong to somebody else.
         await self._client.get(NAMESPACES, "", "kube-system", self._deadline())
         self._kube.namespaces.update(manifest.namespace or namespace for manifest in manifests)
@@ -176,7 +180,7 @@ class ComponentPlanner:
                 self._schedule.add(raw, is_requested=True)
             inputs = (Key.of(item.after) for item in applied)
             await self._schedule.add_users(inputs, is_requested=local is None)
-        plans = await self._schedule.run(progress)
+        plans = await self._schedule.run(progress, planned_elsewhere)
         self.notes += [*self._sources.notes, *self._schedule.notes]
         return [*refused, *(plan for plan in plans if all(plan.name != other.name for other in refused))]
 

@@ -1,6 +1,6 @@
 """Runs the passes of a rollback in a plan: those of the Component itself, and of the Components that it reaches."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Container
 from contextlib import suppress
 from functools import partial
 
@@ -137,8 +137,8 @@ class RollbackRun(ReachedRun):
         cause = message.cause.removeprefix(f"{progress}. ")
         return message.with_cause(cause.replace(f". {about_source}", ""))
 
-    async def summarize(self, is_explained: Callable[[Key], bool]) -> ComponentPlan:
-        planned = await super().summarize(is_explained)
+    async def summarize(self, is_explained: Callable[[Key], bool], ended_waits: Container[Key]) -> ComponentPlan:
+        planned = await super().summarize(is_explained, ended_waits)
         planned.is_rollback = True
         planned.changes = [self._with_remarks(change) for change in planned.changes]
         planned.refusal = await self._find_refusal()

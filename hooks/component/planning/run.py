@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dig, with_annotations
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, or_failure
 from hooks.common.text import list_first
 from hooks.common.times import format_time
@@ -21,6 +21,7 @@ from hooks.component.engine.act.deletion_preview import PreviewAccess, preview_s
 from hooks.component.engine.act.forecast import RemovalForecast
 from hooks.component.engine.decide.handover.progress import is_dropped
 from hooks.component.engine.decide.other_components.dependencies import ComponentName, dependency_names
+from hooks.component.engine.decide.pruning.consent import annotate_after_deletion
 from hooks.component.engine.decide.pruning.data_loss import NO_LOSS, DataLoss
 from hooks.component.engine.decide.pruning.inventory_verdicts import find_verdicts
 from hooks.component.engine.decide.pruning.keep_or_delete import Deletion, Verdict, consent_token, delete_policies
@@ -39,6 +40,7 @@ from hooks.component.model.names import CONFIRM
 from hooks.component.model.status import Item, Key, Reason, State
 from hooks.component.names import KEY_SECRET
 from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave, hold_change, summarize_writes
+from hooks.component.planning.ended_waits import PlannedComponent
 from hooks.component.planning.hidden_fields import find_secret_texts, hide_secret_fields, read_versions
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.planning.ports import NoPlanError, OperatorObjects, PassObservations, PlannedKube, ReleaseSecrets
@@ -163,6 +165,12 @@ class ComponentRun:
         """The objects that the plan has assumed to become ready."""
         return self._observed.unready
 
+    @property
+    def as_planned(self) -> PlannedComponent:
+        records = {key: item for key, item in self._items.items() if item.is_needed}
+        written = {write.key for write in self.writes if write.after and write.key in records}
+        return PlannedComponent(self.raw, records, written, self._observed.unready_objects)
+
     def begin_resuming(self) -> None:
         """Notes that all further writes happen only after a suspension has ended."""
         if self._writes_before_resume is None:
@@ -199,8 +207,27 @@ class ComponentRun:
         self._time_skipped = kube.skipped
         server = self._observed.server
         written = own.states[server].writes[offsets.get(server, 0) :]
+        written = await self._with_confirmations(written)
         self.writes += written
         return written if self.is_local else []
+
+    async def _with_confirmations(self, writes: list[ShadowWrite]) -> list[ShadowWrite]:
+        """Adds the confirmation that the operator passes on after a deletion. In a plan, the object is gone by then."""
+        component, target = read_component(self.raw), self._observed.target
+        if target is None or not isinstance(component, Component):
+            return writes
+        policies = delete_policies(component)
+        if not (policies.tokens or policies.is_deletion_confirmed):
+            return writes
+        policies = policies._replace(kinds=await self._read_kinds(target))
+        confirmed = []
+        for write in writes:
+            is_pruned = write.after is None and not target.state.objects[write.key]
+            if write.before and is_pruned and (annotations := annotate_after_deletion(write.before, policies)):
+                confirmed.append(write._replace(before=with_annotations(write.before, annotations)))
+            else:
+                confirmed.append(write)
+        return confirmed
 
     async def _run_passes(self) -> Outcome:
         context = self._context
@@ -273,8 +300,11 @@ class ComponentRun:
         awaits_child = outcome.progress.waits_for_objects and self._observed.awaits_child
         return outcome.reason is Reason.AWAITING_HANDOVER or awaits_child
 
-    async def summarize(self, is_explained: Callable[[Key], bool]) -> ComponentPlan:
-        """`is_explained` says whether the plan of a child shows if it becomes ready, so that no wait is reported."""
+    async def summarize(self, is_explained: Callable[[Key], bool], ended_waits: Container[Key]) -> ComponentPlan:
+        """`is_explained` says whether the plan of a child shows if it becomes ready, so that no wait is reported.
+
+        `ended_waits` are the unready objects that get what they wait for.
+        """
         planned = ComponentPlan(self.name, is_requested=self.is_requested, is_local=self.is_local)
         planned.is_leaving = self.is_deleted or is_dropped(self.raw)
         planned.suspended_object = self.raw if self.is_resumed else None
@@ -301,7 +331,8 @@ class ComponentRun:
             planned.changes += self._describe_remaining(outcome, remaining, deletions)
             planned.data_held = _find_held_data(outcome, deletions, planned.changes)
         planned.changes = await self._hide_secret_fields(self._mark_delayed(planned.changes))
-        unchanged = _without_changed(observed.unready, planned.changes)
+        unready = {key: text for key, text in observed.unready.items() if key not in ended_waits}
+        unchanged = _without_changed(unready, planned.changes)
         if forecast and not self.is_deleted:
             planned.changes = self._mark_waiting(planned.changes, unchanged, forecast.snapshot)
         self._report_progress(planned, outcome, deletions)
@@ -548,8 +579,7 @@ def _without_changed(unready: dict[Key, str], changes: list[ObjectChange]) -> di
 
 def _with_consent(component: Component, raw: Raw, value: str) -> Raw:
     """Returns the Component as if the user had confirmed a takeover, so that the plan shows its differences."""
-    annotations = component.annotations | {CONFIRM: ",".join([*confirmed_tokens(component), value])}
-    return raw | {"metadata": raw["metadata"] | {"annotations": annotations}}
+    return with_annotations(raw, {CONFIRM: ",".join([*confirmed_tokens(component), value])})
 
 
 def _orphan_change(item: Item, *remarks: str) -> ObjectChange:

@@ -7,7 +7,7 @@ Components do not wait for that.
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import suppress
 
 from hooks.common.kube_types.objects import Raw, dig
@@ -22,6 +22,7 @@ from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Key
+from hooks.component.planning.ended_waits import EndedWaits
 from hooks.component.planning.input_files import INPUT_KINDS, inputs_of
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.planning.ports import NoPlanError, OperatorObjects, PlannedKube
@@ -119,7 +120,8 @@ class Schedule:
             if await self._has_new_source(raw):
                 await self._add_by_name(ComponentName.of(raw))
 
-    async def run(self, progress: ProgressCallback) -> list[ComponentPlan]:
+    async def run(self, progress: ProgressCallback, applied: Collection[Key] = ()) -> list[ComponentPlan]:
+        """`applied` are the objects that the user applies besides the inputs of this plan."""
         await self._run_until_stable(progress)
         while resumed := [name for name, run in self._runs.items() if await run.resume()]:
             self._is_resuming = True
@@ -127,10 +129,11 @@ class Schedule:
                 run.begin_resuming()
             self._queue |= dict.fromkeys(resumed)
             await self._run_until_stable(progress)
-        return [await self._summarize(run) for run in self._started.values()]
+        ended_waits = EndedWaits([run.as_planned for run in self._started.values() if run.is_local], applied)
+        return [await self._summarize(run, ended_waits) for run in self._started.values()]
 
-    async def _summarize(self, run: ComponentRun) -> ComponentPlan:
-        plan = await run.summarize(self._is_explained)
+    async def _summarize(self, run: ComponentRun, ended_waits: EndedWaits) -> ComponentPlan:
+        plan = await run.summarize(self._is_explained, ended_waits if run.is_local else ())
         awaited = (self._find_run(key) for key in run.unready)
         if any(child and child.is_resumed for child in awaited):
             plan.waits_for_resume = True

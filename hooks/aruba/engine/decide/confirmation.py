@@ -55,7 +55,7 @@ def check_confirmation(ctx: Context, facts: DeletionFacts) -> Iterator[Objection
 def lacks_confirmation(ctx: Context, lost: Iterable[OtherObject] = ()) -> bool:
     """Whether the deletion must ask before it destroys the data of these objects, and nobody has answered."""
     chain = deleting_chain(ctx)
-    if ctx.settings.assumes_confirmation or any(map(_has_confirmation, chain)):
+    if any(map(_has_confirmation, chain)):
         return False
     if ctx.settings.confirms_deletion:
         return True

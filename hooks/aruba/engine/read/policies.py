@@ -51,8 +51,6 @@ class EngineSettings(NamedTuple):
     """How long a deletion waits for the other changes of the same commit."""
     confirms_deletion: bool = False
     """The deletion of data needs a confirmation also if no tool has applied the object."""
-    assumes_confirmation: bool = False
-    """A plan asks no question, so that it shows what a confirmation would destroy."""
     protects_old_volumes: bool = True
     """A rebuild protects the old boot volume if the new one may only be its new name."""
 

@@ -76,11 +76,6 @@ async def test_a_consent_ends_the_question_but_a_cloud_delete_policy_is_none():
     assert await decision(marked(deleted("KMS", {"delete-policy": "delete"})), obj("Project")) is ASKS
 
 
-async def test_a_plan_shows_what_a_confirmation_destroys():
-    settings = EngineSettings(assumes_confirmation=True, confirms_deletion=True)
-    assert await decision(marked(deleted("KMS")), obj("Project"), settings=settings) is Step.DELETE
-
-
 async def test_a_pruned_owner_asks_for_the_data_inside_it():
     assert await decision(marked(deleted("Project")), obj("KMS")) is ASKS
 
