@@ -101,7 +101,7 @@ class Comparison:
             yield Difference(Kind.FALSE_ALARM, "everything", prediction)
         if not prediction.says_ready:
             return
-        for key in observer.unready():
+        for key in sorted(observer.unready().keys() - self._awaiting_answer(prediction)):
             is_deleted = kind_of(key) != "Component" and key in (prediction.subjects or ())
             if is_deleted or name_of(key) in (ROOT, *repository):
                 yield Difference(Kind.NOT_READY, key, prediction)
@@ -110,7 +110,8 @@ class Comparison:
                 yield Difference(Kind.NOT_READY, key, prediction)
 
     def compare_rollback(self, prediction: Prediction, component: str) -> Iterator[Difference]:
-        if prediction.says_ready and self._observer.unready().get(component) != "RolledBack":
+        is_finished = self._observer.unready().get(component) == "RolledBack"
+        if prediction.says_ready and not is_finished and component not in self._awaiting_answer(prediction):
             yield Difference(Kind.NOT_READY, component, prediction)
 
     def compare_question(self, plan: Prediction, question: Prediction, late_data: set[str]) -> Iterator[Difference]:
@@ -127,6 +128,10 @@ class Comparison:
             self._consents = []
         self.unfinished = []
         self._promised = {}
+
+    def _awaiting_answer(self, prediction: Prediction) -> set[str]:
+        """Returns the objects that wait for a question which the plan has announced, if somebody really asks."""
+        return self._observer.with_owners(prediction.after_confirmation) if self._observer.questions() else set()
 
     def _promise(self, prediction: Prediction) -> None:
         for key in prediction.certain & self._observer.existing_data():

@@ -34,6 +34,8 @@ class Prediction:
     kept: set[str] = field(default_factory=set)
     subjects: set[str] | None = None
     """All objects that change, if the command lists them."""
+    after_confirmation: set[str] = field(default_factory=set)
+    """The cloud objects that change only after the Aruba operator has got a confirmation."""
     waits_of_deletions: dict[str, bool] = field(default_factory=dict)
     """Whether each deletion waits, if the only problems are objects that are already stuck."""
     says_no_changes: bool = False
@@ -78,6 +80,7 @@ def read_plan(output: Output) -> Prediction:
         possible=risks.get("mayDeleteData", set()) | risks.get("deletesDataLater", set()),
         held=risks.get("holdsData", set()),
         subjects=_keys_of(changes),
+        after_confirmation=_keys_of([change for change in changes if change.get("afterConfirmation")]),
         waits_of_deletions=waits if is_only_stuck else {},
         says_no_changes=output.code == 0,
         says_ready=None if "unknown" in risks else output.code != 1,
@@ -100,6 +103,7 @@ def read_rollback(text: str) -> Prediction:
     """Reads `rollback --dry-run`, which prints the text of a plan."""
     lists = re.findall(r"^(\w.*):\n((?:  .*\n)+)", text, re.MULTILINE)
     risks = {heading: find_keys(lines) for heading, lines in lists}
+    confirmed = re.findall(r"^[-+~=] (\w+ default/[\w-]+).*\n    this happens only after a conf", text, re.MULTILINE)
     changes = re.findall(r"^(?:    [a-z-]+ +|[-+~=] )(\w+ default/[\w-]+)", text, re.MULTILINE)
     return Prediction(
         "rollback",
@@ -108,6 +112,7 @@ def read_rollback(text: str) -> Prediction:
         possible=risks.get(Risk.MAY_DELETE_DATA, set()) | risks.get(Risk.DELETES_DATA_LATER, set()),
         held=risks.get(Risk.HOLDS_DATA, set()),
         subjects=set(changes),
+        after_confirmation=set(confirmed),
         says_no_changes="\nno changes;" in text,
         says_ready=True if "the rollback would finish" in text else None,
     )

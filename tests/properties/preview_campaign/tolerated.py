@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
@@ -16,7 +15,6 @@ from tests.properties.preview_campaign.repository import (
     Policy,
     Repository,
     key_of,
-    kind_of,
     name_of,
     with_dependents,
 )
@@ -56,14 +54,6 @@ def suspension(difference: Difference, situation: Situation) -> bool:
     return difference.kind is Kind.NOT_READY and difference.subject in waiting and has_note
 
 
-def cloud_question(difference: Difference, situation: Situation) -> bool:
-    """The plan for the cloud shows a deletion as if it were confirmed. The Aruba operator may still ask first."""
-    observer = situation.observer
-    is_asking = any(kind_of(key) != "Component" for key in observer.questions())
-    deleting = (key for key, obj in observer.live.items() if "deletionTimestamp" in obj["metadata"])
-    return difference.kind is Kind.NOT_READY and is_asking and difference.subject in observer.with_owners(deleting)
-
-
 def drift_of_unchanged_cloud_object(difference: Difference, situation: Situation) -> bool:
     """A plan of Components compares only the changed cloud objects with the cloud, and says so."""
     edited = {step.target for step in situation.steps[-3:] if step.action is Action.CONSOLE_EDIT}
@@ -74,13 +64,6 @@ def drift_of_unchanged_cloud_object(difference: Difference, situation: Situation
 def wait_for_earlier_commit(difference: Difference, situation: Situation) -> bool:
     """A plan reports an object that is still starting, because it cannot know whether the object will become ready."""
     return difference.kind is Kind.FALSE_ALARM and bool(_announced(situation.unfinished[:-1]))
-
-
-def reference_that_the_plan_creates(difference: Difference, situation: Situation) -> bool:
-    """A plan reports an unchanged cloud object that lacks a reference, even if another Component would create that."""
-    lacking = re.findall(r"which does not change: Waiting: (\w+ \S+) does not exist", difference.prediction.text)
-    is_created = bool(lacking) and set(lacking) <= (difference.prediction.subjects or set())
-    return difference.kind is Kind.FALSE_ALARM and is_created
 
 
 def unfinished_deletion_of_a_child(difference: Difference, situation: Situation) -> bool:
@@ -96,40 +79,26 @@ def deletion_by_earlier_commit(difference: Difference, situation: Situation) -> 
     return difference.kind is Kind.NOT_READY and difference.subject in observer.with_owners(deleting)
 
 
-def one_of_several_obstacles(difference: Difference, situation: Situation) -> bool:
-    """An answer ends an obstacle, and then the next one shows, such as a guard that only the cloud can tell."""
-    question = difference.prediction.text
-    is_obstacle = question.startswith(("The deletion is blocked", "Nothing is pruned"))
-    has_ended = not situation.observer.message(difference.subject).startswith(question)
-    return difference.kind is Kind.NO_EFFECT and is_obstacle and has_ended
+def kept_resource_without_an_object(difference: Difference, situation: Situation) -> bool:
+    """Only the cloud knows a resource that was kept without its object, and `confirm` has no API key.
+
+    If that resource is inside or uses the one that is deleted, this shows with the request that follows the answer.
+    """
+    observer = situation.observer
+    entries = {name: entry for step in situation.steps for name, entry in (step.repository or {}).items()}
+    names = with_dependents(entries, {name_of(difference.subject)}) & entries.keys()
+    dependents = {key_of(entries[name].kind, name) for name in names}
+    is_refused = any(observer.unready().get(key) in ("DatabasesExist", "DeleteRefused") for key in dependents)
+    kept = (key for key in dependents if entries[name_of(key)].policy is Policy.CLOUD_ORPHAN)
+    has_lost_object = any(key not in observer.live for key in kept)
+    is_unannounced = "no object manages" not in difference.prediction.text
+    return difference.kind is Kind.NO_EFFECT and is_refused and has_lost_object and is_unannounced
 
 
 def answer_during_a_stuck_upgrade(difference: Difference, situation: Situation) -> bool:
     """With a history, data is pruned only after the upgrade has succeeded. The question names what is not ready."""
     is_waiting = "Not removed yet" in situation.observer.message(difference.subject)
     return difference.kind is Kind.NO_EFFECT and is_waiting and " is not ready: " in difference.prediction.text
-
-
-def obstacle_below_a_kept_project(difference: Difference, situation: Situation) -> bool:
-    """An obstacle among a child's objects shows only after the parent has left its Project behind.
-
-    The list calls that data uncertain, or omits it if it is protected. Nothing is deleted before the next question.
-    """
-    entries = _last_repository(situation).values()
-    keeps_project = any(entry.kind == "Project" and entry.policy is Policy.ORPHAN for entry in entries)
-    is_blocked = situation.observer.unready().get(difference.subject) == "DeletionBlocked"
-    if not (difference.kind is Kind.NO_EFFECT and keeps_project and is_blocked):
-        return False
-    return bool(difference.prediction.possible) or " is protected by " in situation.observer.message(difference.subject)
-
-
-def child_of_a_pruned_owner(difference: Difference, situation: Situation) -> bool:
-    """The plan shows that a cloud object is deleted with its owner, although the files still have its manifest."""
-    repository = _last_repository(situation)
-    entry = repository.get(name_of(difference.subject))
-    lacks_owner = entry is not None and not repository.keys() >= set(entry.needs)
-    is_deleted = difference.subject in (difference.prediction.subjects or set()) - situation.observer.live.keys()
-    return difference.kind is Kind.NOT_READY and lacks_owner and is_deleted
 
 
 def data_created_after_the_plan(difference: Difference, situation: Situation) -> bool:
@@ -156,17 +125,13 @@ def deleted_object_without_a_resource(difference: Difference, situation: Situati
 TOLERATED = (
     broken_workload,
     suspension,
-    cloud_question,
     drift_of_unchanged_cloud_object,
     wait_for_earlier_commit,
-    reference_that_the_plan_creates,
     unfinished_deletion_of_a_child,
     deletion_by_earlier_commit,
     data_created_after_the_plan,
-    one_of_several_obstacles,
+    kept_resource_without_an_object,
     answer_during_a_stuck_upgrade,
-    obstacle_below_a_kept_project,
-    child_of_a_pruned_owner,
     deleted_object_without_a_resource,
 )
 
