@@ -114,9 +114,10 @@ async def split_without_the_policy(_tool: Tool) -> AsyncIterator[ScriptedProblem
     settings = config_map("settings")
 
     def split(prune: str, suspend: bool = True) -> dict[str, str]:
-        """The file of `db` does not show the name, so `shop` cannot know of the move while `db` is suspended."""
-        apps = folder("apps", child("shop", prune=prune), child("db", suspend=suspend))
-        return apps | folder("shop", settings) | folder("db", claim("x").replace("name: x", 'name: {{ "data" }}'))
+        """`db` has another source, so `shop` cannot know of the move while `db` is suspended."""
+        db = child("db", ".", sourceRef={"blueprint": {"name": "db"}}, suspend=suspend)
+        apps = folder("apps", child("shop", prune=prune), db, json.dumps(blueprint("db", claim("data"))))
+        return apps | folder("shop", settings)
 
     whole = folder("shop", settings, claim("data"))
     with TemporaryDirectory() as checkout:

@@ -75,8 +75,12 @@ def test_how_far_a_peer_is_with_the_commit(other, expected):
     assert next((state for state, found in states.items() if found), "no peer") == expected
 
 
-def test_a_pinned_giver_waits_for_no_peer():
-    assert not find_peers(peer("app", {"revision": "v1"}), [peer(status=UNREAD)], "commit").undecided
+def test_a_pinned_giver_waits_only_for_the_same_pin_and_for_a_parent_that_may_give_it():
+    giver = peer("app", {"revision": "v1"})
+    assert not find_peers(giver, [peer(status=UNREAD)], "commit").undecided
+    assert not find_peers(giver, [peer(spec={"revision": "v2"}, status=UNREAD)], "commit").undecided
+    assert find_peers(giver, [peer(spec={"revision": "v1"}, status=UNREAD)], "commit").reading
+    assert find_peers(giver, [peer(status=scheduled(live("Component")))], "another commit").creating
 
 
 def test_secrets_of_the_same_name_in_two_namespaces_are_two_clusters():

@@ -114,11 +114,20 @@ def find_peers(giver: Raw, components: Iterable[Raw], digest: str | None) -> Pee
     source = qualified_source(giver)
     has_other_sources = any(are_related(giver, raw) and qualified_source(raw) != source for raw in others)
     peers = [raw for raw in others if not _is_leaving(raw, by_name)]
-    following = (raw for raw in peers if qualified_source(raw) == source and not (is_pinned(raw) or is_pinned(giver)))
+    same_source = [raw for raw in peers if qualified_source(raw) == source]
+    following = [raw for raw in same_source if _pin_of(raw) == _pin_of(giver)]
     undecided = [raw for raw in following if not _has_decided(raw, digest)]
     working = [raw for raw in undecided if _is_reading(raw, digest)]
     creating = [raw for raw in working if has_read(raw, digest) and has_rendered(raw)]
+    if is_pinned(giver):  # a parent may be about to give another child the same pin
+        parents = [raw for raw in same_source if not is_pinned(raw) and has_unwritten_child(raw)]
+        undecided += parents
+        creating += (raw for raw in parents if _is_reading(raw, dig(raw, "status", "lastAttemptedDigest")))
     return Peers(peers, undecided, [raw for raw in working if raw not in creating], creating, has_other_sources)
+
+
+def _pin_of(component: Raw) -> tuple[str, str]:
+    return dig(component, "spec", "revision") or "", dig(component, "spec", "digest") or ""
 
 
 def can_hand_over(giver: Raw, taker: Raw) -> bool:
