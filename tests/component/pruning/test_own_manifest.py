@@ -37,6 +37,8 @@ async def test_a_root_survives_the_removal_of_the_child_that_has_its_manifest(tm
         team.root = {}
         await team.merge(folder("apps", config_map("a")))
         assert await team.states() == {"root": "Ready"}
+        await team.merge(folder("apps", config_map("a"), child("root", "apps")))
+        assert await team.states() == {"root": "Ready"}
 
 
 @pytest.mark.parametrize("holder", ["apps", "db"])

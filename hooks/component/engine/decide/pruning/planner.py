@@ -264,7 +264,7 @@ class PrunePlanner(PlanBuilder):
             self._keep_containers(item)
         if has_own_finalizer(live) and (self._is_left_alone(item, live) or is_deleting(live)):
             self._remove_finalizer(item, live)
-        elif item.key in self._snapshot.unmanaged and is_owned_by(live, owner):
+        elif self._is_released(item, live) and is_owned_by(live, owner):
             self._patch_metadata(item, live, {"labels": {OWNER_ID: None}})
         elif self._is_newly_kept_namespace(item):
             self._update_record(item.key, changedIn=self._snapshot.operation)
@@ -277,6 +277,10 @@ class PrunePlanner(PlanBuilder):
             self._waits.append(describe_deletion(live))
         else:
             self._delete_when_due(item, live)
+
+    def _is_released(self, item: Item, live: Raw) -> bool:
+        """Says whether another Component may adopt the object later. A root outlasts the owner of its manifest."""
+        return item.key in self._snapshot.unmanaged or self._snapshot.policies.is_itself_or_above(live)
 
     def _is_newly_kept_namespace(self, item: Item) -> bool:
         """Its record stays until the next upgrade, so that the status names it."""
