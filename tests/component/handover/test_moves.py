@@ -250,3 +250,13 @@ async def test_a_giver_keeps_everything_for_a_new_chart_in_a_later_wave_and_does
         await asyncio.sleep(20)
         assert (set((await team.states()).values()), moved_uids(await team.uids())) == ({"Ready"}, uids)
         assert PVC in {item["kind"] for item in (await team.status("late"))["inventory"]}
+
+
+@pytest.mark.quick
+@pytest.mark.prune_automatic
+async def test_what_is_dropped_with_data_for_an_undecided_component_is_still_offered(tmp_path):
+    async with git_team(tmp_path, repository("left")) as team:
+        await team.flux.publish(REPOSITORY.name, pack(team.root | repository("", right={"suspend": True})))
+        await asyncio.sleep(10)
+        assert await team.user.get("Deployment", "db")
+        await team.user.until_gone("Deployment", "db")

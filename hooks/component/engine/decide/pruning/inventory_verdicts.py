@@ -359,7 +359,9 @@ class _DeletionDecider:
             else:
                 has_data = bool(loss) or (item.received and key[:2] == SECRET)
                 is_offered = has_data or policies.confirms_pruning or snapshot.takers.has_other_sources
-                is_due = verdict in (Verdict.YES, Verdict.AFTER_UPGRADE) and Take.OFFER_PRUNED in snapshot.rules.take
+                may_be_taken = self._alone[key].wait is Wait.TAKER and key not in snapshot.takers.claims
+                is_allowed = verdict in (Verdict.YES, Verdict.AFTER_UPGRADE) or may_be_taken
+                is_due = is_allowed and Take.OFFER_PRUNED in snapshot.rules.take
                 may_move = is_offered and is_due and key[:2] not in _REPLACED_IN_EACH_RELEASE
             if may_move and not lacks_resource(key, snapshot.live[key], policies.kinds):
                 times.add(item.since)
