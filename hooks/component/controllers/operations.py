@@ -18,7 +18,7 @@ from hooks.component.controllers.desired.passwords import Question
 from hooks.component.controllers.desired.state import render_or_ask
 from hooks.component.controllers.handover.offers import check_handed_over
 from hooks.component.controllers.handover.takers import TakerReader
-from hooks.component.controllers.parents import wait_for_parent, wake_parent_after_handover
+from hooks.component.controllers.parents import has_waited_long, wait_for_parent, wake_parent_after_handover
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.release import ask_about_values, roll_out
 from hooks.component.controllers.repair import repair_running_version
@@ -100,7 +100,9 @@ async def wait(
     synced_with = None if source == component.sticky_source(ports.clock.now()) else source.artifact
     waiting = check_dependencies(component, dependencies, synced_with)
     if waiting is None:
-        return await wait_for_parent(component, ports, deadline)
+        waiting = await wait_for_parent(component, ports, deadline)
+        if waiting is None or not has_waited_long(component, ports):
+            return waiting
     known = (component.status.operation, component.status.pendingChange)
     if any(record and record.processingDigest == inputs.digest for record in known):
         return waiting
@@ -196,8 +198,9 @@ async def _announce_change(
     ports: Ports,
     deadline: Deadline,
 ) -> Outcome:
-    """Says what the manifests add and drop, because a hand-over must not wait for a dependency. That may be its giver.
+    """Says what the manifests add and drop, because a hand-over must not wait for a dependency or for the parent.
 
+    The dependency may be its giver, and the parent may hold the giver's new spec back until the taker is ready.
     It is tried once for each version, because the templates may need what the dependency creates.
     """
     try:

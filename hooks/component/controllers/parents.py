@@ -1,5 +1,7 @@
 """The outcomes of a child Component that depend on what its parent does with the same commit."""
 
+from datetime import timedelta
+
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
@@ -13,6 +15,7 @@ from hooks.component.model.status import OperationStage, Reason, State
 
 MIN_POLL_DELAY = 0.2
 """Seconds. A parent usually needs about this long, and its write of a new spec starts the next pass at once."""
+USUAL_WAIT = timedelta(seconds=5)
 
 
 async def wait_for_parent(component: Component, ports: Ports, deadline: Deadline) -> Outcome | None:
@@ -35,6 +38,12 @@ async def wait_for_parent(component: Component, ports: Ports, deadline: Deadline
     cause = f"Waiting for Component {name}, which may change this Component from the same source"
     delay = min(max(waited.total_seconds() / 2, MIN_POLL_DELAY), RETRY_DELAY)
     return Outcome(State.PROCESSING, Reason.PROCESSING, Message(cause, objects=(name.object_name,)), NextPass(delay))
+
+
+def has_waited_long(component: Component, ports: Ports) -> bool:
+    """Says whether the wait for the parent is longer than usual. A shorter wait is not worth another render."""
+    revised_at = component.status.revisedAt
+    return revised_at is not None and ports.clock.now() - revised_at > USUAL_WAIT
 
 
 async def wake_parent_after_handover(component: Component, ports: Ports, deadline: Deadline) -> None:

@@ -260,3 +260,27 @@ async def test_what_is_dropped_with_data_for_an_undecided_component_is_still_off
         await asyncio.sleep(10)
         assert await team.user.get("Deployment", "db")
         await team.user.until_gone("Deployment", "db")
+
+
+@pytest.mark.quick
+async def test_a_move_to_an_earlier_wave_does_not_wait_for_the_new_spec_of_the_giver(tmp_path):
+    def in_waves(holder, **spec):
+        giver = yaml.safe_load(child("left", **spec))
+        giver["metadata"]["annotations"] = {APPLY_ORDER: "1"}
+        return repository(holder) | folder("apps", yaml.safe_dump(giver), child("right"))
+
+    async with git_team(tmp_path, in_waves("left")) as team:
+        uids = await team.uids()
+        output = await team.commit(in_waves("right", timeout="7m"))
+        assert (output.verbs["data"], await team.uids()) == ("adopt", uids)
+        assert set((await team.states()).values()) == {"Ready"}
+
+
+@pytest.mark.quick
+async def test_a_dropped_child_that_returns_is_not_ready_without_the_objects_that_it_has_handed_over(tmp_path):
+    cache = {"left": (claim("cache"),)}
+    async with git_team(tmp_path, repository("left", without=("inner",), extra=cache)) as team:
+        await team.merge(repository("right", without=("left", "inner")))
+        assert (await team.states())["left"] == "PartlyHandedOver"
+        await team.merge(repository("left", without=("inner",), extra=cache, right={"suspend": True}))
+        assert "owned by Component default/right" in await team.message("left")

@@ -34,7 +34,7 @@ from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.names import DROPPED
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import Key, Reason, State
+from hooks.component.model.status import Key, Phase, Reason, State
 
 
 def allows_other_namespaces(ports: Ports) -> bool:
@@ -131,11 +131,12 @@ async def check_handed_over(
     takers = {key: name.name if name.namespace == component.namespace else str(name) for key, name in found.items()}
     if not takers:
         return None
-    orphan = {"deletePolicy": DeletePolicy.ORPHAN}  # so that the parent does not count them as deleted with this one
+    # The parent must not count them as deleted with this Component, and after a revert they must be claimed again.
+    given = {"deletePolicy": DeletePolicy.ORPHAN, "phase": Phase.SCHEDULED_FOR_APPLICATION, "lastAppliedAt": None}
     operation = component.status.operation
     deletions = await forecast_deletion(component, target.client, ports.kube, deadline)
     changes = StatusChanges(
-        inventory=tuple(item.model_copy(update=orphan) if item.key in takers else item for item in inventory),
+        inventory=tuple(item.model_copy(update=given) if item.key in takers else item for item in inventory),
         operation=operation and operation.model_copy(update={"deleteHooksIn": ()}),
     )
     return _describe_handover(takers, deletions).merge(changes)
