@@ -1278,7 +1278,8 @@ spec:
                           changes.
                         type: string
                       changedIn:
-                        description: 'For a child Component: the revision of the operation that last changed its manifest.'
+                        description: 'For a child Component: the revision of the operation that last changed its manifest.
+                          For a removed Namespace: the revision of the operation that has kept it.'
                         type: integer
                         format: int64
                       readyWith:
