@@ -8,6 +8,7 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.handover.progress import is_dropped, ready_reason
 from hooks.component.engine.decide.other_components.parents import must_wait_for_parent, parent_of
+from hooks.component.engine.observe.ownership import owner_of
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import RETRY_DELAY, NextPass, Outcome, Progress, StatusChanges, retrying
 from hooks.component.model.resources import COMPONENT
@@ -82,3 +83,12 @@ def _may_have_other_files(component: Component) -> bool:
 def _has_started(component: Component) -> bool:
     operation = component.status.operation
     return operation is not None and operation.processingDigest == component.status.processingDigest
+
+
+def with_advice_for_root(outcome: Outcome, component: Component) -> Outcome:
+    """A Component that cannot render its source does not get a correction of its own manifest from there."""
+    applies_itself = owner_of(component.raw).endswith(f"/{component.namespace}/{component.name}")
+    if not applies_itself or outcome.state is not State.ERROR or outcome.changes.inventory is not None:
+        return outcome
+    text = "This Component applies its own manifest. If its spec is the cause, also correct that with `kubectl apply`"
+    return outcome.with_sentences(after=Message(text))

@@ -14,6 +14,7 @@ from hooks.component.controllers.backoff import BackoffTracker
 from hooks.component.controllers.customize import is_wait_watched, poll_delays
 from hooks.component.controllers.dependencies import Subscribe
 from hooks.component.controllers.desired.inputs import load_secrets
+from hooks.component.controllers.parents import with_advice_for_root
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.reconcile import reconcile_component
 from hooks.component.controllers.stores.leases import LeaseStore
@@ -65,6 +66,7 @@ async def _run_pass(
     outcome = _to_outcome(call.parent, result, recorder, backoff)
     if isinstance(outcome, RetryLater):
         return outcome
+    outcome = with_advice_for_root(outcome, component)
     polls = [RETRY_DELAY] if watch.must_poll else []
     if not await ensure_watch_leases(outcome, leases, ports, deadline):
         polls.append(MISSING_LEASE_POLL)

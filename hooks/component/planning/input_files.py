@@ -71,7 +71,7 @@ async def _overlay_other(resource: ApiResource, obj: Raw, own: OperatorObjects, 
     key = Key.of(obj)
     live = await own.real.get(resource, key.namespace, key.name, deadline)
     if not isinstance(live, dict):
-        return Applied(None, obj)
+        return Applied(None, obj | {"metadata": _as_created(obj, own)})
     is_built_in = "." not in resource.group or resource.group.endswith(".k8s.io")
     merged = merge_applied(live, obj, _last_applied(live), merges_lists=is_built_in)
     if comparable_content(merged) == comparable_content(live):
@@ -93,15 +93,20 @@ async def _overlay_input(resource: ApiResource, obj: Raw, own: OperatorObjects, 
         live = {}
         with suppress(NoPlanError):  # a user without permission to read a Secret can give it as a file
             live = await own.get(resource, key.namespace, key.name, deadline) or {}
-    uid = str(uuid5(NAMESPACE_URL, str(key)))
-    server_meta = {"uid": uid, "creationTimestamp": format_time(own.transport.time.now())}
-    meta = dict(live.get("metadata") or obj["metadata"] | server_meta | {"resourceVersion": PLANNED})
+    meta = dict(live.get("metadata") or _as_created(obj, own))
     for part in ("labels", "annotations"):
         last_applied = dict_at(_last_applied(live), "metadata", part)
         meta[part] = merge_applied(meta.get(part), obj["metadata"][part], last_applied)
     if resource.group:
         meta["generation"] = meta.get("generation", 0) + (obj["spec"] != live.get("spec"))
     return Applied(live or None, {**obj, "metadata": meta, "status": live.get("status") or {}})
+
+
+def _as_created(obj: Raw, own: OperatorObjects) -> Raw:
+    """Returns the metadata of a new object with the fields that the API server adds."""
+    uid = str(uuid5(NAMESPACE_URL, str(Key.of(obj))))
+    created = format_time(own.transport.time.now())
+    return {**obj["metadata"], "uid": uid, "creationTimestamp": created, "resourceVersion": PLANNED}
 
 
 def _is_suspended_by_hand(live: Raw) -> bool:

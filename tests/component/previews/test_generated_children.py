@@ -6,6 +6,7 @@ import pytest
 
 from tests.component.previews.checkouts import source
 from tests.support.component.git_team import child, folder, git_team
+from tests.support.component.rollbacks import claim
 from tests.support.component.user import config_map
 
 pytestmark = [pytest.mark.core, pytest.mark.quick, pytest.mark.prune_automatic]
@@ -151,3 +152,9 @@ def test_check_finds_a_mistake_in_the_folder_of_a_generated_child_once(run_check
 )
 def test_check_accepts_a_root_that_applies_its_own_file(run_check, files):
     assert run_check(files) == ([], [])
+
+
+async def test_a_new_folder_may_have_objects_of_any_kind(tmp_path):
+    async with git_team(tmp_path, for_folders()) as team:
+        files = for_folders("default") | {"shops/default/all.yaml": claim("data")}
+        assert changes(await team.commit(files)) == {"root": ["create default"], "default": ["create data"]}

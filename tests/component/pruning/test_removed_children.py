@@ -6,7 +6,7 @@ import json
 import pytest
 import yaml
 
-from hooks.component.model.names import PRUNE
+from hooks.component.model.names import CONFIRM, PRUNE
 from tests.support.component.commands import Commands
 from tests.support.component.rollbacks import claim, config_map_text
 from tests.support.component.running import running_components
@@ -128,3 +128,23 @@ async def test_a_question_about_a_volume_holds_what_was_removed_with_its_namespa
     assert await user.get("ConfigMap", "may-serve", "red")
     await Commands(user)("component confirm app --yes")
     await user.until_gone("Namespace", "red")
+
+
+async def test_the_answer_for_one_tenant_does_not_depend_on_the_answer_for_another(user):
+    def tenant(name):
+        child = component(name, sourceRef={"blueprint": {"name": "tenant"}})
+        child["metadata"]["namespace"], child["spec"]["namespace"] = "default", name
+        namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}
+        return json.dumps(namespace), json.dumps(child), config_map("policy", name)
+
+    await user.apply(blueprint("tenant", claim("uploads")))
+    await user.install(OWN, *tenant("red"), *tenant("blue"), profile="recommended-v1")
+    await user.set_manifests(OWN)
+    await user.until_status("Ready", "need your confirmation")
+    of_red = [token for token in (await user.status())["unconfirmed"] if "red" in token]
+    await user.annotate("Component", "app", {CONFIRM: ",".join(of_red)})
+    await asyncio.sleep(60)
+    assert await user.get("ConfigMap", "policy", "blue")
+    await Commands(user)("component confirm app --keep")
+    await user.until_gone("Namespace", "red")
+    assert await user.get("ConfigMap", "policy", "blue")

@@ -19,7 +19,7 @@ from hooks.component.engine.decide.applying.repair import plan_repair
 from hooks.component.engine.decide.applying.shared_crds import is_shared_with
 from hooks.component.engine.decide.applying.waves import plan_taking_offers, plan_waves
 from hooks.component.engine.decide.handover.offers import NO_OFFERS, Offers
-from hooks.component.engine.decide.handover.takers import Takers, find_movable
+from hooks.component.engine.decide.handover.takers import Takers, without_replaced
 from hooks.component.engine.decide.pruning.inventory_verdicts import find_dropped
 from hooks.component.engine.decide.pruning.keep_or_delete import delete_policies, find_limit
 from hooks.component.engine.decide.pruning.late_creates import find_owned, find_settled, note_existing
@@ -281,7 +281,7 @@ class Rollout(NamedTuple):
         if self.read_takers is None or not (plan.prunes or plan.prunes_ahead):
             return snapshot.takers
         existing = (item.key for item in find_dropped(plan.inventory, snapshot))
-        keys = find_movable((key for key in existing if not is_deleting(snapshot.live[key])), snapshot.dependents)
+        keys = without_replaced((key for key in existing if not is_deleting(snapshot.live[key])), snapshot.dependents)
         return await self.read_takers({key: snapshot.live[key] for key in keys}) if keys else snapshot.takers
 
     async def find_existing(self, component: Component, new: Mapping[Key, Dependent]) -> NewDependents:

@@ -6,7 +6,13 @@ import pytest
 
 from hooks.component.engine.decide.handover.offers import OFFER_TIME, PATIENCE
 from hooks.component.engine.decide.handover.progress import entry_of
-from hooks.component.engine.decide.handover.takers import Takers, find_claims, find_movable, find_peers, peer_summary
+from hooks.component.engine.decide.handover.takers import (
+    Takers,
+    find_claims,
+    find_peers,
+    peer_summary,
+    without_replaced,
+)
 from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import DROPPED
@@ -115,7 +121,7 @@ def test_only_a_generated_object_with_a_successor_cannot_be_moving():
     names = ("a-b2g6k7h9tm", "b-b2g6k7h9tm", "a-production")
     dropped = [*(Key.of(live("ConfigMap", name)) for name in names), Key.of(live("Job", names[0]))]
     needed = [Key.of(live(kind, "a-c4d5f8m2kb")) for kind in ("ConfigMap", "Job")]
-    assert find_movable(dropped, needed) == dropped[1:]
+    assert without_replaced(dropped, needed) == dropped[1:]
 
 
 READING = Takers(reading=(ComponentName("home", "peer"),))

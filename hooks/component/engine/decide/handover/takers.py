@@ -96,8 +96,8 @@ def peer_summary(plural: str, component: Raw) -> Raw:
     return summary | {"status": status}
 
 
-def find_movable(dropped: Iterable[Key], needed: Collection[Key]) -> list[Key]:
-    """Leaves out the generated objects that a new hash replaces, so that such a release needs no list of Components."""
+def without_replaced(dropped: Iterable[Key], needed: Collection[Key]) -> list[Key]:
+    """Leaves out the generated objects that a new hash replaces. Nobody takes them over, or waits for their removal."""
     replaced = set(map(_without_hash, needed)) - {None}
     return [key for key in dropped if _without_hash(key) not in replaced]
 

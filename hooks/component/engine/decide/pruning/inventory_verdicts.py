@@ -331,7 +331,9 @@ class _DeletionDecider:
         by_time = {self._records[key].since: key for key in holding if key not in self._removal.kept}
         live, tokens = self._snapshot.live, self._snapshot.policies.tokens
         together = (key for key in self._verdicts if self._records[key].since in by_time)
-        unanswered = (key for key in together if key not in self._staying and consent_token(live[key]) not in tokens)
+        confirmed = {key for key in self._verdicts if consent_token(live[key]) in tokens}
+        answered = confirmed | {key for key in self._verdicts if Key(*NAMESPACE, "", key.namespace) in confirmed}
+        unanswered = (key for key in together if key not in self._staying and key not in answered)
         return {key: by_time[self._records[key].since] for key in unanswered}
 
     def _find_times_of_waiting_data(self) -> set[datetime | None]:

@@ -6,18 +6,15 @@ from hooks.common.advice import Message
 from hooks.component.engine.decide.applying.not_waiting import advise_not_waiting
 from hooks.component.engine.decide.applying.past_readiness import has_been_ready, has_older_fault
 from hooks.component.engine.decide.applying.records import without_rollback_marks
+from hooks.component.engine.decide.handover.takers import without_replaced
 from hooks.component.engine.decide.pruning.early_pruning import describe_in_the_way
 from hooks.component.engine.decide.pruning.inventory_verdicts import find_dropped
 from hooks.component.engine.decide.pruning.planner import PrunePlanner
 from hooks.component.engine.decide.pruning.removal_waits import find_awaited
 from hooks.component.engine.decide.rules import Prune
 from hooks.component.engine.decide.steps import Plan, Snapshot
-from hooks.component.model.kinds import CONFIG_MAP, JOB, SECRET
 from hooks.component.model.messages import sentences
 from hooks.component.model.status import Item, Readiness
-
-_USUALLY_REPLACED = (CONFIG_MAP, SECRET, JOB)
-"""Their names often contain a hash or a version. Nobody waits for their removal, and the old Pods may need them."""
 
 
 def prune_while_waiting(waiting: Plan, passable: Sequence[Item], snapshot: Snapshot, stops_for_hooks: bool) -> Plan:
@@ -75,10 +72,10 @@ def _with_pruning(waiting: Plan, snapshot: Snapshot) -> Plan:
 
 
 def _advise_pruning_now(waiting: Plan, passable: Sequence[Item], snapshot: Snapshot) -> Message:
-    """Names `spec.wait` if a removal may be urgent. In a rename, it would delete the Pods that still serve."""
+    """Names `spec.wait` if it would let a removal proceed. In a rename, it would delete the Pods that still serve."""
     if not passable or waiting.held_back:
         return Message()
-    dropped = (item for item in find_dropped(waiting.inventory, snapshot) if item.key[:2] not in _USUALLY_REPLACED)
-    if all(snapshot.has_data(item.key) for item in dropped):
+    dropped = (item.key for item in find_dropped(waiting.inventory, snapshot))
+    if all(map(snapshot.has_data, without_replaced(dropped, snapshot.dependents))):
         return Message()
     return advise_not_waiting(passable, "prune even the objects that the running Pods may need", snapshot)
