@@ -6,6 +6,7 @@ import pytest
 import yaml
 
 from hooks.cli.objects.object_client import CommandError
+from tests.support import databases
 from tests.support.component.cloud_objects import (
     KEEP_OBJECT,
     NETWORK,
@@ -74,6 +75,18 @@ async def test_no_consent_is_offered_while_resources_in_the_cloud_block_the_dele
         await delete(platform, backup, snapshot)
         await delete(platform, PROJECT)
         with pytest.raises(CommandError, match=r"does not wait for a confirmation.*it still has snapshots"):
+            await Commands(platform.user)("aruba confirm project/shop --yes")
+
+
+async def test_no_answer_is_offered_for_unmanaged_contents_while_unmanaged_databases_block_anyway():
+    async with running_both_operators(kinds=("DBaaSDatabase", "BlockStorage")) as platform:
+        system = platform.system
+        await databases.create_dbaas(system)
+        await databases.create_in_console(system, "DBaaSDatabase", "legacy")
+        await apply_and_wait(platform, disk("kept", ORPHANED))
+        await delete(platform, disk("kept"))
+        await delete(platform, PROJECT)
+        with pytest.raises(CommandError, match=r"does not wait for a confirmation.*has databases that no object"):
             await Commands(platform.user)("aruba confirm project/shop --yes")
 
 

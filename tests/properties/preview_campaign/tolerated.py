@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
@@ -91,8 +92,10 @@ def kept_resource_without_an_object(difference: Difference, situation: Situation
     is_refused = any(observer.unready().get(key) in ("DatabasesExist", "DeleteRefused") for key in dependents)
     kept = (key for key in dependents if entries[name_of(key)].policy is Policy.CLOUD_ORPHAN)
     has_lost_object = any(key not in observer.live for key in kept)
-    is_unannounced = "no object manages" not in difference.prediction.text
-    return difference.kind is Kind.NO_EFFECT and is_refused and has_lost_object and is_unannounced
+    is_unannounced = has_lost_object and "no object manages" not in difference.prediction.text
+    # The list of a resource's users may be outdated, so a person can ask for the request anyway.
+    is_forced = re.search(r" is used by \S+, which no object manages", difference.prediction.text) is not None
+    return difference.kind is Kind.NO_EFFECT and is_refused and (is_unannounced or is_forced)
 
 
 def answer_during_a_stuck_upgrade(difference: Difference, situation: Situation) -> bool:

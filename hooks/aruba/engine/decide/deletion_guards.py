@@ -57,13 +57,19 @@ def find_objections(ctx: Context, facts: DeletionFacts) -> tuple[Objection, ...]
     guards = (*GUARDS, check_back_in_source)
     objections = tuple(dict.fromkeys(objection for guard in guards for objection in guard(ctx, facts)))
     if any(objection.is_shown_by_cloud for objection in objections):  # `confirm` could not tell that it remains
-        objections = tuple(item._replace(advice=()) if item.needs_consent else item for item in objections)
+        objections = tuple(_without_consent(objection, ctx) for objection in objections)
     return objections or tuple(check_confirmation(ctx, facts))
 
 
 def _would_destroy(ctx: Context, facts: DeletionFacts) -> bool:
     """Whether the deletion would destroy something and can still be stopped. An accepted DELETE is final."""
     return not ctx.previous.delete_accepted and (facts.deletes_resource or facts.deletes_children)
+
+
+def _without_consent(objection: Objection, ctx: Context) -> Objection:
+    consent = advise_deletion(ctx, ctx.as_object)
+    advice = () if objection.needs_consent else tuple(item for item in objection.advice if item != consent)
+    return objection._replace(advice=advice)
 
 
 def check_tenant(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:

@@ -84,6 +84,12 @@ SSH, HTTPS = (aruba("SecurityRule", name, securityGroupReference={"name": "web"}
 SERVER, OLD_SERVER = (aruba("CloudServer", name, securityGroupReferences=[{"name": "web"}]) for name in ("new", "old"))
 
 
+@pytest.mark.parametrize(("status", "names"), [(UNCREATED, set()), ({"resourceID": "1"}, {"data", "nightly"})])
+def test_a_schedule_does_not_hold_back_a_volume_without_a_resource(status, names):
+    schedule = aruba("BackupSchedule", "nightly", template={"spec": {"volumeReference": {"name": "data"}}})
+    assert waiting([aruba("BlockStorage", "data") | {"status": status}, schedule], WEB, OLDER_CHANGE) == names
+
+
 @pytest.mark.parametrize(
     ("others", "new", "change", "ready", "must_wait"),
     [

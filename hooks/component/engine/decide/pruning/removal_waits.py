@@ -3,7 +3,7 @@
 All of them wait, because a wrong wait costs a delay, and a wrong deletion an outage. These are the exceptions:
 
 - An admission rule (`admission_rules`).
-- An object that has no external resource yet.
+- An object that has no external resource yet, with its backup schedule.
 - An object that is in the way of its successor (`early_pruning`).
 - A firewall rule whose group stays, unless its removal is part of a replacement.
 
@@ -29,8 +29,9 @@ from hooks.component.model.status import Item, Key, Phase, Readiness, State
 def find_awaited(plan: Plan, starting: Sequence[Item], snapshot: Snapshot, holds_all: bool = False) -> dict[Key, Key]:
     """Returns the dropped objects that wait, each with the `starting` object for which it waits."""
     unneeded = [item for item in plan.inventory if not item.is_needed]
-    existing = (item for item in unneeded if item.key in snapshot.live and not is_deleting(snapshot.live[item.key]))
-    remaining = [item for item in existing if not _is_uncreated(item.key, snapshot)]
+    existing = [item for item in unneeded if item.key in snapshot.live and not is_deleting(snapshot.live[item.key])]
+    withdrawn = _find_withdrawn({item.key for item in existing}, snapshot)
+    remaining = [item for item in existing if item.key not in withdrawn]
     early = find_in_the_way(plan, find_dropped(unneeded, snapshot), snapshot)
     if not holds_all:
         early |= _find_closing_rules(remaining, starting, plan, snapshot)
@@ -58,6 +59,18 @@ def find_awaited_child(component: Component, snapshot: Snapshot) -> dict[Key, Ke
                 starting.append(unready)
     plan = Plan(status.inventory, all_written=not waits_for_readiness(component.raw))
     return find_awaited(plan, starting, snapshot) if starting else {}
+
+
+def _find_withdrawn(dropped: set[Key], snapshot: Snapshot) -> set[Key]:
+    """Returns the objects without an external resource, and what exists only for them, such as a backup schedule."""
+    kinds = snapshot.policies.kinds
+    uncreated = {key for key in dropped if _is_uncreated(key, snapshot)}
+    if not uncreated:
+        return uncreated
+    relations = Relations(snapshot.live, snapshot.dependents, kinds)
+    internal = (key for key in dropped if not (kinds[key[:2]].external or kinds[key[:2]].data))
+    needs = {key: relations.needed_by(key) for key in internal}
+    return uncreated | {key for key, needed in needs.items() if needed and needed <= uncreated}
 
 
 def _is_uncreated(key: Key, snapshot: Snapshot) -> bool:
