@@ -84,10 +84,15 @@ async def observe_objects(
 
 
 def _keeps_referring(user: OtherObject, used: OtherObject) -> bool:
-    """Whether the user will go on using the object. One whose spec has dropped it only waits for the detachment."""
+    """Whether the user will go on using the object. One whose spec has dropped it only waits for the detachment.
+
+    A copy cannot be detached from its source.
+    """
     names = (used.key, used.moved_from or used.key)
     fields = user.kind.uses(str(used.kind))
-    return not user.deleting and any(user.refers_to(field.name, *name) for field in fields for name in names)
+    is_named = any(user.refers_to(field.name, *name) for field in fields for name in names)
+    is_copy = any(field.source for field in fields) and bool(user.is_copy_of(used))
+    return not user.deleting and (is_named or is_copy)
 
 
 async def _drop_foreign_children(ctx: Context, found: Dependents, kube: KubePort, deadline: Deadline) -> Dependents:
