@@ -91,9 +91,9 @@ async def test_no_answer_is_offered_for_unmanaged_contents_while_unmanaged_datab
 
 
 async def test_an_answer_is_refused_for_a_volume_whose_backup_names_another_volume_by_now():
-    backup, redirected = (cloud_manifest("Backup", "copy", volumeReference=name) for name in ("data", "new"))
+    backup, redirected = (cloud_manifest("Backup", "copy", volumeReference=name) for name in ("data", "other"))
     async with running_both_operators(kinds=("Backup",), environ={"ARUBA_CONFIRM_DELETION": "true"}) as platform:
-        await apply_and_wait(platform, PROJECT, disk(), disk("new"), backup)
+        await apply_and_wait(platform, PROJECT, disk(), disk("other"), backup)
         await platform.user.apply(redirected)
         await delete(platform, disk())
         with pytest.raises(CommandError, match="is still used by Backup default/copy"):
