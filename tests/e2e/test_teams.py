@@ -53,7 +53,7 @@ def grant_in(output: str) -> str:
 
 async def check_deploy_writes_nothing_without_a_service_account(env: InstallEnvironment) -> None:
     env.write("app/secret.yaml", "{apiVersion: v1, kind: Secret, metadata: {name: key}, stringData: {a: made-up}}")
-    assert "may not write a Component without" in " ".join((await env.sh(DEPLOY, fails=True)).split())
+    assert "may not write or delete a Component without" in " ".join((await env.sh(DEPLOY, fails=True)).split())
     assert "web" not in await env.sh("kubectl -n blue get blueprints,components,secrets -o name")
 
 

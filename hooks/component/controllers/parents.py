@@ -11,6 +11,7 @@ from hooks.component.engine.decide.other_components.parents import must_wait_for
 from hooks.component.engine.observe.ownership import owner_of
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import RETRY_DELAY, NextPass, Outcome, Progress, StatusChanges, retrying
+from hooks.component.model import remedies
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import OperationStage, Reason, State
 
@@ -90,5 +91,4 @@ def with_advice_for_root(outcome: Outcome, component: Component) -> Outcome:
     applies_itself = owner_of(component.raw).endswith(f"/{component.namespace}/{component.name}")
     if not applies_itself or outcome.state is not State.ERROR or outcome.changes.inventory is not None:
         return outcome
-    text = "This Component applies its own manifest. If its spec is the cause, also correct that with `kubectl apply`"
-    return outcome.with_sentences(after=Message(text))
+    return outcome.with_sentences(after=component.advisor.for_component(remedies.REPAIR_ROOT))

@@ -110,6 +110,11 @@ RESTORE_CLAIM = Remedy(
     "The source no longer has a PersistentVolumeClaim, but a workload still uses it.",
     "To keep its data, restore its manifest in the source",
 )
+REPAIR_ROOT = Remedy(
+    "repair-root",
+    "A Component that applies its own manifest cannot render its source, so no commit can change its spec.",
+    "If its own spec is the cause, correct that manifest in the source, and also apply it by hand",
+)
 MATCH_RELEASE = Remedy(
     "match-release",
     "A Component is about to take over from another tool, but its manifests differ from the installed objects.",

@@ -140,7 +140,24 @@ async def split_without_the_policy(_tool: Tool) -> AsyncIterator[ScriptedProblem
             yield ScriptedProblem(message, take_manual_steps=annotate_and_split, check=has_same_objects)
 
 
+@asynccontextmanager
+async def root_with_a_wrong_path(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
+    root = child("root", "apps")
+    with TemporaryDirectory() as checkout:
+        async with git_team(Path(checkout), folder("apps", root)) as team:
+            team.root = {}
+            await team.merge(folder("apps", child("root", "aps")))
+            await team.merge(folder("apps", root))
+
+            async def message() -> Message:
+                status = await team.status("root")
+                return read_message(status, status["conditions"][0]["message"] if status["state"] != "Ready" else "")
+
+            yield ScriptedProblem(message, take_manual_steps=lambda _: team.user.apply(root))
+
+
 CASES = [
+    Case(remedies.REPAIR_ROOT, "wrong path", root_with_a_wrong_path),
     Case(GUARD_BEFORE_MOVE, "split", split_without_the_policy),
     Case(remedies.DELETE_SUCCESSOR, "unused volume", unused_volume, all_advice_destroys_data=True),
     Case(remedies.REPEAT_RENAME, "attached volume", attached_volume),

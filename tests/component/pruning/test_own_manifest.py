@@ -46,13 +46,3 @@ async def test_a_root_with_its_own_manifest_can_be_deleted(tmp_path, holder):
     async with git_team(tmp_path, repository(holder, child("root", "apps"))) as team:
         await team.user.delete_and_wait("Component", "root")
         assert await team.user.get(PVC, "data") is None
-
-
-async def test_a_root_that_has_broken_its_own_spec_says_that_git_cannot_repair_it(tmp_path):
-    async with git_team(tmp_path, repository("apps", child("root", "apps"))) as team:
-        team.root = {}
-        await team.merge(repository("apps", child("root", "aps")))
-        await team.merge(repository("apps", child("root", "apps")))
-        assert "also correct that with `kubectl apply`" in await team.message("root")
-        await team.user.apply(child("root", "apps"))
-        await team.user.until_state("Ready", "root")

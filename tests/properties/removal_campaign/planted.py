@@ -29,7 +29,7 @@ FAULTS = {
         f"{_PRUNING}.planner:PrunePlanner._is_newly_kept_namespace", always(False), 20, "Namespace/red is left behind"
     ),
     "a clock decides about a volume": PlantedFault(
-        f"{_PRUNING}.inventory_verdicts:_would_lose_unasked",
+        f"{_PRUNING}.inventory_verdicts:_loses_unconfirmed_data",
         always(False),
         35,
         "shop-data was deleted although it is wanted",

@@ -201,12 +201,12 @@ def _decide_alone(reason: DeleteReason, item: Item, live: Raw, snapshot: Snapsho
         return Deletion(Verdict.LATER, deletion.loss, Wait.READINESS, f"it is deleted when {awaited} is ready")
     if claim := snapshot.takers.claims.get(item.key):
         return Deletion(Verdict.LATER, deletion.loss, Wait.TAKER, claim)
-    if item.key in snapshot.takers.possible and _would_lose_unasked(deletion, item, live, snapshot):
+    if item.key in snapshot.takers.possible and _loses_unconfirmed_data(deletion, item, live, snapshot):
         return Deletion(Verdict.LATER, deletion.loss, Wait.TAKER, snapshot.takers.possible[item.key])
     return deletion
 
 
-def _would_lose_unasked(deletion: Deletion, item: Item, live: Raw, snapshot: Snapshot) -> bool:
+def _loses_unconfirmed_data(deletion: Deletion, item: Item, live: Raw, snapshot: Snapshot) -> bool:
     """Says whether only a consent in advance allows the loss of data, and the usual wait for a taker is over."""
     if deletion.verdict is not Verdict.YES or not deletion.loss or consent_token(live) in snapshot.policies.tokens:
         return False
@@ -329,6 +329,8 @@ class _DeletionDecider:
         asking = (key for key, verdict in self._verdicts.items() if verdict is Verdict.AFTER_CONSENT)
         holding = (key for key in asking if key[:2] in (COMPONENT_KIND, NAMESPACE) or key.namespace in namespaces)
         by_time = {self._records[key].since: key for key in holding if key not in self._removal.kept}
+        if not by_time:
+            return {}
         live, tokens = self._snapshot.live, self._snapshot.policies.tokens
         together = (key for key in self._verdicts if self._records[key].since in by_time)
         confirmed = {key for key in self._verdicts if consent_token(live[key]) in tokens}
