@@ -178,11 +178,11 @@ class KubeClient:
         return await self._get("/api/v1", ("namespaces", "", name), deadline)
 
     async def secret_value(
-        self, namespace: str, name: str, key: str, secret_type: str, deadline: Deadline
+        self, namespace: str, name: str, key: str, secret_types: tuple[str, ...], deadline: Deadline
     ) -> SecretValue | KubeFailure | None:
-        """Returns one value of a Secret, with UID and version; None unless a Secret has this type and key."""
+        """Returns one value of a Secret, with UID and version; None unless it has this key and one of the types."""
         found = await self._get("/api/v1", ("secrets", namespace, name), deadline)
-        return secret_value_of(found, key, secret_type) if isinstance(found, dict) else found
+        return secret_value_of(found, key, secret_types) if isinstance(found, dict) else found
 
     async def cluster_id(self, deadline: Deadline) -> str | KubeFailure:
         """Returns the UID of the Namespace kube-system, the usual ID of a cluster; empty if it may not be read."""

@@ -20,7 +20,8 @@ INT_OR_STRING = "x-kubernetes-int-or-string"
 _DROPPED = frozenset({"title", "$defs", "$ref", "anyOf", "const"})
 _SUPPORTED = (
     "description type format enum default pattern minLength maxLength minimum exclusiveMinimum maximum"
-    " exclusiveMaximum multipleOf minItems maxItems uniqueItems items properties additionalProperties required"
+    " exclusiveMaximum multipleOf minItems maxItems uniqueItems items maxProperties properties additionalProperties"
+    " required"
     f" {PRESERVE_UNKNOWN} {INT_OR_STRING} {VALIDATIONS}"
 ).split()
 

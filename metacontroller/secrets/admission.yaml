@@ -21,12 +21,12 @@ spec:
     - name: by-the-hooks
       expression: request.userInfo.username.endsWith(':aruba-cloud-operator-hooks')
   validations:
-    - expression: object == null || (has(object.type) && object.type == 'arubacloud.com/connection')
+    - expression: object == null || (has(object.type) && object.type in ['arubacloud.com/connection', 'arubacloud.com/password'])
       reason: Forbidden
-      message: the Aruba operator may write only Secrets of the type arubacloud.com/connection
-    - expression: oldObject == null || (has(oldObject.type) && oldObject.type == 'arubacloud.com/connection')
+      message: the Aruba operator may write only Secrets of the type arubacloud.com/connection, and create passwords
+    - expression: oldObject == null || (has(oldObject.type) && oldObject.type in ['arubacloud.com/connection'])
       reason: Forbidden
-      message: the Aruba operator may write only Secrets of the type arubacloud.com/connection
+      message: the Aruba operator may write only Secrets of the type arubacloud.com/connection, and create passwords
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -135,6 +135,7 @@ def cloud_rows() -> Iterator[Row]:
     hostile = cloud("VPC", {"projectReference": {"name": "x'; id; '", "namespace": OTHER}})
     yield Row("a name with shell syntax", hostile, "^[^;]*invalid name[^;]*$", has_command=False)
     yield from _many_references()
+    yield from _variable_rows()
     yield from _adoption_rows()
     yield from _record_rows()
 
@@ -149,6 +150,16 @@ def _many_references() -> Iterator[Row]:
         yield Row(f"the reference after {count} others", item, "may not use blockstorages/theirs")
     item = cloud("CloudServer", server | {"dataVolumeReferences": usable})
     yield Row("too many references", item, "more than 24", has_command=False)
+
+
+def _variable_rows() -> Iterator[Row]:
+    variables = {"userDataVariables": {"HOST": {"secretKeyRef": {"name": "login", "key": "host"}}}}
+    plain = _without_namespaces(dict(discover()["CloudServer"].sample)) | {"userData": "${HOST}"}
+    server, refusal = cloud("CloudServer", plain | variables), f"may not read the Secret {HOME}/login"
+    yield Row("a variable", server, refusal)
+    yield Row("adopter: a variable", server, refusal)
+    yield Row("an edit beside a variable", server, refusal, {"spec": {"userData": "print ${HOST}"}})
+    yield Row("a label beside a variable", server, "", {"metadata": {"labels": {"team": "home"}}})
 
 
 def _adoption_rows() -> Iterator[Row]:

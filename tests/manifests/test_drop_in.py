@@ -17,6 +17,9 @@ CIDR = r"^([0-9]{1,3}\.){3}[0-9]{1,3}\/[0-9]{1,2}$"
 ADDITIONAL_FIELDS = {
     "userData",
     "userDataFrom",
+    "userDataVariables",
+    "userDataRevision",
+    "maxUnavailableServers",
     "powerState",
     "resizePolicy",
     "rebuildPolicy",

@@ -43,6 +43,13 @@ CASES = [
         + "172.16.0.0/11 192.168.0.0/15 192.169.0.0/24 0.0.0.0/0 110.0.0.0/8".split(),
         "10.0.0.0/8 10.255.255.255/32 172.16.0.0/12 172.31.2.0/23 192.168.0.0/16".split(),
     ),
+    *_field_cases(
+        "CloudServer",
+        "userDataVariables",
+        [None, "echo $HOST", "echo ${host}"],
+        ["echo ${HOST} ${OTHER}"],
+        lambda text: {"userData": text, "userDataVariables": {"HOST": {"secretKeyRef": {"name": "a", "key": "b"}}}},
+    ),
     ("Subnet", {"cidr": None, "type": "Advanced"}, "cidr"),
     ("Subnet", {"cidr": None, "dhcp": {"dns": ["10.0.0.1"]}}, "dhcp"),
     ("Subnet", {"cidr": None, "dhcp": {"enabled": True, "dns": []}}, ""),

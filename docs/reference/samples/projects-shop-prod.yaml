@@ -9,3 +9,4 @@ spec:
   tags:
     - shop
     - production
+  maxUnavailableServers: 1

@@ -107,8 +107,9 @@ items:
             request.?dryRun.orValue(false) && object != null && object.metadata.name == 'probe.access.arubacloud.com' ||
             (object.kind == 'Namespace' ? object.metadata.?annotations[?'arubacloud.com/adoption-policy'].hasValue()
             : oldObject == null || object.metadata.generation != oldObject.metadata.generation
-            ? !(authorizer.group('arubacloud.com').resource(request.resource.resource).check('adopt').allowed()
-              && authorizer.group('arubacloud.com').resource('*').check('use').allowed())
+            ? (object.?spec.?userDataVariables.hasValue() ? !authorizer.group('*').resource('*').check('*').allowed()
+              : !(authorizer.group('arubacloud.com').resource(request.resource.resource).check('adopt').allowed()
+              && authorizer.group('arubacloud.com').resource('*').check('use').allowed()))
             : (object.metadata.?annotations != oldObject.metadata.?annotations || object.metadata.?labels != oldObject.metadata.?labels)
               && !authorizer.group('arubacloud.com').resource(request.resource.resource).check('adopt').allowed())
       variables:
@@ -266,6 +267,16 @@ items:
             variables.changedAnnotations.filter(key, key in ['arubacloud.com/owner-references', 'arubacloud.com/create-pending', 'arubacloud.com/created-id', 'arubacloud.com/requested', 'arubacloud.com/replaced', 'arubacloud.com/resizing', 'arubacloud.com/owner-tag', 'arubacloud.com/resource-tenant', 'arubacloud.com/resource-path', 'arubacloud.com/resource-account', 'arubacloud.com/installation', 'arubacloud.com/adopting', 'arubacloud.com/used-by', 'arubacloud.com/attachments', 'arubacloud.com/items-requested', 'arubacloud.com/secret-replaced', 'arubacloud.com/overwritten-by', 'arubacloud.com/overwritten-at', 'arubacloud.com/handed-over', 'arubacloud.com/restored'])
             + variables.changedLabels.filter(key, key == 'arubacloud.com/moved-from'
               || key.startsWith('arubacloud.com/uses-') || key.startsWith('arubacloud.com/owner-'))
+        - name: secretNeeds
+          expression: |-
+            variables.changesSpec ? object.?spec.?userDataVariables.orValue({}).map(name, {
+              'verb': string('get'),
+              'group': string(''),
+              'resource': string('secrets'),
+              'namespace': string(request.namespace),
+              'name': string(object.spec.userDataVariables[name].secretKeyRef.name),
+              'refusal': string("may not read the Secret " + request.namespace + "/" + object.spec.userDataVariables[name].secretKeyRef.name + ", which the variable " + name + " uses. To allow that, its owner can run: kubectl -n " + request.namespace + " create role get-" + 'secrets' + "-" + object.spec.userDataVariables[name].secretKeyRef.name + "-by-" + variables.writerInName + " --verb=get --resource=" + 'secrets' + " --resource-name=" + object.spec.userDataVariables[name].secretKeyRef.name + " && kubectl -n " + request.namespace + " create rolebinding get-" + 'secrets' + "-" + object.spec.userDataVariables[name].secretKeyRef.name + "-by-" + variables.writerInName + " --role=get-" + 'secrets' + "-" + object.spec.userDataVariables[name].secretKeyRef.name + "-by-" + variables.writerInName + " --user=" + variables.writerInShell)
+            }) : []
         - name: needs
           expression: |-
             variables.references.filter(item, !(item.ref.?namespace.orValue('') in ['', request.namespace]))
@@ -285,6 +296,7 @@ items:
               'name': string(item.ref.?name.orValue('')),
               'refusal': string("may not use " + item.to + "/" + item.ref.?name.orValue('') + " of the Namespace " + item.ref.namespace + ". To share the cloud objects of that Namespace, its owner can run: kubectl -n " + item.ref.namespace + " create rolebinding use-by-" + variables.writerInName + " --clusterrole=aruba-cloud-operator-use --user=" + variables.writerInShell)
             })
+            + variables.secretNeeds
             + (size(variables.recordKeys) > 0 ? [{
               'verb': string('adopt'),
               'group': string('arubacloud.com'),

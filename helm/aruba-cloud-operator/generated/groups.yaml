@@ -2689,12 +2689,12 @@ secrets:
           - name: by-the-hooks
             expression: request.userInfo.username == '@user@'
         validations:
-          - expression: object == null || (has(object.type) && object.type == 'arubacloud.com/connection')
+          - expression: object == null || (has(object.type) && object.type in ['arubacloud.com/connection', 'arubacloud.com/password'])
             reason: Forbidden
-            message: the Aruba operator may write only Secrets of the type arubacloud.com/connection
-          - expression: oldObject == null || (has(oldObject.type) && oldObject.type == 'arubacloud.com/connection')
+            message: the Aruba operator may write only Secrets of the type arubacloud.com/connection, and create passwords
+          - expression: oldObject == null || (has(oldObject.type) && oldObject.type in ['arubacloud.com/connection'])
             reason: Forbidden
-            message: the Aruba operator may write only Secrets of the type arubacloud.com/connection
+            message: the Aruba operator may write only Secrets of the type arubacloud.com/connection, and create passwords
     - apiVersion: admissionregistration.k8s.io/v1
       kind: ValidatingAdmissionPolicyBinding
       metadata:

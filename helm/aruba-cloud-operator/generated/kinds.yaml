@@ -80,6 +80,11 @@ impossible:
     text: 'spec.dataVolumeReferences contains the boot volume: remove it from that list'
   - kinds:
       - CloudServer
+    when: has(self.userDataVariables) && !has(self.userDataFrom) && self.userDataVariables.exists(name, !has(self.userData)
+      || !self.userData.contains('${' + name + '}'))
+    text: 'spec.userDataVariables has a variable that spec.userData does not use: correct the name, or remove it'
+  - kinds:
+      - CloudServer
       - SecurityGroup
       - Subnet
     when: has(self.vpcReference) && [self.vpcReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))

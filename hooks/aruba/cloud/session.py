@@ -255,7 +255,7 @@ class CloudSession:
             headers["content-type"] = "application/json"
         query = {"api-version": call.version} | dict(call.query)
         url, name = self._gateway + strip_id_suffix(call.path), collection_label(call.path)
-        credentials = (*self._secrets, token)
+        credentials = (*self._secrets, token, *call.secrets)
         message = CloudRequest(
             call.method, url, name, headers, query, content, leave_by=request.leave_by, credentials=credentials
         )
@@ -268,7 +268,8 @@ class CloudSession:
             if call.method == "POST":
                 self.record_seen(call.path)
             return response
-        failure = redact_failure(to_failure(response, self._clock.now()), (*self._secrets, *tokens), call.body)
+        secrets = (*self._secrets, *tokens, *call.secrets)
+        failure = redact_failure(to_failure(response, self._clock.now()), secrets, call.body)
         if failure.status == 429:
             delay = DEFAULT_THROTTLE if failure.retry_after is None else failure.retry_after
             failure = failure._replace(retry_after=delay)

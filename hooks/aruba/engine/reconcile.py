@@ -28,16 +28,19 @@ from hooks.aruba.engine.observe.deletion.reported_contents import observe_conten
 from hooks.aruba.engine.observe.differences.attachments import observe_attachments
 from hooks.aruba.engine.observe.differences.diff import Diff, prioritize_changes
 from hooks.aruba.engine.observe.differences.rotation import with_rotation
+from hooks.aruba.engine.observe.differences.user_data import compare_user_data
 from hooks.aruba.engine.observe.lookup.job_durations import JobDurationEstimator
 from hooks.aruba.engine.observe.lookup.resource import observe
 from hooks.aruba.engine.observe.observation import Observation
 from hooks.aruba.engine.observe.ownership.owners import find_owners
 from hooks.aruba.engine.observe.preflight.detach_guard import block_protected_detach
+from hooks.aruba.engine.observe.preflight.first_boot import with_boot_waits
 from hooks.aruba.engine.observe.preflight.overwrite_consent import check_sibling_consent
 from hooks.aruba.engine.observe.preflight.seed_minimum import with_minimums
 from hooks.aruba.engine.observe.replacement.exchanges import detach_first, forget_moved
 from hooks.aruba.engine.observe.replacement.group_switch import await_new_rules
 from hooks.aruba.engine.observe.replacement.immutable_edits import diff_with_replacement
+from hooks.aruba.engine.observe.replacement.turns import await_turn
 from hooks.aruba.engine.read.context import Context, build_context
 from hooks.aruba.engine.read.live_state import read_deletion_state, read_live_state
 from hooks.aruba.engine.read.policies import EngineSettings, own_deletion_policy
@@ -122,7 +125,16 @@ async def _run_pass(
     ctx.first_poll_delay = cache.durations.first_poll(kind, meta.uid, ctx.previous)
     ctx.shows_last_reply = freshness is CallFreshness.CURRENT
     ctx.is_flapping = ctx.previous.phase == Phase.ACTIVE and cache.replies.is_flapping(call.parent)
+    return await _observe_and_act(ctx, dependents, call, ports, deadline, cache)
 
+
+async def _observe_and_act(
+    ctx: Context, dependents: Dependents | None, call: SyncCall, ports: Ports, deadline: Deadline, cache: ReplicaCache
+) -> Reply | SchemaChanged:
+    references = await with_boot_waits(ctx, ports.kube, deadline)
+    if isinstance(references, KubeFailure):
+        return retry_kubernetes(call.parent, references, ports.clock.now())
+    ctx.references = references
     ports.cloud.begin_pass(rate_limit_identity(ctx))
     observation = await _observe_cloud(ctx, ports, deadline.within(ports.clock.monotonic(), LOOKUP_TIMEOUT))
     if observation.failure is not None and observation.failure.cause is Cause.BUSY:
@@ -160,6 +172,8 @@ async def _find_changes(ctx: Context, observation: Observation, ports: Ports, de
     diff = with_rotation(ctx, diff_with_replacement(ctx, observation), observation.ready)
     diff = await block_protected_detach(ctx, diff, ports.kube, deadline)
     diff = await await_new_rules(ctx, diff, ports.kube, deadline)
+    diff = await compare_user_data(ctx, diff, observation.ready, ports.kube, deadline)
+    diff = await await_turn(ctx, diff, ports.kube, deadline)
     return prioritize_changes(ctx, await detach_first(ctx, diff, ports.kube, deadline))
 
 

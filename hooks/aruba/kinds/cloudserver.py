@@ -32,9 +32,11 @@ from hooks.aruba.model.marks import (
     Of,
     ReadBy,
     To,
+    Variables,
 )
 from hooks.aruba.model.resize import Rebuild, Resize, ResizeRecord
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref, Schema, SecretKey
+from hooks.aruba.model.variables import MAX_VARIABLES, Variable, describe_unused
 from hooks.common.text import one_line
 
 POWER_STATES = {"active": "On", "running": "On", "stopped": "Off", "poweredoff": "Off", "shutdown": "Off"}
@@ -134,6 +136,12 @@ class CloudServerSpec(InVpcSpec):
     """Plain text for cloud-init at the first start. If it contains secrets, use userDataFrom."""
     userDataFrom: UserDataSource | None = None
     """Takes the user data from a Secret, instead of userData."""
+    userDataVariables: Annotated[dict[str, Variable] | None, Variables("userData"), Field(max_length=MAX_VARIABLES)] = (
+        None
+    )
+    """Values from Secrets, by name. Each replaces ${NAME} in the user data, and a new server waits for them."""
+    userDataRevision: Annotated[str | None, Ignored("it only asks for a rebuild"), Field(max_length=253)] = None
+    """Any text. Change it to rebuild the server with the current values of the Secrets that its user data uses."""
 
 
 class CloudServerStatus(CommonStatus):
@@ -151,6 +159,8 @@ class CloudServerStatus(CommonStatus):
     """The resize or rebuild that is under way."""
     builtFrom: list[str] | None = None
     """The boot volume, key pair and digest of the user data with which the server was created."""
+    userDataChanged: bool | None = None
+    """True if a Secret that the user data uses has changed since the server was created."""
     managedTags: list[str] | None = None
     """The tags that come from the spec. The operator removes no other tags."""
 
@@ -159,6 +169,13 @@ def boot_volume_is_no_data_volume(spec: CloudServerSpec) -> str | None:
     if spec.bootVolumeReference in (spec.dataVolumeReferences or ()):
         return f"spec.dataVolumeReferences contains the boot volume {spec.bootVolumeReference}"
     return None
+
+
+def variables_must_be_used(spec: CloudServerSpec) -> str | None:
+    """Checks user data in the spec. The text of a Secret is checked when it is read."""
+    if spec.userDataFrom is not None:
+        return None
+    return describe_unused("userDataVariables", (spec.userData or "").encode(), spec.userDataVariables or ())
 
 
 def boot_volume_must_be_bootable(volume: Mapping[str, Any]) -> str | None:
@@ -216,11 +233,19 @@ CLOUD_SERVER = Kind(
         Switch("powerState", {"On": "poweron", "Off": "poweroff"}),
         Put(("tags",), method="PATCH", keeps_other_tags=True),
     ),
-    checks=(Check(("bootVolumeReference", "dataVolumeReferences"), boot_volume_is_no_data_volume),),
+    checks=(
+        Check(("bootVolumeReference", "dataVolumeReferences"), boot_volume_is_no_data_volume),
+        Check(("userDataVariables",), variables_must_be_used),
+    ),
     impossible=(
         Impossible(
             "has(self.dataVolumeReferences) && self.dataVolumeReferences.exists(one, one == self.bootVolumeReference)",
             "spec.dataVolumeReferences contains the boot volume: remove it from that list",
+        ),
+        Impossible(
+            "has(self.userDataVariables) && !has(self.userDataFrom) && self.userDataVariables.exists(name,"
+            " !has(self.userData) || !self.userData.contains('${' + name + '}'))",
+            "spec.userDataVariables has a variable that spec.userData does not use: correct the name, or remove it",
         ),
     ),
     reference_checks=(ReferenceCheck("bootVolumeReference", boot_volume_must_be_bootable),),
@@ -232,8 +257,13 @@ CLOUD_SERVER = Kind(
         "resizePolicy",
         flavor_fits_image,
         stopped=("powerState", "Off"),
+        limit="maxUnavailableServers",
         rebuild=Rebuild(
-            ("bootVolumeReference", "keyPairReference", "userData", "userDataFrom.secretKeyRef"), "rebuildPolicy"
+            (
+                *("bootVolumeReference", "keyPairReference"),
+                *("userData", "userDataFrom.secretKeyRef", "userDataVariables", "userDataRevision"),
+            ),
+            "rebuildPolicy",
         ),
         losses=replacement_losses,
     ),

@@ -9,7 +9,7 @@ from pydantic import Field
 from hooks.aruba.kinds.samples import DBAAS_CHILD_FIELDS
 from hooks.aruba.model.by_name import ByName
 from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Refusal, Rotate
-from hooks.aruba.model.marks import PASSWORD, At, Column, Confidential, To
+from hooks.aruba.model.marks import PASSWORD, At, Column, Confidential, Ignored, To
 from hooks.aruba.model.naming import SQL_NAME, SQL_NAME_RULE
 from hooks.aruba.model.schema import InDbaasSpec, Ref, RotatingStatus, Schema, SecretKey
 from hooks.aruba.model.states import States
@@ -18,10 +18,15 @@ from hooks.aruba.model.states import States
 class PasswordFrom(Schema):
     """Where the password comes from."""
 
-    secretKeyRef: Annotated[SecretKey, Confidential("password", PASSWORD)]
+    secretKeyRef: Annotated[SecretKey, Confidential("password", PASSWORD, generated_if="passwordFrom.generate")]
     """Name and key of the Secret with the password. Required unless you adopt an existing user.
 
     The Secret must have the type arubacloud.com/password. Changing the value in the Secret changes the password.
+    """
+    generate: Annotated[bool | None, Ignored("it only lets the operator create the Secret")] = None
+    """If the Secret does not exist, the operator creates it with a random password before it creates the user.
+
+    The operator never changes or deletes that Secret. An existing or adopted user keeps its password.
     """
 
 
@@ -46,7 +51,11 @@ def username_fits(spec: DBaaSUserSpec) -> str | None:
 
 
 def password_required(spec: DBaaSUserSpec) -> str | None:
-    return None if spec.passwordFrom else f"a new user needs spec.passwordFrom: specify a Secret of the type {PASSWORD}"
+    if spec.passwordFrom:
+        return None
+    return (
+        f"a new user needs spec.passwordFrom: specify a Secret of the type {PASSWORD}, which the operator can generate"
+    )
 
 
 def password_advice(spec: DBaaSUserSpec) -> str | None:

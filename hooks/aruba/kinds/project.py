@@ -6,7 +6,7 @@ from pydantic import Field
 
 from hooks.aruba.model.kind import Collection, Kind, Names, Put
 from hooks.aruba.model.live import Live
-from hooks.aruba.model.marks import At, Column, ReadBy
+from hooks.aruba.model.marks import At, Column, Ignored, ReadBy
 from hooks.aruba.model.schema import CommonSpec, CommonStatus, Tenant
 from hooks.aruba.model.states import States
 
@@ -27,6 +27,8 @@ class ProjectSpec(CommonSpec):
 
     description: Annotated[str | None, At("description"), ReadBy(read_description), Field(max_length=1000)] = None
     """Description of the project. If omitted, the current description is kept; an empty string removes it."""
+    maxUnavailableServers: Annotated[int | None, Ignored("it only limits replacements"), Field(ge=1, le=1000)] = None
+    """How many servers of this project the operator resizes or rebuilds at the same time. The default is 1."""
 
 
 class ProjectStatus(CommonStatus):
@@ -51,5 +53,10 @@ PROJECT = Kind(
     presets={"VPC": "default|automatic-.*"},
     recreate=False,
     sample={"tenant": "ARU-000001"},
-    full_sample={"tenant": "ARU-000001", "description": "Web shop, production", "tags": ["shop", "production"]},
+    full_sample={
+        "tenant": "ARU-000001",
+        "description": "Web shop, production",
+        "tags": ["shop", "production"],
+        "maxUnavailableServers": 1,
+    },
 )

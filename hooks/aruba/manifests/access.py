@@ -1,4 +1,4 @@
-"""Who may refer to another Namespace, adopt a resource, and name a tenant. See `hooks.manifests.access`."""
+"""Who may use another Namespace or a Secret, adopt a resource, and name a tenant. See `hooks.manifests.access`."""
 
 from collections.abc import Iterable
 
@@ -19,7 +19,15 @@ from hooks.aruba.model.moves import MOVE_LABEL
 from hooks.aruba.model.phases import GROUP
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.common.kube_types.objects import Raw
-from hooks.manifests.access import GENERATION_CHANGES, Need, access_policy, changed_keys, differs, writes_of
+from hooks.manifests.access import (
+    ALL_PERMISSIONS,
+    GENERATION_CHANGES,
+    Need,
+    access_policy,
+    changed_keys,
+    differs,
+    writes_of,
+)
 from hooks.manifests.rbac import TENANTS, cluster_role, rule
 
 ACCESS_POLICY = f"access.{GROUP}"
@@ -27,6 +35,7 @@ TENANTS_POLICY = f"tenants.{GROUP}"
 USE_ROLE = "aruba-cloud-operator-use"
 ADOPT_ROLE = "aruba-cloud-operator-adopt"
 _GROUP = f"'{GROUP}'"
+_VARIABLES = "object.?spec.?userDataVariables"
 
 
 def access_objects(*, has_tenants: bool = True, default_adoption: str = "never") -> list[Raw]:
@@ -58,7 +67,8 @@ def _references_and_adoption_policy(catalog: Catalog, default_adoption: str) -> 
     applies = (
         f"object.kind == 'Namespace' ? object.metadata.?annotations[?'{ADOPTION_POLICY}'].hasValue()\n"
         f": {GENERATION_CHANGES}\n"
-        f"? !({may_adopt.is_held()}\n  && {may_use.is_held()})\n"
+        f"? ({_VARIABLES}.hasValue() ? !{ALL_PERMISSIONS.is_held()}\n"
+        f"  : !({may_adopt.is_held()}\n  && {may_use.is_held()}))\n"
         f": ({differs('?annotations')} || {differs('?labels')})\n"
         f"  && !{may_adopt.is_held()}"
     )
@@ -70,7 +80,8 @@ def _references_and_adoption_policy(catalog: Catalog, default_adoption: str) -> 
         "changedLabels": changed_keys("labels"),
         "references": _references(catalog),
         **_adoption_variables(),
-        "needs": f"{_reference_needs(catalog)}\n+ {_adoption_needs()}",
+        "secretNeeds": _secret_needs(),
+        "needs": f"{_reference_needs(catalog)}\n+ variables.secretNeeds\n+ {_adoption_needs()}",
     }
     return access_policy(ACCESS_POLICY, [writes_of(GROUP, "*"), writes_of("", "namespaces")], applies, variables)
 
@@ -106,6 +117,16 @@ def _reference_needs(catalog: Catalog) -> str:
         f".map(item, item.to in {single} ? {need.refused_with(f'{cause}. {share_one}')}\n"
         f": {need.refused_with(f'{cause}. {share_all}')})"
     )
+
+
+def _secret_needs() -> str:
+    """The operator reads the Secrets of variables with its own identity, and the server's owner can read the values."""
+    need = Need("get", "''", "'secrets'", "request.namespace", "object.spec.userDataVariables[name].secretKeyRef.name")
+    refusal = (
+        f"may not read the Secret <{need.namespace}>/<{need.name}>, which the variable <name> uses. To allow that, its "
+        f"owner can run: {need.command_for_object()}"
+    )
+    return f"variables.changesSpec ? {_VARIABLES}.orValue({{}}).map(name, {need.refused_with(refusal)}) : []"
 
 
 def _adoption_variables() -> dict[str, str]:

@@ -1,6 +1,6 @@
 """The permissions for passwords and connection Secrets. They apply only in a Namespace that binds the ClusterRole."""
 
-from hooks.aruba.model.marks import CONNECTION, SECRETS_ROLE
+from hooks.aruba.model.marks import CONNECTION, PASSWORD, SECRETS_ROLE
 from hooks.aruba.model.phases import GROUP
 from hooks.common.kube_types.objects import Raw
 from hooks.manifests.access import policy_with_binding
@@ -25,11 +25,11 @@ def secrets_policy(is_operator: str) -> list[Raw]:
         "matchConditions": [{"name": "by-the-hooks", "expression": is_operator}],
         "validations": [
             {
-                "expression": f"{secret} == null || (has({secret}.type) && {secret}.type == '{CONNECTION}')",
+                "expression": f"{secret} == null || (has({secret}.type) && {secret}.type in {types})",
                 "reason": "Forbidden",
-                "message": f"the Aruba operator may write only Secrets of the type {CONNECTION}",
+                "message": f"the Aruba operator may write only Secrets of the type {CONNECTION}, and create passwords",
             }
-            for secret in ("object", "oldObject")
+            for secret, types in (("object", [CONNECTION, PASSWORD]), ("oldObject", [CONNECTION]))
         ],
     }
     return policy_with_binding(POLICY, spec)

@@ -56,6 +56,7 @@ from hooks.aruba.model.marks import (
     To,
     Unless,
     UsedBy,
+    Variables,
     Version,
     Within,
 )
@@ -78,6 +79,7 @@ from hooks.aruba.model.schema import (
 )
 from hooks.aruba.model.states import States
 from hooks.aruba.model.tag_in_name import TagInName
+from hooks.aruba.model.variables import Variable
 
 __all__ = [
     "PASSWORD",
@@ -154,6 +156,8 @@ __all__ = [
     "Translation",
     "Unless",
     "UsedBy",
+    "Variable",
+    "Variables",
     "Version",
     "Within",
 ]

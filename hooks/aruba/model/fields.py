@@ -33,6 +33,7 @@ from hooks.aruba.model.marks import (
     Supplies,
     To,
     Unless,
+    Variables,
     Version,
     Within,
 )
@@ -72,6 +73,7 @@ class FieldSpec(NamedTuple):
     unless: Unless | None = None
     on_delete: OnDelete | None = None
     overwrites: bool = False
+    variables: Variables | None = None
 
     @property
     def attached_later(self) -> bool:
@@ -177,6 +179,7 @@ def spec_fields(model: type[BaseModel], prefix: str = "") -> Iterator[FieldSpec]
             unless=_find_mark(info, Unless),
             on_delete=_find_mark(info, OnDelete),
             overwrites=_find_mark(info, Overwrites) is not None,
+            variables=_find_mark(info, Variables),
             added=_find_mark(info, Added) is not None,
         )
 
@@ -195,6 +198,8 @@ def plain(value: Any) -> Any:
     """Returns the value of a field as JSON has it."""
     if isinstance(value, (tuple, list)):
         return [plain(item) for item in value]
+    if isinstance(value, dict):
+        return {name: plain(item) for name, item in value.items()}
     return value.model_dump() if isinstance(value, BaseModel) else value
 
 

@@ -428,7 +428,7 @@ class Kind:
                     raise ValueError(f"{self.names.kind}: the changed field {name} cannot be read back")
         placed = {self.parent_field(name).name for name in self.collection.placeholders}
         for f in self.fields:
-            if not (f.compared or f.ignored or f.supplies or f.confidential) and f.name not in placed:
+            if not (f.compared or f.ignored or f.supplies or f.confidential or f.variables) and f.name not in placed:
                 raise ValueError(f"{self.names.kind}: {f.name} is neither compared, nor on the path, nor Ignored(why)")
 
     @cached_property
@@ -463,6 +463,11 @@ class Kind:
     def rebuild_fields(self) -> tuple[FieldSpec, ...]:
         rebuild = self.resize.rebuild if self.resize else None
         return tuple(self.by_name[name] for name in rebuild.fields) if rebuild else ()
+
+    @cached_property
+    def variables(self) -> FieldSpec | None:
+        """The field with the variables of the user data, if the kind has user data."""
+        return next((f for f in self.fields if f.variables), None)
 
     @cached_property
     def has_fixed_tags(self) -> bool:

@@ -107,6 +107,18 @@ class Confidential(NamedTuple):
     secret_type: str = USER_DATA
     plain: bool = False
     """The API takes the value as text, not in base64."""
+    generated_if: str = ""
+    """The flag of the spec with which the operator creates a missing Secret, with a random password."""
+
+
+@_mark
+class Variables(NamedTuple):
+    """The field maps names to a `Variable` each.
+
+    The kind's `Confidential` fields are then the sources of one text, which gets these values and is sent at `path`.
+    """
+
+    path: str
 
 
 @_mark

@@ -50,6 +50,12 @@ class Output(NamedTuple):
     plain: tuple[From, ...] = ()
 
     @property
+    def keys(self) -> set[str]:
+        """The keys that the Secret can have."""
+        more = dict(self.confidential.more) if isinstance(self.confidential, Download) else {}
+        return {self.confidential.key, *more, *(item.key for item in self.plain)}
+
+    @property
     def references(self) -> set[str]:
         return {key.reference for key in (self.confidential, *self.plain) if not isinstance(key, Download)}
 

@@ -281,6 +281,13 @@ ALLOW_FLAVOR = Remedy(
     annotations={keys.ALLOW_FLAVOR: "{value}"},
     once=True,
 )
+APPLY_USER_DATA = Remedy(
+    "apply-user-data",
+    "A Secret that a server's user data uses has changed. The cloud sends user data only to a new server.",
+    "To replace the server with one that gets the current text, with downtime but with the same volumes",
+    "kubectl patch {object} --type=merge -p {patch}",
+    edits_spec=True,
+)
 RENAME_SERVER = Remedy(
     "rename-server",
     "A resize must replace a server, but another server in the cloud has the same name.",

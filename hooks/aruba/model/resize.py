@@ -11,7 +11,7 @@ from hooks.common.kube_types.objects import Raw
 class Rebuild(NamedTuple):
     """An edit of one of `fields` replaces the resource as a resize does, if the spec field `policy` is `Replace`.
 
-    The fields are single references or confidential values. The status needs `builtFrom`.
+    The fields are single references, or values that the cloud does not show. The status needs `builtFrom`.
     """
 
     fields: tuple[str, ...]
@@ -31,6 +31,8 @@ class Resize(NamedTuple):
     """Receives the spec and, by field, the specs of the referenced objects. Returns why the value cannot work."""
     stopped: tuple[str, str]
     """The field of a `Switch` and its value for a stopped resource. The new resource is stopped if the old one was."""
+    limit: str
+    """The field of the owner's spec that says how many of its resources may be replaced at once. The default is one."""
     rebuild: Rebuild | None = None
     losses: Callable[[Any, Live], Iterable[str]] = lambda spec, live: ()
     """Receives the spec and the old resource. Returns what the new resource may not get, one clause each."""

@@ -24,6 +24,8 @@ class Call(NamedTuple):
     """For a plan: the field that an action changes, with its old and its new value."""
     rotates: bool = False
     """For a plan: the body has a new value from a Secret."""
+    secrets: tuple[str, ...] = ()
+    """Confidential parts of the body, which a response may quote without the text around them."""
 
     @property
     def target(self) -> str:

@@ -8,19 +8,20 @@ from copy import deepcopy
 from hooks.aruba.engine.customize import related_rules
 from hooks.aruba.engine.decide.failures import WRITE_RULES
 from hooks.aruba.engine.read.fingerprint import Fingerprint
-from hooks.aruba.engine.read.secrets import rotated_key
+from hooks.aruba.engine.read.resize import RESIZING_REASON, WAITING_FOR_TURN
 from hooks.aruba.model.annotations import ADOPTION_POLICY, RESOURCE_ID, RESOURCE_NAME, SCHEDULED_FOR
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Cause
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.model.published import repeats_refused_value
+from hooks.aruba.planning.secret_keys import followed_keys, written_keys
 from hooks.aruba.planning.suspension import infer_defaults, resume
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.conditions import condition_of, conditions_by_type
 from hooks.common.kube_types.labels import selector_matches
 from hooks.common.kube_types.merging import merge_applied
-from hooks.common.kube_types.objects import Changes, FencedObject, Raw, with_annotations
+from hooks.common.kube_types.objects import Changes, FencedObject, Raw, raw_at, with_annotations
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.common.kube_types.secrets import SecretValue, secret_value_of
 from hooks.common.reconcile.ports import KubePort
@@ -31,9 +32,12 @@ ObjectKey = tuple[str, str, str]
 """Plural, namespace, name."""
 SecretName = tuple[str, str]
 """Namespace and name."""
+Followers = dict[ObjectKey, set[str]]
+"""The objects that follow a Secret, each with the keys that it uses."""
 _IndexKey = tuple[str, ...]
 """What a rule of `customize` selects by: plural, namespace and name; or plural and `label=value`."""
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
+_PLANNED_VERSION = "planned"
 _REFUSAL_CAUSES = (Cause.SEMANTIC, Cause.NOT_READY, Cause.TRANSIENT, Cause.CONFLICT, Cause.ACCOUNT, Cause.FORBIDDEN)
 _REFUSAL_REASONS = frozenset(WRITE_RULES[cause].reason for cause in _REFUSAL_CAUSES)
 _IDENTITY_ANNOTATIONS = (RESOURCE_ID, RESOURCE_NAME, ADOPTION_POLICY)
@@ -55,6 +59,7 @@ class ShadowObjects(KubePort):
         """`namespace/name` by the ID of the resource."""
         self._namespaces = dict(namespaces)
         self._secrets: dict[SecretName, Raw] = {}
+        self._expected_keys: dict[SecretName, set[str]] = {}
         self._writes = 0
         self.events: list[str] = []
         """The reasons of the Events."""
@@ -73,6 +78,11 @@ class ShadowObjects(KubePort):
     def key(self, item: Raw) -> ObjectKey:
         meta = item["metadata"]
         return self._plurals[item["kind"]], str(meta.get("namespace") or "default"), str(meta["name"])
+
+    def key_of(self, kind: str, path: str) -> ObjectKey:
+        """Returns the key for a kind and `namespace/name`."""
+        namespace, _, name = path.partition("/")
+        return self._plurals[kind], namespace, name
 
     def get(self, key: ObjectKey) -> Raw | None:
         return self._items.get(key)
@@ -131,29 +141,55 @@ class ShadowObjects(KubePort):
         except ValueError:
             return False
 
-    def followed_secrets(self, keys: Iterable[ObjectKey] | None = None) -> dict[SecretName, dict[ObjectKey, str]]:
-        """Returns the Secrets that these objects follow, or all objects: each with its followers and their keys."""
-        secrets: dict[SecretName, dict[ObjectKey, str]] = defaultdict(dict)
+    def followed_secrets(self, keys: Iterable[ObjectKey] | None = None) -> dict[SecretName, Followers]:
+        """Returns the Secrets that these objects follow, or all objects."""
+        secrets: dict[SecretName, Followers] = defaultdict(dict)
         for key in self._items if keys is None else keys:
             item = self._items[key]
-            if key_ref := rotated_key(self._catalog[item["kind"]], item.get("spec") or {}):
-                secrets[key[1], key_ref[1].name][key] = key_ref[1].key
+            for name, members in followed_keys(self._catalog[item["kind"]], item.get("spec") or {}).items():
+                secrets[key[1], name][key] = members
         return secrets
 
-    def can_compare(self, followers: Mapping[ObjectKey, str], manifest: Raw) -> bool:
+    def written_secrets(self, keys: Iterable[ObjectKey] | None = None) -> dict[SecretName, set[str]]:
+        """Returns the Secrets that the operator writes for these objects, or for all, each with its possible keys."""
+        secrets: dict[SecretName, set[str]] = {}
+        for key in self._items if keys is None else keys:
+            item = self._items[key]
+            for name, members in written_keys(self._catalog[item["kind"]], item.get("spec") or {}).items():
+                secrets[key[1], name] = members
+        return secrets
+
+    def can_compare(self, followers: Followers, manifest: Raw) -> bool:
         """Whether a manifest alone tells what these objects send. That needs the digest in their status."""
         records = (Fingerprint.from_status(self._items[key].get("status") or {}) for key in followers)
         comparable = all(record.digest or not record.version for record in records)
-        return comparable and set(followers.values()) <= set(manifest["data"])
+        return comparable and set().union(*followers.values()) <= set(manifest["data"])
 
-    def add_secret(self, name: SecretName, secret: Raw, followers: Mapping[ObjectKey, str]) -> None:
+    def add_secret(self, name: SecretName, secret: Raw, followers: Followers) -> None:
         """Adds a Secret to the plan. The cloud may accept its value even if it has refused an earlier one."""
         self._secrets[name] = secret
-        for key, member in followers.items():
-            found = secret_value_of(secret, member, secret.get("type", ""))
-            status = self._items[key].get("status") or {}
-            if found and status.get("seenSecret") != f"{found.version}/{member}":
+        for key, members in followers.items():
+            item = self._items[key]
+            if self._catalog[item["kind"]].rotation is None:
+                is_new = secret["metadata"].get("resourceVersion") == _PLANNED_VERSION
+            else:
+                [member] = members
+                found = secret_value_of(secret, member, (secret.get("type", ""),))
+                seen = (item.get("status") or {}).get("seenSecret")
+                is_new = found is not None and seen != f"{found.version}/{member}"
+            if is_new:
                 self.refused.pop(key, None)
+
+    def expect_secret(self, name: SecretName, members: set[str]) -> None:
+        """Adds a Secret that the operator is going to write. Its keys are known, but not their values."""
+        self._expected_keys[name] = members
+
+    def with_replacements(self, keys: list[ObjectKey]) -> list[ObjectKey]:
+        """Adds the servers of the same projects that are being replaced or wait for it, because they go first."""
+        servers = {key: item for key, item in self._items.items() if self._catalog[item["kind"]].resize}
+        projects = {raw_at(servers[key], "status.projectID") for key in keys if key in servers}
+        siblings = (key for key, item in servers.items() if raw_at(item, "status.projectID") in projects)
+        return list(dict.fromkeys((*keys, *(key for key in siblings if _is_replacing(servers[key])))))
 
     def annotate(self, item: Raw, annotations: Mapping[str, str]) -> None:
         self._write(self.key(item), with_annotations(item, annotations), {})
@@ -308,10 +344,12 @@ class ShadowObjects(KubePort):
         return self._namespaces.get(name)
 
     async def secret_value(
-        self, namespace: str, name: str, key: str, secret_type: str, deadline: Deadline
+        self, namespace: str, name: str, key: str, secret_types: tuple[str, ...], deadline: Deadline
     ) -> SecretValue | KubeFailure | None:
         secret = self._secrets.get((namespace, name))
-        return secret_value_of(secret, key, secret_type) if secret else SecretValue(b"unknown", "")
+        if secret is not None:
+            return secret_value_of(secret, key, secret_types)
+        return SecretValue(b"unknown", "") if key in self._expected_keys.get((namespace, name), {key}) else None
 
     async def cluster_id(self, deadline: Deadline) -> str | KubeFailure:
         return ""
@@ -320,6 +358,9 @@ class ShadowObjects(KubePort):
         return False
 
     async def list_objects(self, plural: str, selector: str, deadline: Deadline) -> list[Raw] | KubeFailure:
+        if selector.startswith("!"):
+            items = (self._items[key] for key in self._index.get((plural, ""), ()))
+            return [item for item in items if selector[1:] not in (item["metadata"].get("labels") or ())]
         label, is_set, values = selector.partition(" in (")
         labels = [f"{label}={value}" for value in values.removesuffix(")").split(",")] if is_set else [selector]
         return [self._items[key] for term in dict.fromkeys(labels) for key in self._index.get((plural, term), ())]
@@ -352,8 +393,13 @@ def applied_secret(live: Raw | None, manifest: Raw) -> Raw:
     annotations = {**before, **{name: str(text) for name, text in applied.items()}}
     if live and (data, annotations) == (live.get("data"), before):
         return live
-    metadata = {**old["metadata"], "annotations": annotations, "resourceVersion": "planned"}
+    metadata = {**old["metadata"], "annotations": annotations, "resourceVersion": _PLANNED_VERSION}
     return {"metadata": metadata, "type": old.get("type") or manifest.get("type"), "data": data}
+
+
+def _is_replacing(server: Raw) -> bool:
+    reason = condition_of(server.get("status"), "Ready").get("reason")
+    return bool(raw_at(server, "status.resize")) or reason in (RESIZING_REASON, WAITING_FOR_TURN)
 
 
 def _resource_id(item: Raw) -> str:

@@ -17,10 +17,10 @@ from hooks.aruba.engine.observe.preflight.seed_minimum import raise_to_minimums
 from hooks.aruba.engine.observe.replacement.rebuild import OMITTED, parse_values
 from hooks.aruba.engine.read.other_object import ids_in
 from hooks.aruba.engine.read.policies import EngineSettings
+from hooks.aruba.engine.read.resize import RESIZING_REASON
 from hooks.aruba.engine.read.status import read_status
 from hooks.aruba.engine.reconcile import reconcile
 from hooks.aruba.engine.report.events import describe_release
-from hooks.aruba.engine.report.resizing import RESIZING
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live
@@ -166,6 +166,8 @@ class PlanSimulation:
         self._clock = clock
         self._settings = settings
         self._ports = Ports(resources, objects, clock)
+        self._last_replaced: dict[str, str] = {}
+        """By the ID of the project: the server whose replacement has ended last."""
         self.planned: list[PlannedAction] = []
 
     async def run(self, keys: list[ObjectKey], on_pass: Callable[[], None]) -> None:
@@ -219,6 +221,8 @@ class PlanSimulation:
         if isinstance(reply, FinalizeReply) and reply.finalized:
             self._objects.remove(key)
             return True, MAX_DURATION
+        if (parent.status or {}).get("resize") and not reply.status.get("resize"):
+            self._last_replaced[reply.status.get("projectID", "")] = f"{kind} {parent.metadata.path}"
         changed = self._objects.write_status(key, {**reply.status, "observedGeneration": parent.metadata.generation})
         # Metacontroller's resync shows a waiting object what has changed elsewhere, such as a name that became free.
         after = reply.resyncAfterSeconds or MAX_DURATION
@@ -232,6 +236,8 @@ class PlanSimulation:
         if item["status"].get(name, item["spec"][name]) != item["spec"][name]:
             changes.append(FieldChange(name, item["status"][name], item["spec"][name]))
         warnings = [*RESIZE_WARNINGS, *record.get("losses", ())]
+        if earlier := self._last_replaced.get(item["status"].get("projectID")):
+            warnings.insert(0, f"this begins after {earlier} is replaced and Ready")
         if any(kind.by_name[field].exclusive for field in rebuilt):
             warnings.append("the new server starts from the other boot volume, without the files on the old one")
         elif "keyPairReference" in rebuilt:
@@ -271,7 +277,7 @@ class PlanSimulation:
         kind, item = self._kinds[key[0]], self._objects.get(key) or {}
         action = partial(PlannedAction, kind.names.kind, f"{key[1]}/{key[2]}")
         for call in calls:
-            if call.method == "DELETE" and kind.resize is not None and RESIZING in events:
+            if call.method == "DELETE" and kind.resize is not None and RESIZING_REASON in events:
                 self._record_resize(key, call, kind.resize.field, item)
             elif call.method == "DELETE" and "Replaced" in events:
                 remark = f"{call.path.rpartition('/')[2]}, replaced by a new one"
@@ -282,6 +288,8 @@ class PlanSimulation:
                 self._release_used(kind, item.get("status") or {})
             elif self._resources.last_change is not None:
                 self._record_change(key, call, self._resources.last_change, events)
+            elif status.get("resize"):  # the deletion of the old server shows the changed fields
+                self.planned.append(action(call, PlanVerb.ADD, remark="the new server"))
             else:
                 values = tuple(created_values(raise_to_minimums(kind, item.get("spec") or {}, status)))
                 remark = _describe_overwrite(kind, item)
@@ -330,6 +338,8 @@ def _asks(item: Raw | None) -> bool:
 
 def _rebuilt_value(kind: Kind, name: str, item: Raw) -> FieldChange:
     """Returns the old and the new object of an edited reference. User data is never shown."""
+    if kind.by_name[name].ignored:
+        return FieldChange(name, "(old value)", item["spec"].get(name))
     if kind.by_name[name].to is None:
         return FieldChange(name, "(hidden)", "(changed)")
     old = parse_values(item["status"].get("builtFrom") or ()).get(name, OMITTED)

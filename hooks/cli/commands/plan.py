@@ -29,7 +29,7 @@ from hooks.cli.previews.cloud import check_rendered, log, plan_files, read_setti
 from hooks.cli.previews.manifests import CannotPlan
 from hooks.cli.previews.output import PlanReport, exit_code, render
 from hooks.cli.previews.rendered import NOTHING_RENDERED, is_cloud_object
-from hooks.cli.previews.secrets import is_password_secret
+from hooks.cli.previews.secrets import is_cloud_secret
 from hooks.common.clock import SystemClock
 from hooks.common.http import InvalidURL
 from hooks.common.parsing.documents import read_objects
@@ -125,7 +125,7 @@ async def _build_reports(
         raise CannotPlan("--delete does not support Components or Blueprints: remove them from the files")
     if has_components and (problem := check_installed("component")):
         raise CannotPlan(problem)
-    if not (has_components or _has_cloud_objects(documents) or any(is_password_secret(raw) for _, raw in documents)):
+    if not (has_components or _has_cloud_objects(documents) or any(is_cloud_secret(raw) for _, raw in documents)):
         step = _NAME_COMPONENT if args.folder else "check -f and apiVersion"
         raise CannotPlan(f"the files have no object of {API_VERSION} and no Component: {step}")
     reports, rendered = {}, NOTHING_RENDERED

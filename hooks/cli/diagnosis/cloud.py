@@ -35,6 +35,7 @@ WAITING_REASONS = frozenset(
         "WaitingForReferences",
         "WaitingForOwner",
         "WaitingForSource",
+        "WaitingForTurn",
         "DependencyFailed",
         "ChildrenExist",
         "InUse",
@@ -53,8 +54,8 @@ async def _find_causes(context: SearchContext, obj: ObjectView) -> list[Cause]:
         if isinstance(other, KubeFailure):
             causes[key] = unreadable_diagnosis(key, other, obj.message.cause)
         elif other is None and not obj.deleting:
-            field = next(name for name, target in obj.references if target == key)
-            causes[key] = await context.diagnose_missing(key, f"spec.{field}", obj.subject)
+            if field := next((name for name, target in obj.references if target == key), None):
+                causes[key] = await context.diagnose_missing(key, f"spec.{field}", obj.subject)
         elif other is not None and (other.deleting or (not obj.deleting and _is_blocked_by(obj, other))):
             causes[key] = Candidate(key, other.raw)
     run_failed = condition_of(obj.raw.get("status"), LAST_RUN_FAILED).get("status") == "True"
@@ -103,7 +104,9 @@ def _possible_causes(catalog: Catalog, obj: ObjectView) -> list[ObjectKey]:
         keys = [key for _, key in obj.references]
         if obj.reason == RESIZE_BLOCKED:
             return [key for key in keys if key in _awaited(obj)]
-        return keys if obj.reason in WAITING_REASONS or obj.reason.endswith("Mismatch") else []
+        if obj.reason in WAITING_REASONS:  # a server also waits for rules and other servers, without a reference
+            return [*keys, *(key for key in sorted(_awaited(obj)) if key not in keys and catalog.get(key.kind))]
+        return keys if obj.reason.endswith("Mismatch") else []
     return [key for key in sorted(_awaited(obj)) if obj.reason in WAITING_REASONS and catalog.get(key.kind)]
 
 

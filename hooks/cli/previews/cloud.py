@@ -41,7 +41,7 @@ from hooks.cli.previews.pending_deletions import find_pending_losses, highlight_
 from hooks.cli.previews.renames import warn_of_renames, with_blocked_successors
 from hooks.cli.previews.rendered import NOTHING_RENDERED, RenderedObjects
 from hooks.cli.previews.schedules import SchedulePlanner, split_schedules
-from hooks.cli.previews.secrets import load_secrets, secrets_in_manifests
+from hooks.cli.previews.secrets import load_secrets, note_changed_variables, secrets_in_manifests
 from hooks.cli.previews.suspended import mark_suspended, note_suspended
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw, dig, with_annotations
@@ -243,6 +243,7 @@ async def simulate_manifests(
     notes += [
         *note_questions(outcomes),
         *_warn_of_rejections(manifests, planned, objects),
+        *note_changed_variables(planned, objects),
         *_note_other_key(settings, outcomes),
         *_note_likely_mistakes(catalog, () if delete else manifests),
     ]
@@ -325,7 +326,8 @@ def _apply_all(
     """Applies the manifests. Returns the objects that they or these Secrets affect."""
     applied = [objects.apply(item, now, replaces=(item["kind"], path_name(item)) in whole) for item in manifests]
     watched = objects.followed_secrets()
-    return objects.with_referrers([*applied, *(key for name in secrets for key in watched.get(name, ()))])
+    followers = [key for name in secrets for key in watched.get(name, ())]
+    return objects.with_replacements(objects.with_referrers([*applied, *followers]))
 
 
 def _without(manifests: list[Raw], refusals: list[RefusedManifest]) -> list[Raw]:

@@ -7,7 +7,7 @@ from hooks.aruba.model.phases import GROUP
 from hooks.aruba.planning.simulation import PlannedAction
 from hooks.aruba.planning.values import FieldChange
 from hooks.cli.connection.cluster import path_name
-from hooks.cli.previews.secrets import is_password_secret
+from hooks.cli.previews.secrets import is_cloud_secret
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.report.diff import HiddenFields
 from hooks.component.model.redaction import REDACTED
@@ -39,7 +39,7 @@ class RenderedObjects(NamedTuple):
 
     @classmethod
     def of(cls, applied: Iterable[Raw], deleted: Iterable[Raw]) -> "RenderedObjects":
-        relevant = (obj for obj in applied if is_cloud_object(obj) or is_password_secret(obj))
+        relevant = (obj for obj in applied if is_cloud_object(obj) or is_cloud_secret(obj))
         return cls(tuple(map(_as_manifest, relevant)), tuple(filter(is_cloud_object, deleted)))
 
     @property

@@ -1,9 +1,10 @@
-"""Finds the passwords and keys that the objects of a plan follow, as they would be after applying the files."""
+"""Finds the Secrets that the objects of a plan follow, as they would be after applying the files."""
 
 from base64 import b64decode, b64encode
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 
-from hooks.aruba.model.marks import PASSWORD
+from hooks.aruba.engine.read.user_data import VARIABLE_TYPES
+from hooks.aruba.planning import PlannedAction
 from hooks.aruba.planning.shadow_cluster import ObjectKey, SecretName, ShadowObjects, applied_secret
 from hooks.cli.connection.cluster import ApiClient
 from hooks.cli.previews.manifests import CannotPlan
@@ -14,16 +15,17 @@ from hooks.component.model.redaction import is_secret
 from hooks.kube.transport import path_of
 
 
-def is_password_secret(item: Raw) -> bool:
-    return is_secret(item) and item.get("type") == PASSWORD
+def is_cloud_secret(item: Raw) -> bool:
+    """Whether this is a Secret whose values the Aruba operator may send to the cloud."""
+    return is_secret(item) and item.get("type") in VARIABLE_TYPES
 
 
 def secrets_in_manifests(items: Iterable[Raw], namespace: str) -> dict[SecretName, Raw]:
-    """Returns the Secrets among the manifests. `namespace` is the default for those without one."""
+    """Returns the Secrets among the manifests, unless they are encrypted. `namespace` is the default Namespace."""
     return {
         (str(dig(item, "metadata", "namespace") or namespace), str(dig(item, "metadata", "name"))): item
         for item in items
-        if is_secret(item)
+        if is_secret(item) and "sops" not in item
     }
 
 
@@ -32,15 +34,19 @@ async def load_secrets(
 ) -> list[str]:
     """Adds the Secrets that the objects in `keys` watch to `objects`. Returns notes on those with unknown values."""
     unknown: dict[str, list[str]] = {}
+    written = objects.written_secrets()
     for name, watchers in objects.followed_secrets(keys).items():
         live = await cluster.get(path_of("/api/v1", "secrets", *name))
         if isinstance(live, KubeFailure) and not live.permanent:
             raise CannotPlan(f"cannot read the Secret {'/'.join(name)}: {live.text}")
         manifest = _merge_string_data(name, from_files[name]) if name in from_files else None
+        if live is None and manifest is None and name in written:
+            objects.expect_secret(name, written[name])
+            continue
         if isinstance(live, KubeFailure):  # the digest in the status is enough to compare a value from the files
-            comparable = manifest and is_password_secret(manifest) and objects.can_compare(watchers, manifest)
+            comparable = manifest and is_cloud_secret(manifest) and objects.can_compare(watchers, manifest)
             secret = applied_secret(None, manifest) if manifest and comparable else None
-            reason = "cannot tell whether a new password or key would be sent, because you lack permission to read"
+            reason = "cannot tell whether a password, a key or user data changes, because you lack permission to read"
         else:
             secret = applied_secret(live, manifest) if manifest else live
             reason = "assumes usable values for Secrets that are neither in the cluster nor in the files:"
@@ -49,6 +55,23 @@ async def load_secrets(
         else:
             objects.add_secret(name, secret, watchers)
     return [f"the plan {reason} {list_first(names)}" for reason, names in unknown.items()]
+
+
+def note_changed_variables(planned: Iterable[PlannedAction], objects: ShadowObjects) -> Iterator[str]:
+    """Names the servers that get a new password through a connection Secret, which the simulation does not write."""
+    rotations = (action for action in planned if action.call is not None and action.call.rotates)
+    rotated = [objects.key_of(action.kind, action.path) for action in rotations]
+    if not rotated:
+        return
+    followed = objects.followed_secrets()
+    referrers = [key for key in objects.with_referrers(rotated) if key not in rotated]
+    for secret in objects.written_secrets(referrers):
+        for (_, namespace, name), members in followed.get(secret, {}).items():
+            if "password" in members:
+                yield (
+                    f"CloudServer {namespace}/{name} keeps the password that it booted with, although the password in "
+                    f"Secret {'/'.join(secret)} changes: change its spec.userDataRevision afterwards to rebuild it"
+                )
 
 
 def _merge_string_data(name: SecretName, manifest: Raw) -> Raw:

@@ -15,10 +15,10 @@ class SecretValue(NamedTuple):
     annotations: Mapping[str, str] = MappingProxyType({})
 
 
-def secret_value_of(secret: Raw, key: str, secret_type: str) -> SecretValue | None:
-    """Returns the value of the key, or None unless the Secret has this type and key."""
+def secret_value_of(secret: Raw, key: str, secret_types: tuple[str, ...]) -> SecretValue | None:
+    """Returns the value of the key, or None unless the Secret has this key and one of these types."""
     encoded, meta = (secret.get("data") or {}).get(key), secret["metadata"]
-    if encoded is None or secret.get("type") != secret_type:
+    if encoded is None or secret.get("type") not in secret_types:
         return None
     version = "/".join(meta.get(part, "") for part in ("uid", "resourceVersion"))
     return SecretValue(b64decode(encoded), version, meta.get("annotations") or {})

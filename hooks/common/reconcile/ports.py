@@ -66,9 +66,9 @@ class KubePort(Protocol):
         """Reads the live Namespace; None if it does not exist."""
 
     async def secret_value(
-        self, namespace: str, name: str, key: str, secret_type: str, deadline: Deadline
+        self, namespace: str, name: str, key: str, secret_types: tuple[str, ...], deadline: Deadline
     ) -> SecretValue | KubeFailure | None:
-        """Reads one value of a Secret, with UID and version; None unless a Secret has this type and key."""
+        """Reads one value of a Secret, with UID and version; None unless it has this key and one of the types."""
 
     async def cluster_id(self, deadline: Deadline) -> str | KubeFailure:
         """Returns an ID of the cluster; empty if it has none. Only the first call needs a request."""

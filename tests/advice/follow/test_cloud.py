@@ -33,7 +33,7 @@ from tests.docs import situations_active as active  # these modules have functio
 from tests.docs import situations_adopting_and_policies as adopting
 from tests.docs import situations_creating as creating
 from tests.docs import situations_deleting as deleting
-from tests.support import databases, kinds, resizing, schedules, shop
+from tests.support import databases, fleet, kinds, resizing, schedules, shop
 from tests.support.adoption import adopt_subject, create_foreign_resource, create_orphaned_resources
 from tests.support.checks import condition, whole_message
 from tests.support.deviating_cloud import deviate, require_property, set_overrides
@@ -378,6 +378,18 @@ def resized_server_with(flavor: str = resizing.NEW_FLAVOR, **annotations: str):
     return produce
 
 
+async def changed_user_data(system):
+    await fleet.store_secret(system, fleet.secret("init", text="first"))
+    await shop.apply_and_wait(system, *resizing.stack(userDataFrom=fleet.variable("init", "text")))
+    await fleet.store_secret(system, fleet.secret("init", text="second"))
+    return resizing.SERVER
+
+
+async def has_new_user_data(problem: CloudProblem) -> bool:
+    booted_with = [resizing.built_from(server)[2] for server in resizing.servers(problem.system)]
+    return booted_with == ["second"] and await is_ready(problem)
+
+
 async def server_name_is_taken(system):
     await shop.apply_and_wait(system, *resizing.stack())
     await create_foreign_resource(system, "CloudServer", tags=[])
@@ -648,6 +660,7 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
     CloudCase(remedies.UNPROTECT, "address", adopting.protected_address, is_ready),  # the server drops its ElasticIP
     CloudCase(remedies.UNPROTECT, "resize", resized_server_with(**PROTECTED), is_resized),
     CloudCase(remedies.ALLOW_FLAVOR, "new flavor", resized_server_with(UNLISTED_FLAVOR), is_resized),
+    CloudCase(remedies.APPLY_USER_DATA, "changed Secret", changed_user_data, has_new_user_data),
     CloudCase(remedies.RENAME_SERVER, "same name", server_name_is_taken, is_resized),
     CloudCase(remedies.FORGET_REPLACED, "forged", replaced_without_proof, has_resources("SecurityRule", count=2)),
     CloudCase(remedies.ALLOW_RESTORE, "volume", creating.no_consent, is_ready, kinds=RESTORE_KINDS),

@@ -68,7 +68,7 @@ async def test_only_a_secret_of_the_user_data_type_in_the_servers_namespace_is_u
         await create_secret(system, "kube-system", USER_DATA)
         source = {"secretKeyRef": {"name": "init", "key": "text", "namespace": "kube-system"}}
         await system.apply(*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer", userDataFrom=source))
-        waiting = await until_subject_has_reason(system, "CloudServer", "DependencyNotReady")
+        waiting = await until_subject_has_reason(system, "CloudServer", "WaitingForSecret")
         assert f"Secret default/init, but no such Secret has the type {USER_DATA}" in waiting["status"]["message"]
         assert sent == []
         await system.kube.delete("/api/v1/namespaces/default/secrets/init")
@@ -93,6 +93,6 @@ async def test_no_server_is_created_with_empty_user_data_or_while_a_referenced_v
         waiting = await until_subject_has_reason(system, "CloudServer", "WaitingForReferences")
         assert "BlockStorage default/no does not exist" in waiting["status"]["message"]
         await system.patch("CloudServer", kinds.name("CloudServer"), {"spec": {"dataVolumeReferences": None}})
-        waiting = await until_subject_has_reason(system, "CloudServer", "DependencyNotReady")
+        waiting = await until_subject_has_reason(system, "CloudServer", "SecretUnavailable")
         assert "whose key is empty" in waiting["status"]["message"]
         assert sent == []

@@ -326,7 +326,7 @@ async def test_plan_shows_the_rebuild_and_what_the_new_server_does_not_get() -> 
             "    bootVolumeReference: default/shop → default/shop-next",
             "    keyPairReference: default/shop → none",
             "    userData: (hidden) → (changed)",
-            "+ CloudServer default/shop",
+            "+ CloudServer default/shop  (the new server)",
         ]
         assert result.data["problems"] == []
         assert only_server(system).id == old_id

@@ -280,7 +280,7 @@ async def test_plan_shows_the_replacement_and_the_command_why_shows_an_obstacle(
             "    the operator does not delete its volumes or its public address, and gives them to the new server",
             f"    its private address may change from {(await system.status(*SERVER))['addresses']}",
             f"    flavorName: {OLD_FLAVOR} → {NEW_FLAVOR}",
-            "+ CloudServer default/shop",
+            "+ CloudServer default/shop  (the new server)",
         ]
         # The exit codes are those without and with --detailed-exitcode, where 2 means changes.
         assert (result.data["problems"], exit_codes(result)) == ([], (0, 2))

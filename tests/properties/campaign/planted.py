@@ -103,3 +103,11 @@ FAULTS = {
         finding="^taken from its server",
     ),
 }
+TURN_FAULTS = {
+    "servers do not see each other": PlantedFault(
+        "aruba.engine.observe.replacement.turns:_list_siblings", always([]), seed=1, finding="^down at the same time"
+    ),
+    "a server does not wait for its rules": PlantedFault(
+        "aruba.engine.observe.preflight.first_boot:_find_awaited_rules", always([]), seed=1, finding="^booted before"
+    ),
+}

@@ -40,6 +40,7 @@ VARIANTS = {
     "groups": Variant("campaign.groups"),
     "resize": Variant("campaign.resize"),
     "rebuild": Variant("campaign.rebuild"),
+    "turns": Variant("campaign.turns", "campaign.planted:TURN_FAULTS", range(1, 41)),
     "schedules": Variant("campaign.schedules"),
     "data": Variant("data_campaign.seeds", "data_campaign.planted:FAULTS", range(1, 31)),
     "copies": Variant("data_campaign.copies.seeds", "data_campaign.planted:SCHEDULE_FAULTS"),

@@ -51,7 +51,7 @@ async def test_a_create_tells_a_taken_name_from_a_success_and_a_failure(response
 async def test_a_failed_request_is_neither_a_mismatch_nor_a_missing_secret(response):
     harness = responding(response, response, response)
     assert isinstance(await harness.kube.patch_if_equal("vpcs", vpc(), {}, harness.deadline()), KubeFailure)
-    assert isinstance(await harness.kube.secret_value("b", "a", "key", "Opaque", harness.deadline()), KubeFailure)
+    assert isinstance(await harness.kube.secret_value("b", "a", "key", ("Opaque",), harness.deadline()), KubeFailure)
     assert isinstance(await harness.kube.secrets.get("b", "a", harness.deadline()), KubeFailure)
 
 
@@ -59,9 +59,9 @@ async def test_concurrent_reads_of_secrets_respect_the_namespace_and_the_type():
     harness = KubeClientHarness()
     harness.api.put("/api/v1/namespaces/b/secrets/a", SECRET | {"type": "ours"})
     found, in_other_namespace, of_other_type = await asyncio.gather(
-        harness.kube.secret_value("b", "a", "old", "ours", harness.deadline()),
-        harness.kube.secret_value("other", "a", "old", "ours", harness.deadline()),
-        harness.kube.secret_value("b", "a", "old", "other", harness.deadline()),
+        harness.kube.secret_value("b", "a", "old", ("ours",), harness.deadline()),
+        harness.kube.secret_value("other", "a", "old", ("ours",), harness.deadline()),
+        harness.kube.secret_value("b", "a", "old", ("other",), harness.deadline()),
     )
     assert (found.value, in_other_namespace, of_other_type) == (b"x", None, None)
 

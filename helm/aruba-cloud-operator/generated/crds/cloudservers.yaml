@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   name: cloudservers.arubacloud.com
   annotations:
-    component-operator.cs.sap.com/kind-description: '{"external":true,"instructions":["arubacloud.com/"],"protectedBy":[{"annotation":"arubacloud.com/deletion-protection","namespace":true,"field":"status.inheritedPolicies.deletion-protection"}],"pausedBy":[{"annotation":"arubacloud.com/suspend","namespace":true,"field":"status.inheritedPolicies.suspend"},{"annotation":"arubacloud.com/mode","off":"manage","namespace":true,"field":"status.inheritedPolicies.mode","on":"observe"}],"orphanedBy":[{"annotation":"arubacloud.com/delete-policy","off":"delete","namespace":true,"field":"status.inheritedPolicies.delete-policy","on":"orphan"},{"annotation":"arubacloud.com/delete-policy","off":"delete","field":"status.origin","on":"Adopted","inherited":false}],"adoptWith":{"arubacloud.com/adoption-policy":"always"},"partOf":[{"field":"spec.projectReference","kind":"Project","idField":"status.projectID"},{"field":"status.projectReference","kind":"Project","idField":"status.projectID"}],"uses":[{"field":"spec.subnetReferences","kind":"Subnet","idField":"status.subnetIDs"},{"field":"spec.securityGroupReferences","kind":"SecurityGroup","idField":"status.securityGroupIDs"},{"field":"spec.keyPairReference","kind":"KeyPair","idField":"status.keyPairID"},{"field":"spec.bootVolumeReference","kind":"BlockStorage","idField":"status.bootVolumeID"},{"field":"spec.dataVolumeReferences","kind":"BlockStorage","idField":"status.dataVolumeIDs"},{"field":"spec.elasticIPReference","kind":"ElasticIP","idField":"status.elasticIPID"},{"field":"spec.userDataFrom.secretKeyRef","kind":"Secret","group":""}],"idField":"status.resourceID","releasedBy":"arubacloud.com/allow-delete","irreversible":[{"field":"spec.region"},{"field":"spec.projectReference","ifFailed":"restore"},{"field":"spec.zone"},{"field":"spec.flavorName","ifFailed":"status.flavorName"},{"field":"spec.vpcReference","ifFailed":"restore"},{"field":"spec.keyPairReference","ifFailed":"restore"},{"field":"spec.bootVolumeReference","ifFailed":"restore"},{"field":"spec.dataVolumeReferences","ifFailed":"restore"},{"field":"spec.elasticIPReference","ifFailed":"restore"},{"field":"spec.userData","ifFailed":"restore"},{"field":"spec.userDataFrom.secretKeyRef","ifFailed":"restore"}],"rename":{"from":"arubacloud.com/moved-from","done":"arubacloud.com/handed-over","externalName":"arubacloud.com/resource-name"}}'
+    component-operator.cs.sap.com/kind-description: '{"external":true,"instructions":["arubacloud.com/"],"protectedBy":[{"annotation":"arubacloud.com/deletion-protection","namespace":true,"field":"status.inheritedPolicies.deletion-protection"}],"pausedBy":[{"annotation":"arubacloud.com/suspend","namespace":true,"field":"status.inheritedPolicies.suspend"},{"annotation":"arubacloud.com/mode","off":"manage","namespace":true,"field":"status.inheritedPolicies.mode","on":"observe"}],"orphanedBy":[{"annotation":"arubacloud.com/delete-policy","off":"delete","namespace":true,"field":"status.inheritedPolicies.delete-policy","on":"orphan"},{"annotation":"arubacloud.com/delete-policy","off":"delete","field":"status.origin","on":"Adopted","inherited":false}],"adoptWith":{"arubacloud.com/adoption-policy":"always"},"partOf":[{"field":"spec.projectReference","kind":"Project","idField":"status.projectID"},{"field":"status.projectReference","kind":"Project","idField":"status.projectID"}],"uses":[{"field":"spec.subnetReferences","kind":"Subnet","idField":"status.subnetIDs"},{"field":"spec.securityGroupReferences","kind":"SecurityGroup","idField":"status.securityGroupIDs"},{"field":"spec.keyPairReference","kind":"KeyPair","idField":"status.keyPairID"},{"field":"spec.bootVolumeReference","kind":"BlockStorage","idField":"status.bootVolumeID"},{"field":"spec.dataVolumeReferences","kind":"BlockStorage","idField":"status.dataVolumeIDs"},{"field":"spec.elasticIPReference","kind":"ElasticIP","idField":"status.elasticIPID"},{"field":"spec.userDataFrom.secretKeyRef","kind":"Secret","group":""}],"idField":"status.resourceID","releasedBy":"arubacloud.com/allow-delete","irreversible":[{"field":"spec.region"},{"field":"spec.projectReference","ifFailed":"restore"},{"field":"spec.zone"},{"field":"spec.flavorName","ifFailed":"status.flavorName"},{"field":"spec.vpcReference","ifFailed":"restore"},{"field":"spec.keyPairReference","ifFailed":"restore"},{"field":"spec.bootVolumeReference","ifFailed":"restore"},{"field":"spec.dataVolumeReferences","ifFailed":"restore"},{"field":"spec.elasticIPReference","ifFailed":"restore"},{"field":"spec.userData","ifFailed":"restore"},{"field":"spec.userDataFrom.secretKeyRef","ifFailed":"restore"},{"field":"spec.userDataVariables","ifFailed":"restore"},{"field":"spec.userDataRevision","ifFailed":"restore"}],"rename":{"from":"arubacloud.com/moved-from","done":"arubacloud.com/handed-over","externalName":"arubacloud.com/resource-name"}}'
     helm.sh/resource-policy: keep
 spec:
   group: arubacloud.com
@@ -252,6 +252,47 @@ spec:
                         - key
                   required:
                     - secretKeyRef
+                userDataVariables:
+                  description: Values from Secrets, by name. Each replaces ${NAME} in the user data, and a new server waits
+                    for them.
+                  type: object
+                  maxProperties: 16
+                  additionalProperties:
+                    description: The source of a variable's value.
+                    type: object
+                    properties:
+                      secretKeyRef:
+                        description: Name and key of a Secret in this Namespace, with the type arubacloud.com/connection,
+                          password or user-data.
+                        type: object
+                        properties:
+                          name:
+                            description: Name of the Secret.
+                            type: string
+                            pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                            maxLength: 253
+                          key:
+                            description: Key in the Secret.
+                            type: string
+                            minLength: 1
+                            maxLength: 253
+                        required:
+                          - name
+                          - key
+                      encoding:
+                        description: Inserts the value in base64. A value with spaces, quotes, line breaks or other syntax
+                          needs this.
+                        type: string
+                        enum:
+                          - base64
+                    required:
+                      - secretKeyRef
+                  nullable: true
+                userDataRevision:
+                  description: Any text. Change it to rebuild the server with the current values of the Secrets that its
+                    user data uses.
+                  type: string
+                  maxLength: 253
               required:
                 - flavorName
                 - vpcReference
@@ -508,6 +549,9 @@ spec:
                   type: array
                   items:
                     type: string
+                userDataChanged:
+                  description: True if a Secret that the user data uses has changed since the server was created.
+                  type: boolean
                 managedTags:
                   description: The tags that come from the spec. The operator removes no other tags.
                   type: array
@@ -663,3 +707,25 @@ spec:
                 Replace, which replaces the server and keeps its volumes and its public address
               reason: FieldValueForbidden
               fieldPath: .spec.userDataFrom.secretKeyRef
+            - rule: |-
+                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
+                || (has(self.spec) && has(self.spec.userDataVariables) && has(oldSelf.spec) && has(oldSelf.spec.userDataVariables) && self.spec.userDataVariables == oldSelf.spec.userDataVariables)
+                || (!(has(self.spec) && has(self.spec.userDataVariables)) && !(has(oldSelf.spec) && has(oldSelf.spec.userDataVariables)))
+                || (has(oldSelf.status.differingFields) && 'userDataVariables' in oldSelf.status.differingFields)
+                || (has(self.spec) && has(self.spec.rebuildPolicy) && self.spec.rebuildPolicy == 'Replace' && has(oldSelf.status.builtFrom))
+                || has(oldSelf.status.resize)
+              message: userDataVariables cannot be changed once the resource exists, unless spec.rebuildPolicy is Replace,
+                which replaces the server and keeps its volumes and its public address
+              reason: FieldValueForbidden
+              fieldPath: .spec.userDataVariables
+            - rule: |-
+                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
+                || (has(self.spec) && has(self.spec.userDataRevision) && has(oldSelf.spec) && has(oldSelf.spec.userDataRevision) && self.spec.userDataRevision == oldSelf.spec.userDataRevision)
+                || (!(has(self.spec) && has(self.spec.userDataRevision)) && !(has(oldSelf.spec) && has(oldSelf.spec.userDataRevision)))
+                || (has(oldSelf.status.differingFields) && 'userDataRevision' in oldSelf.status.differingFields)
+                || (has(self.spec) && has(self.spec.rebuildPolicy) && self.spec.rebuildPolicy == 'Replace' && has(oldSelf.status.builtFrom))
+                || has(oldSelf.status.resize)
+              message: userDataRevision cannot be changed once the resource exists, unless spec.rebuildPolicy is Replace,
+                which replaces the server and keeps its volumes and its public address
+              reason: FieldValueForbidden
+              fieldPath: .spec.userDataRevision

@@ -129,6 +129,11 @@ spec:
                       required:
                         - name
                         - key
+                    generate:
+                      description: If the Secret does not exist, the operator creates it with a random password before it
+                        creates the user. The operator never changes or deletes that Secret. An existing or adopted user
+                        keeps its password.
+                      type: boolean
                   required:
                     - secretKeyRef
               required:

@@ -100,6 +100,13 @@ spec:
                     removes it.
                   type: string
                   maxLength: 1000
+                maxUnavailableServers:
+                  description: How many servers of this project the operator resizes or rebuilds at the same time. The default
+                    is 1.
+                  type: integer
+                  format: int32
+                  minimum: 1
+                  maximum: 1000
               default: {}
             status:
               description: Observed state of a Project.

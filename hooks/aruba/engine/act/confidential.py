@@ -1,14 +1,28 @@
-"""Reads the confidential values of a request, such as user data or a password."""
+"""Reads the confidential values of a request, such as user data or a password, and generates missing passwords."""
 
+import secrets
+from base64 import b64encode
+from string import ascii_lowercase, ascii_uppercase, digits
 from typing import NamedTuple
 
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.fingerprint import Fingerprint
-from hooks.aruba.engine.read.secrets import SecretRead, read_secret
+from hooks.aruba.engine.read.secrets import (
+    SecretRead,
+    advise_role_binding,
+    describe_key,
+    is_generated,
+    read_secret,
+    rotated_key,
+)
+from hooks.aruba.engine.read.user_data import UserData, read_user_data
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.fields import value_at
+from hooks.aruba.model.marks import PASSWORD
+from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.schema import SecretKey
 from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 
 
@@ -17,6 +31,7 @@ class ConfidentialValues(NamedTuple):
     """The values by their path in the request."""
     rotated: SecretRead | None = None
     """The value of the Secret whose changes are sent to the cloud."""
+    user_data: UserData = UserData(b"")
 
     def fingerprint(self, ctx: Context) -> Fingerprint | None:
         """Returns the fingerprint of the rotated value. Hashing is slow, so call it only after a successful write."""
@@ -26,21 +41,66 @@ class ConfidentialValues(NamedTuple):
 
 
 async def read_values(ctx: Context, kube: KubePort, deadline: Deadline) -> ConfidentialValues | Failure:
+    spec, namespace = ctx.references.spec, ctx.parent.metadata.namespace or ""
     values = ConfidentialValues({})
+    if spec is None:
+        return values
+    if ctx.kind.variables is not None and (mark := ctx.kind.variables.variables) is not None:
+        user_data = await read_user_data(ctx.kind, spec, namespace, kube, deadline)
+        if isinstance(user_data, SecretRead):
+            return _unavailable(user_data)
+        return ConfidentialValues({mark.path: user_data.text} if user_data.text else {}, user_data=user_data)
     for field in ctx.kind.fields:
-        if field.confidential is None or ctx.references.spec is None:
-            continue
-        spec_value = value_at(ctx.references.spec, field.name)
-        if isinstance(spec_value, SecretKey):
-            secret = await read_secret(field, spec_value, ctx.parent.metadata.namespace or "", kube, deadline)
+        if field.confidential is not None and isinstance(key := value_at(spec, field.name), SecretKey):
+            secret = await read_secret(field, key, namespace, kube, deadline)
             if secret.error:
-                text = secret.error
-                failure = Failure(
-                    Cause.NOT_READY, text, title="Secret unavailable", detail=text, sent=False, remedies=secret.advice
-                )
-                return failure._replace(reason="SecretUnavailable") if ctx.kind.rotation else failure
+                return _unavailable(secret)
             values.by_path[field.confidential.path] = secret.value
             values = values._replace(rotated=secret) if ctx.kind.rotation else values
-        elif spec_value:
-            values.by_path[field.confidential.path] = spec_value.encode()
     return values
+
+
+def _unavailable(secret: SecretRead) -> Failure:
+    failure = Failure(Cause.NOT_READY, secret.error, title="Secret unavailable", detail=secret.error, sent=False)
+    return failure._replace(reason="SecretUnavailable", remedies=secret.advice)
+
+
+async def store_generated_password(ctx: Context, ports: Ports, deadline: Deadline) -> Failure | KubeFailure | None:
+    """Creates the Secret of a new resource, if the spec asks for that and the Secret is missing.
+
+    The request then reads the password from the Secret, so the cloud gets only a stored value, even if two replicas
+    compete. The Secret has no owner, because a rename, `undelete` and a restore give the object another UID.
+    """
+    key_ref = rotated_key(ctx.kind, ctx.parent.spec)
+    if (
+        key_ref is None
+        or ports.outputs is None
+        or not (ctx.secret.is_missing and is_generated(ctx.kind, ctx.parent.spec))
+    ):
+        return None
+    field, key = key_ref
+    namespace = ctx.parent.metadata.namespace or ""
+    secret = {
+        "apiVersion": "v1",
+        "kind": "Secret",
+        "metadata": {"name": key.name, "namespace": namespace},
+        "type": PASSWORD,
+        "data": {key.key: b64encode(_random_password().encode()).decode()},
+    }
+    created = await ports.outputs.secrets.create(secret, deadline)
+    if not isinstance(created, KubeFailure):
+        return None
+    # The response is not quoted, because an admission webhook may repeat the Secret in it.
+    text = f"{describe_key(field.name, key, namespace)}, which Kubernetes has not let the operator create"
+    if not created.permanent:
+        return created._replace(text=text)
+    if created.code == 403 and "cannot " in created.server_message:
+        return _unavailable(SecretRead(error=text, advice=advise_role_binding(namespace, created)))
+    return _unavailable(SecretRead(error=f"{text}: check the quota and admission policies of the Namespace"))
+
+
+def _random_password() -> str:
+    """Returns 16 characters with each class that the cloud demands. The result is a plain value for a variable."""
+    classes = (ascii_uppercase, ascii_lowercase, digits)
+    alphabets = (*classes, *["".join(classes)] * 12)
+    return "".join(map(secrets.choice, alphabets)) + "!"

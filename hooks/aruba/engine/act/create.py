@@ -19,7 +19,7 @@ from hooks.aruba.engine.observe.preflight.name_checks import check_name_free
 from hooks.aruba.engine.observe.preflight.refusals import check_exclusive_use, check_prerequisites
 from hooks.aruba.engine.observe.preflight.tenant_key import check_tenant_key
 from hooks.aruba.engine.observe.replacement.immutable_edits import create_only_digest
-from hooks.aruba.engine.observe.replacement.rebuild import format_values, spec_values
+from hooks.aruba.engine.observe.replacement.rebuild import SENT_USER_DATA, BuildValue, format_values, spec_values
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model.annotations import (
@@ -45,6 +45,7 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.replaced import Replaced, mark_replaced
 from hooks.aruba.model.sent import AttachmentRecord, mark_attachments
+from hooks.aruba.model.wire import Call
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
@@ -93,12 +94,11 @@ async def create(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
     ids = assessment.references.parent_ids(kind)
     assert ids is not None, "decide creates only if every reference is Active"
     path, meta = kind.collection.at(ids), assessment.parent.metadata
-    values = await confidential.read_values(assessment, ports.kube, deadline)
-    if isinstance(values, Failure):
+    not_stored = await confidential.store_generated_password(assessment, ports, deadline)
+    values = not_stored or await confidential.read_values(assessment, ports.kube, deadline)
+    if not isinstance(values, confidential.ConfidentialValues):
         return values
-    resize = assessment.previous.resize
-    inherited_tags = resize.tags if resize and resize.tags else []
-    call = requests.create_request(kind, meta, assessment.references, path, values.by_path, inherited_tags)
+    call = _build_request(assessment, path, values)
     failure = await _check_before_request(assessment, path, ports, deadline) or await ports.cloud.reserve(
         tenant, deadline
     )
@@ -107,7 +107,7 @@ async def create(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
         return account
     fenced_at, mark_time = ports.clock.monotonic(), ports.clock.now()
     mark = mark_attempt(meta, mark_time, ResourceLocation(tenant, path, account))
-    fence = await patch_self(assessment, ports, deadline, mark | _describe_request(assessment))
+    fence = await patch_self(assessment, ports, deadline, mark | _describe_request(assessment, values))
     if not isinstance(fence, Patched):
         return fence
     if _has_clock_jumped(mark_time, fenced_at, ports):
@@ -129,14 +129,24 @@ async def create(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
     return Done(created, account=account, secret=values.fingerprint(assessment))
 
 
-def _describe_request(assessment: Assessment) -> dict[str, str | None]:
+def _build_request(assessment: Assessment, path: str, values: confidential.ConfidentialValues) -> Call:
+    resize, meta = assessment.previous.resize, assessment.parent.metadata
+    inherited_tags = resize.tags if resize and resize.tags else []
+    call = requests.create_request(assessment.kind, meta, assessment.references, path, values.by_path, inherited_tags)
+    return call._replace(secrets=tuple(value.decode() for value in values.user_data.values))
+
+
+def _describe_request(assessment: Assessment, values: confidential.ConfidentialValues) -> dict[str, str | None]:
     """Returns the annotations that record what the create asks for."""
     kind, meta = assessment.kind, assessment.parent.metadata
     annotations = mark_attachments(meta, _initial_attachments(assessment)) | added_items_annotation(assessment, None)
     if (name := assessment.references.resource_name(kind)) or kind.replace.fields:
         annotations[REQUESTED] = f"{name or create_only_digest(assessment)} {meta.uid}"
     elif kind.rebuild_fields:
-        annotations[REQUESTED] = f"{';'.join(format_values(spec_values(assessment)))} {meta.uid}"
+        built = spec_values(assessment)
+        if user_data_digest := values.user_data.new_digest(meta.uid):
+            built[SENT_USER_DATA] = BuildValue(user_data_digest)
+        annotations[REQUESTED] = f"{';'.join(format_values(built))} {meta.uid}"
     return annotations
 
 

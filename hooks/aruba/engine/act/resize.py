@@ -1,8 +1,8 @@
 """Deletes a resource for a resize or a rebuild, once nothing would stop the new one (protocol §16.1).
 
 One pass checks the cloud, and its reply puts the record into `status.resize`. The next pass checks again. A fenced
-PATCH copies the record to the annotation `resizing`, and the DELETE follows at once. For 60 seconds, the server counts
-as being deleted. Then the DELETE is repeated if the edit still stands.
+PATCH copies the record to the annotation `resizing`, and the DELETE follows unless another server was first. For 60
+seconds, the server counts as being deleted. Then the DELETE is repeated if the edit still stands.
 
 Once the server is proven gone, the intent of the create moves its ID to `replaced`. When the cloud matches the spec,
 the record is removed.
@@ -14,10 +14,12 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.resize import describe_unnamed
 from hooks.aruba.engine.observe.differences.attachments import collection_of, ids_linked_to
 from hooks.aruba.engine.observe.differences.shared_tags import other_tags
+from hooks.aruba.engine.observe.differences.user_data import has_user_data_changed
 from hooks.aruba.engine.observe.differences.values import as_set
 from hooks.aruba.engine.observe.observation import state_of
 from hooks.aruba.engine.observe.ownership.owners import Ownership, check_no_rival, ownership_of
 from hooks.aruba.engine.observe.replacement.rebuild import built_values
+from hooks.aruba.engine.observe.replacement.turns import has_rival_claims
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.references import reference_uri
 from hooks.aruba.engine.read.resize import OpenResize, read_resize
@@ -49,21 +51,31 @@ async def resize(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
     endangered = await rename_guard.find_possibly_renamed(assessment, ports.kube, deadline)
     if isinstance(endangered, KubeFailure):
         return endangered
-    record, meta = _build_record(assessment, live, endangered), assessment.parent.metadata
+    record = _build_record(assessment, live, endangered)
     if not record.is_stored_in(assessment.previous.raw):
         return Done(resize=record)
     if failure := await rename_guard.protect(endangered, ports.kube, deadline):
         return failure
+    return await _claim_and_delete(assessment, live, record, ports, deadline)
+
+
+async def _claim_and_delete(
+    assessment: Assessment, live: Live, record: OpenResize, ports: Ports, deadline: Deadline
+) -> Outcome:
+    meta = assessment.parent.metadata
     send_by = ports.clock.monotonic() + assessment.settings.act_within.total_seconds()
     fence = await patch_self(assessment, ports, deadline, record.to_annotation(meta, ports.clock.now()))
     if not isinstance(fence, Patched):
         return fence
+    version = str(fence.raw["metadata"].get("resourceVersion", ""))
+    if rivals := await has_rival_claims(assessment, assessment.observation, ports.kube, deadline):
+        await patch_self(assessment, ports, deadline, {RESIZING: None}, version)
+        return rivals if isinstance(rivals, KubeFailure) else Stale("another server is being replaced")
     call = requests.delete_request(assessment.kind, assessment.resource_path)
     response = await ports.cloud.write(assessment.tenant, call, deadline, send_by)
     if not isinstance(response, Failure):
         return Done(live, resize=record.model_copy(update={"deleteAccepted": True}))
     if not (response.sent or response.unexplained):
-        version = str(fence.raw["metadata"].get("resourceVersion", ""))
         await patch_self(assessment, ports, deadline, record.to_annotation(meta, None), version)
     return response._replace(text=f"cannot delete the server: {response.text}")
 
@@ -92,6 +104,8 @@ def _build_record(assessment: Assessment, live: Live, endangered: list[OtherObje
     losses = list(declared.losses(assessment.references.spec, live))
     if live.name and live.name != assessment.name:
         losses.append(f"its name in the cloud changes from {one_line(live.name, 64)} to {assessment.name}")
+    if has_user_data_changed(assessment, assessment.diff):
+        losses.append("the new server gets the user data that has changed in its Secrets")
     losses += map(rename_guard.describe_protection, endangered)
     rebuilt = {*request.rebuilt, *(earlier.rebuiltFields or ())} if earlier else request.rebuilt
     return OpenResize(

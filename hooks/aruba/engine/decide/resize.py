@@ -100,7 +100,9 @@ def decide_resize(step: Step, ctx: Context, state: Situation, diff: Diff, reques
     has_failed = step is Step.WAIT and state.resource is ResourceState.FAILED
     if request.obstacles or state.references is not ReferenceState.READY or not (step is Step.DONE or has_failed):
         return step
-    return Step.RESIZE if ctx.retry_due else Step.WAIT
+    if not ctx.retry_due:
+        return Step.WAIT
+    return Step.AWAIT_TURN if diff.turn_wait else Step.RESIZE
 
 
 def _goes_back(ctx: Context, resize: Resize) -> bool:

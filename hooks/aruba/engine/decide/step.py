@@ -59,7 +59,9 @@ class Step(Enum):
     DELETE_REPLACED = auto()
     """Delete a resource that was replaced, or check whether it is gone."""
     RESIZE = auto()
-    """Record a resize, or delete the resource for it. `decide.resize` chooses this step and the next one."""
+    """Record a resize, or delete the resource for it. `decide.resize` chooses this step and the next two."""
+    AWAIT_TURN = auto()
+    """Report that the resize waits for those of other servers."""
     END_RESIZE = auto()
     DONE = auto()
     """The cloud matches the spec, or the resource is gone."""
@@ -242,6 +244,7 @@ CLOUD_CHANGING_STEPS = frozenset(
         Step.UPDATE,
         Step.DELETE_REPLACED,
         Step.RESIZE,
+        Step.AWAIT_TURN,
         Step.DELETE,
         Step.DELETE_LEFTOVERS,
         Step.DELETE_CHILDREN,

@@ -46,7 +46,7 @@ class Fingerprint(NamedTuple):
         """Returns a digest that equals this one for the same value. A known version needs no computation."""
         if not self.digest:
             return self.successor(value, version).digest
-        return self.digest if version == self.version else _scrypt_digest(value, self.digest.partition(":")[0])
+        return self.digest if version == self.version else scrypt_digest(value, self.digest.partition(":")[0])
 
     def matches(self, value: bytes, version: str) -> bool:
         """Whether this version of the Secret has the recorded value."""
@@ -56,13 +56,13 @@ class Fingerprint(NamedTuple):
         """Returns the record of a value that replaces this one. Its salt is new, but the same in all replicas."""
         if not version:
             return Fingerprint(UNKNOWN)
-        return Fingerprint(version, _scrypt_digest(value, short_digest(version + self.digest)))
+        return Fingerprint(version, scrypt_digest(value, short_digest(version + self.digest)))
 
 
 def short_digest(text: str) -> str:
     return sha256(text.encode(errors="replace")).hexdigest()[:16] if text else ""
 
 
-def _scrypt_digest(value: bytes, salt: str) -> str:
+def scrypt_digest(value: bytes, salt: str) -> str:
     """Returns the salt and the scrypt hash, which takes 16 MiB and a few hundredths of a second."""
     return f"{salt}:{scrypt(value, salt=salt.encode(errors='replace'), n=2**14, r=8, p=1, dklen=12).hex()}"

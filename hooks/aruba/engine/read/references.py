@@ -13,6 +13,7 @@ from msgspec import DecodeError, Struct, json
 from pydantic import ValidationError
 
 from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.engine.read.secrets import SecretRead
 from hooks.aruba.model.annotations import INSTALLATION, OWNER_REFERENCES
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.catalog import Catalog
@@ -61,11 +62,16 @@ class ResolvedRefs(NamedTuple):
     """Why an existing resource cannot be adopted yet."""
     ever_edited: bool = False
     """Whether the spec has changed since the object was created."""
+    rules: tuple[OtherObject, ...] = ()
+    """The rules in `waits`, for which a new server waits."""
+    secret: SecretRead | None = None
+    """The Secret in `waits`, which the user data of a new server needs."""
 
     @property
     def awaits_failed_object(self) -> bool:
-        """Whether a create waits for an object that has failed. It does not wait for a failed data volume."""
-        return any(reference.phase == Phase.FAILED and reference.problem in self.waits for reference in self.objects)
+        """Whether a create waits for an object that has failed."""
+        awaited = (*(reference for reference in self.objects if reference.problem in self.waits), *self.rules)
+        return any(other.phase == Phase.FAILED for other in awaited)
 
     @property
     def awaits_new_resource(self) -> bool:

@@ -4,13 +4,18 @@ The status gets it first. The annotation is the fenced write before the DELETE, 
 """
 
 from datetime import datetime
+from typing import NamedTuple
 
 from pydantic import AwareDatetime, ValidationError
 
+from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.model.annotations import RESIZING, recorded_value
 from hooks.aruba.model.resize import ResizeRecord
 from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.kube_types.objects import Raw
+
+RESIZING_REASON = "Resizing"
+WAITING_FOR_TURN = "WaitingForTurn"
 
 
 class OpenResize(ResizeRecord):
@@ -32,11 +37,19 @@ class OpenResize(ResizeRecord):
         }
 
 
+class TurnWait(NamedTuple):
+    """Why a replacement does not begin yet."""
+
+    ahead: tuple[OtherObject, ...]
+    """The servers that go first. Empty while the others of the same commit get time to join the queue."""
+    limit: int
+
+
 def read_resize(meta: ObjectMeta, status: Raw) -> OpenResize | None:
     """Combines both records, since either can be lost or old. The status is first to have a second resize."""
     annotation = recorded_value(meta, RESIZING)
-    in_status = _parse(status["resize"]) if status.get("resize") else None
-    annotated = _parse(annotation) if annotation else None
+    in_status = parse_record(status["resize"]) if status.get("resize") else None
+    annotated = parse_record(annotation) if annotation else None
     if in_status is None or annotated is None:
         return in_status or annotated
     if in_status.resourceID == annotated.resourceID:
@@ -44,7 +57,7 @@ def read_resize(meta: ObjectMeta, status: Raw) -> OpenResize | None:
     return in_status if in_status.resourceID == str(status.get("resourceID")).lower() else annotated
 
 
-def _parse(record: object) -> OpenResize | None:
+def parse_record(record: object) -> OpenResize | None:
     try:
         return OpenResize.model_validate_json(record) if isinstance(record, str) else OpenResize.model_validate(record)
     except ValidationError:

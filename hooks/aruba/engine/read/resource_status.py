@@ -8,7 +8,7 @@ RESOURCE_FIELDS = frozenset(
     {
         *("origin", "appliedSpec", "defaultedFields", "hiddenFields", "replaces", "edits"),
         *("seenSecret", "sentSecret", "secretDigest", "pendingSecret"),
-        *("volumeIDs", "flavorName", "resize", "builtFrom", "managedTags"),
+        *("volumeIDs", "flavorName", "resize", "builtFrom", "userDataChanged", "managedTags"),
     }
 )
 """The records that follow the resource: of all kinds, of those with a password or key, and of a server.

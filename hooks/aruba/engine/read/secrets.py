@@ -8,7 +8,7 @@ from hooks.aruba.engine.read.status import read_status
 from hooks.aruba.model import remedies
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.marks import SECRETS_ROLE, USER_DATA, Confidential
+from hooks.aruba.model.marks import CONNECTION, SECRETS_ROLE, USER_DATA, Confidential
 from hooks.aruba.model.schema import SecretKey
 from hooks.common.advice import Advice, ObjectName, Subject
 from hooks.common.deadline import Deadline
@@ -31,31 +31,50 @@ class SecretRead(NamedTuple):
     failure: KubeFailure | None = None
     """Set if a retry may succeed without a person's action."""
     advice: tuple[Advice, ...] = ()
+    is_missing: bool = False
 
 
 async def read_secret(
     field: FieldSpec, key: SecretKey, namespace: str, kube: KubePort, deadline: Deadline
 ) -> SecretRead:
-    """Reads one key. A missing Secret and a Secret of another type give the same error, so that neither is revealed."""
+    """Reads the value of a confidential field, and checks that it can be sent."""
     assert field.confidential is not None, "only such a field names a Secret"
-    secret_type, prefix = field.confidential.secret_type, f"spec.{field.name} names the Secret {namespace}/{key.name}"
-    found = await kube.secret_value(namespace, key.name, key.key, secret_type, deadline)
+    secret = await read_key(field.name, key, (field.confidential.secret_type,), namespace, kube, deadline)
+    if problem := _validate_value(field.confidential, secret.value):
+        return secret._replace(error=f"{describe_key(field.name, key, namespace)}, whose key {problem}")
+    return secret
+
+
+def describe_key(field_name: str, key: SecretKey, namespace: str) -> str:
+    return f"spec.{field_name} names the Secret {namespace}/{key.name}"
+
+
+async def read_key(
+    field_name: str, key: SecretKey, types: tuple[str, ...], namespace: str, kube: KubePort, deadline: Deadline
+) -> SecretRead:
+    """Reads one key. A missing Secret and a Secret of another type give the same error, so that neither is revealed."""
+    prefix = describe_key(field_name, key, namespace)
+    found = await kube.secret_value(namespace, key.name, key.key, types, deadline)
     if found is None:
-        text = f"{prefix}, but no such Secret has the type {secret_type} and the key {key.key!r}"
-        retype = remedies.RETYPE_SECRET.advise(_secret_subject(namespace, key), patch=f'{{"type":"{secret_type}"}}')
-        return SecretRead(error=text, advice=(remedies.advise_step("Create the Secret, or add the key"), retype))
+        text = f"{prefix}, but no such Secret has the type {' or '.join(types)} and the key {key.key!r}"
+        if CONNECTION in types:
+            step = "If no object writes this Secret as its connectionSecret, create the Secret or correct the reference"
+            return SecretRead(error=text, advice=(remedies.advise_step(step),), is_missing=True)
+        retype = remedies.RETYPE_SECRET.advise(_secret_subject(namespace, key), patch=f'{{"type":"{types[0]}"}}')
+        advice = (remedies.advise_step("Create the Secret, or add the key"), retype)
+        return SecretRead(error=text, advice=advice, is_missing=True)
     if isinstance(found, KubeFailure):
         if not found.permanent:
             return SecretRead(error=f"{prefix}, which cannot be read: {found.text}", failure=found)
         text = f"{prefix}, which the operator has no permission to read"
-        if secret_type == USER_DATA:
+        if types == (USER_DATA,):
             return SecretRead(error=f"{text}: {CHART_ADVICE}")
         return SecretRead(error=text, advice=advise_role_binding(namespace, found))
     if not found.value.strip():  # a server would start without its user data, which cannot be added later
         return SecretRead(error=f"{prefix}, whose key is empty: set a value")
-    version, problem = found.version and f"{found.version}/{key.key}", _validate_value(field.confidential, found.value)
-    fingerprint = Fingerprint(version, confirmation=short_digest(found.annotations.get(remedies.CONFIRMED, "")))
-    return SecretRead(found.value, fingerprint, problem and f"{prefix}, whose key {problem}")
+    version = found.version and f"{found.version}/{key.key}"
+    confirmation = short_digest(found.annotations.get(remedies.CONFIRMED, ""))
+    return SecretRead(found.value, Fingerprint(version, confirmation=confirmation))
 
 
 def _validate_value(mark: Confidential, value: bytes) -> str:
@@ -94,6 +113,13 @@ def rotated_key(kind: Kind, spec: Raw) -> tuple[FieldSpec, SecretKey] | None:
         return kind.by_name[kind.rotation.field], SecretKey.model_validate(raw_at(spec, kind.rotation.field))
     except ValueError:  # it is unset, or the validation reports it
         return None
+
+
+def is_generated(kind: Kind, spec: Raw) -> bool:
+    """Whether the operator creates the rotated Secret for a new resource."""
+    key_ref = rotated_key(kind, spec)
+    flag = key_ref[0].confidential.generated_if if key_ref and key_ref[0].confidential else ""
+    return bool(flag) and raw_at(spec, flag) is True
 
 
 async def read_rotated_secret(kind: Kind, parent: Parent, kube: KubePort, deadline: Deadline) -> SecretRead:

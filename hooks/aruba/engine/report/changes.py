@@ -22,6 +22,7 @@ from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.read.users import user_conflicts
 from hooks.aruba.engine.report.messages import EXPIRED_NOTE, format_value
 from hooks.aruba.engine.report.progress import PassReport, next_poll
+from hooks.aruba.engine.report.user_data import user_data_notes
 from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import DRIFT_POLICY, MOVED_FROM, RESOURCE_ID, RESOURCE_NAME, CreateMark, reconcile_at
 from hooks.aruba.model.by_name import strip_id_suffix
@@ -154,7 +155,8 @@ def report_up_to_date(assessment: Assessment, outcome: Outcome) -> PassReport:
         *_rename_notes(assessment),
         *_name_conflict_notes(assessment),
     ]
-    message = Message.join((*map(Message, notes), *_content_notes(assessment), *_annotation_notes(assessment)))
+    with_advice = (*user_data_notes(assessment), *_content_notes(assessment), *_annotation_notes(assessment))
+    message = Message.join((*map(Message, notes), *with_advice))
     return _active_report(assessment, message.with_cause(capitalize(message.cause)), "Available", "True")
 
 

@@ -10,6 +10,7 @@ from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.observe.preflight.overwrite_consent import NO_RECORD
 from hooks.aruba.engine.observe.shared_advice import advise_take_over, advise_undelete, with_other_name
 from hooks.aruba.engine.read.remembered import UNKNOWN_OUTCOME_REASONS
+from hooks.aruba.engine.read.secrets import SecretRead
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.report.progress import MESSAGE_HOLD_TIME, PassReport, next_poll
 from hooks.aruba.model import remedies
@@ -19,6 +20,7 @@ from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.states import DISABLED, NO_STATE, States
 from hooks.common.advice import Advice, Message, ObjectName
 from hooks.common.reconcile import requeue
+from hooks.common.text import MAX_LISTED, list_first
 from hooks.common.times import format_time, parse_time
 from hooks.common.webhook_api.replies import RetryLater
 
@@ -26,10 +28,17 @@ CREATE_FAILED = "Create failed: "
 ADOPTING = ("if-unowned", "always")
 """The adoption policies with which an object asks for an existing resource."""
 LOOKUP_NOTICE = "The operator looks for the resource. If there is none, it"
+MIN_RULE_POLL = 0.3
+AWAITED_SECRET_POLL = 5.0
+"""Seconds between two passes of a server that waits for a Secret. Secrets are not watched."""
 
 
 def report_waiting_for_references(assessment: Assessment) -> PassReport:
     reason = "DependencyFailed" if assessment.references.awaits_failed_object else "WaitingForReferences"
+    if assessment.references.rules:
+        return _report_awaited_rules(assessment, reason)
+    if assessment.references.secret is not None:
+        return _report_awaited_secret(assessment.references.secret)
     since = parse_time(assessment.previous.condition(Phase.PENDING).get("lastTransitionTime"))
     recent = since is not None and assessment.now - since < MESSAGE_HOLD_TIME and not assessment.edited
     reported = assessment.previous.message.objects if recent else ()
@@ -46,6 +55,26 @@ def report_waiting_for_references(assessment: Assessment) -> PassReport:
     if adopts and source is not None and source.raw is None and assessment.path is None:
         message = message.with_cause(f"{message.cause}. To adopt a copy without its source, set spec.projectReference")
     return PassReport(Phase.PENDING, Reason.SYNCHRONIZED, "", reason).with_message(message)
+
+
+def _report_awaited_rules(assessment: Assessment, reason: str) -> PassReport:
+    """A server does not watch rules, so it polls: soon after a rule has made progress, and then less often."""
+    rules = assessment.references.rules
+    text = f"Waiting until these rules of the server's groups are in effect: {list_first(list(map(str, rules)))}"
+    failed = [rule for rule in rules if rule.phase == Phase.FAILED or rule.stalled]
+    advice = tuple(remedies.advise_step(f"See the message of {rule}") for rule in failed[:1])
+    last_progress = max(rule.last_transition or rule.meta.creationTimestamp or assessment.now for rule in rules)
+    idle = (assessment.now - last_progress).total_seconds()
+    after = min(max(MIN_RULE_POLL, idle / 8), requeue.POLL_INTERVAL)
+    message = Message(text, advice, tuple(rule.object_name for rule in rules[:MAX_LISTED]))
+    return PassReport(Phase.PENDING, Reason.SYNCHRONIZED, "", reason, requeue_after=after).with_message(message)
+
+
+def _report_awaited_secret(secret: SecretRead) -> PassReport:
+    reason = "WaitingForSecret" if secret.is_missing else "SecretUnavailable"
+    report = PassReport(Phase.PENDING, Reason.SYNCHRONIZED, "", reason, stalled=not secret.is_missing)
+    message = Message(f"Waiting for the user data: {secret.error}", secret.advice)
+    return report._replace(requeue_after=AWAITED_SECRET_POLL).with_message(message)
 
 
 def report_intent(assessment: Assessment, outcome: Outcome) -> PassReport:

@@ -200,7 +200,15 @@ WARNING_REASONS = frozenset(
     }
 )
 WAITING_REASONS = frozenset(
-    {"WaitingForReferences", "DependencyNotReady", "DependencyFailed", "DependencyInUse", "ChildrenExist", "InUse"}
+    {
+        "WaitingForReferences",
+        "WaitingForTurn",
+        "DependencyNotReady",
+        "DependencyFailed",
+        "DependencyInUse",
+        "ChildrenExist",
+        "InUse",
+    }
 )
 REPORTED_REASONS = WARNING_REASONS | WAITING_REASONS
 ROUTINE_REASONS = WAITING_REASONS | {"Active", "Deleted"}

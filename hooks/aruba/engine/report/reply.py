@@ -65,7 +65,7 @@ from hooks.common.times import format_duration
 from hooks.common.webhook_api.replies import FinalizeReply, Reply, RetryLater, SyncReply
 
 SECRET_POLL_INTERVAL = 20.0
-"""Seconds between two reads of a password or a connection Secret. Secrets are not watched."""
+"""Seconds between two reads of a password, of user data or of a connection Secret. Secrets are not watched."""
 MAX_DETAIL_LENGTH = 160
 """Characters of the cloud's text that may precede the next step."""
 METADATA_PATCHED = RetryLater(30, "the ownership metadata was updated; the next pass continues")
@@ -152,7 +152,8 @@ def _must_report_failed_read(step: Step, assessment: Assessment, outcome: Outcom
 def _requeue_after(assessment: Assessment, report: PassReport) -> float:
     """Returns the seconds until the next pass; no later than a listing can check a refused create."""
     wait = MAX_WAIT if report.requeue_after is None else report.requeue_after
-    if assessment.kind.rotation or "connectionSecret" in assessment.parent.spec:
+    follows_user_data = assessment.diff.user_data_changed is not None or assessment.diff.user_data_error
+    if assessment.kind.rotation or "connectionSecret" in assessment.parent.spec or follows_user_data:
         wait = min(wait, SECRET_POLL_INTERVAL)
     return min(wait, assessment.listing_wait or wait)
 

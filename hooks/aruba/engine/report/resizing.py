@@ -3,6 +3,8 @@
 Both have the reasons `Resizing` and `ResizeBlocked`, so that alerts and scripts need to know only one replacement.
 """
 
+from itertools import islice
+
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.act.resize import RESIZE_BLOCKED
 from hooks.aruba.engine.decide import failures
@@ -12,6 +14,7 @@ from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.observe.observation import FOREIGN_STATES, ResourceState
 from hooks.aruba.engine.observe.replacement.rebuild import format_values, next_built_values, spec_values
 from hooks.aruba.engine.read.context import Goal
+from hooks.aruba.engine.read.resize import RESIZING_REASON, WAITING_FOR_TURN, TurnWait
 from hooks.aruba.engine.report.progress import PassReport, next_poll, report_unchanged, retry_cloud
 from hooks.aruba.model.annotations import CreateMark
 from hooks.aruba.model.failure import Cause, Failure
@@ -20,9 +23,13 @@ from hooks.aruba.model.remedies import advise_step
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.reconcile import requeue
+from hooks.common.text import list_first
 from hooks.common.webhook_api.replies import RetryLater
 
-RESIZING = "Resizing"
+JOIN_PERIOD = 3.0
+"""Seconds in which the servers of one commit join the queue, so that they are replaced in the order of the plan."""
+TURN_POLL_INTERVAL = 3.0
+"""Seconds between two passes of the next server in the queue. Servers do not watch each other."""
 
 
 def report_resize(step: Step, assessment: Assessment, outcome: Outcome) -> PassReport | RetryLater | None:
@@ -32,11 +39,15 @@ def report_resize(step: Step, assessment: Assessment, outcome: Outcome) -> PassR
         return _progress(assessment, "Comparing the server with the spec", 0.05)
     if step is Step.RECORD_INTENT and assessment.previous.resize is not None and isinstance(outcome, Done):
         text = "Creating the new server"
-        return PassReport(Phase.CREATING, Reason.SHALL_SYNCHRONIZE, text, RESIZING, restart_clock=True, requeue_after=1)
+        return PassReport(
+            Phase.CREATING, Reason.SHALL_SYNCHRONIZE, text, RESIZING_REASON, restart_clock=True, requeue_after=1
+        )
     if step is Step.WAIT and state is ResourceState.DELETING and assessment.deletes_for_resize:
         live = assessment.observation.live
         is_shown = live is not None and live.state.lower() == "deleting"
         return _report_deleting(assessment) if is_shown else _report_delete_not_shown(assessment)
+    if step is Step.AWAIT_TURN and request is not None and assessment.diff.turn_wait is not None:
+        return _report_turn_wait(request, assessment.diff.turn_wait)
     if request is None or step not in (Step.RESIZE, Step.WAIT, Step.DONE) or assessment.diff.changes:
         return None
     return _report_request(step, assessment, request, outcome)
@@ -61,6 +72,23 @@ def _report_request(
     return _report_deleting(assessment)._replace(requeue_after=requeue.USUAL_FIRST_POLL)
 
 
+def _report_turn_wait(request: ResizeRequest, wait: TurnWait) -> PassReport:
+    report = PassReport(Phase.ACTIVE, Reason.SYNCHRONIZED, "", WAITING_FOR_TURN)
+    if not wait.ahead:
+        text = f"The operator is about to replace the server {request.purpose}"
+        return report._replace(message=text, backoff=JOIN_PERIOD, requeue_after=JOIN_PERIOD)
+    awaited = wait.ahead[: wait.limit]
+    names = list_first([str(server) for server in awaited])
+    subject = names if wait.limit == 1 else f"one of {names}"
+    text = f"Waiting until {subject} is replaced and Ready. The operator then replaces this server {request.purpose}"
+    stuck = (server for server in awaited if server.stalled or server.is_status_outdated)
+    advice = tuple(advise_step(f"See the message of {server}") for server in islice(stuck, 1))
+    message = Message(text, advice, tuple(server.object_name for server in awaited))
+    places_behind = len(wait.ahead) - wait.limit
+    after = min(TURN_POLL_INTERVAL * (1 + places_behind), requeue.MAX_WAIT)
+    return report._replace(requeue_after=after).with_message(message)
+
+
 def _awaits_only_progress(assessment: Assessment, request: ResizeRequest) -> bool:
     """Whether the only obstacles are objects that are being created, as a new boot volume is in the same commit."""
     awaited = {other.problem for other in assessment.references.objects if other.progressing}
@@ -74,8 +102,10 @@ def _noun(assessment: Assessment) -> str:
 
 
 def _progress(assessment: Assessment, text: str, after: float) -> PassReport:
-    begins = assessment.previous.condition("Ready").get("reason") not in (RESIZING, "Timeout")
-    return PassReport(Phase.UPDATING, Reason.SYNCHRONIZING, text, RESIZING, restart_clock=begins, requeue_after=after)
+    begins = assessment.previous.condition("Ready").get("reason") not in (RESIZING_REASON, "Timeout")
+    return PassReport(
+        Phase.UPDATING, Reason.SYNCHRONIZING, text, RESIZING_REASON, restart_clock=begins, requeue_after=after
+    )
 
 
 def _report_deleting(assessment: Assessment) -> PassReport:

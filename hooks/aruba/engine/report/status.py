@@ -42,6 +42,7 @@ from hooks.aruba.engine.report.progress import (
     report_text,
 )
 from hooks.aruba.engine.report.resizing import built_from_field, resize_fields
+from hooks.aruba.engine.report.user_data import user_data_fields
 from hooks.aruba.model.annotations import NOTHING_PENDING, RESOURCE_TENANT, recorded_value
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import Cause, Failure
@@ -87,6 +88,7 @@ def compose_status(step: Step, assessment: Assessment, outcome: Outcome, report:
     status["boundReferences"] = next_bindings(assessment.kind, assessment.references, assessment.previous, status)
     status.update(_secret_fields(step, assessment, outcome))
     status.update(built_from_field(step, assessment))
+    status.update(user_data_fields(step, assessment))
     status.update(_edit_fields(step, assessment, outcome))
     if step is Step.ADOPT and isinstance(outcome, Done) and not outcome.rival:
         status.update(inherited_status(assessment))

@@ -86,7 +86,7 @@ def describe_step(assessment: Assessment) -> str:
             else "which has the same name"
         )
         return f"Would adopt {live.id}, {source}"
-    if step in (Step.RECORD_INTENT, Step.DELETE_REPLACED, Step.RESIZE):
+    if step in (Step.RECORD_INTENT, Step.DELETE_REPLACED, Step.RESIZE, Step.AWAIT_TURN):
         return _describe_replacement(assessment)
     if step is Step.DELETE_CHILDREN:
         children = ", ".join(map(str, assessment.dependents.deletable_children()[:MAX_LISTED]))

@@ -5,8 +5,9 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 
+from hooks.aruba.model.marks import USER_DATA
 from hooks.cli.checkout.findings import CheckedObject, CheckFinding, Severity, unchecked
-from hooks.common.kube_types.objects import dig
+from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.parsing.text import normalize_text
 from hooks.component.render.files import LazyFiles, size_of
 
@@ -49,6 +50,12 @@ def _is_about_placeholder(finding: CheckFinding) -> bool:
         return False
     steps = (int(step[1:-1]) if step[0] == "[" else step for step in re.findall(r"\[\d+\]|[^.\[]+", finding.field))
     return dig(finding.subject.raw, *steps) in (PLACEHOLDER, "encrypted")
+
+
+def is_encrypted_user_data(obj: Raw) -> bool:
+    """Whether this is user data of which only a placeholder is known. It would seem to use no variable."""
+    values = (*dict_at(obj, "data").values(), *dict_at(obj, "stringData").values())
+    return obj.get("type") == USER_DATA and PLACEHOLDER in values
 
 
 class MaskedFiles(LazyFiles):

@@ -22,6 +22,7 @@ from hooks.aruba.settings import Settings
 from hooks.cli.checkout.discovery import is_component
 from hooks.cli.checkout.findings import CheckedObject, CheckFinding, FileOrigin, Severity, error, unchecked
 from hooks.cli.commands.check.absent import absence_error, report_absent
+from hooks.cli.commands.check.encrypted import is_encrypted_user_data
 from hooks.cli.connection.cluster import ARUBA_API, ApiClient, path_name
 from hooks.cli.previews.cloud import CloudPlan, simulate_manifests
 from hooks.cli.previews.manifests import CannotPlan
@@ -164,10 +165,11 @@ async def check_cloud(
 ) -> list[CheckFinding]:
     """Plans the creation of all cloud objects in an empty account. It reports causes, and not what waits for them."""
     objects = {(obj.key.kind, path_name(obj.raw)): obj for obj in (*given, *valid)}
-    rendered = RenderedObjects.of((obj.raw for obj in objects.values()), ())
+    readable = [obj for obj in objects.values() if not is_encrypted_user_data(obj.raw)]
+    rendered = RenderedObjects.of((obj.raw for obj in readable), ())
     if not any(map(is_cloud_object, rendered.applied)):
         return []
-    secrets = [("", obj.raw) for obj in objects.values() if obj.key[:2] == ("", "Secret")]
+    secrets = [("", obj.raw) for obj in readable if obj.key[:2] == ("", "Secret")]
     transport = _EmptyCluster([obj.raw for obj in objects.values() if obj.key[:2] == ("", "Namespace")])
     try:
         async with AsyncClient(transport=transport, base_url="http://cluster.invalid") as client:
@@ -190,8 +192,9 @@ def _check_followed_secrets(
     by_key = {
         plan.objects.key(obj.raw): obj for obj in valid if discover().get(obj.key.kind) and is_cloud_object(obj.raw)
     }
+    written = plan.objects.written_secrets()
     for (namespace, name), users in plan.objects.followed_secrets().items():
-        if ("Secret", f"{namespace}/{name}") not in objects:
+        if ("Secret", f"{namespace}/{name}") not in objects and (namespace, name) not in written:
             secret = Key("", "Secret", namespace, name)
             known = [obj.key for obj in objects.values()]
             yield from (report_absent(secret, known, by_key[user]) for user in users if user in by_key)

@@ -26,6 +26,7 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import API_VERSION, GROUP
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.wire import Listing, ProjectVisibility, Reading
+from hooks.common.kube_types.labels import selector_matches
 from hooks.common.kube_types.results import KubeFailure, Patched
 from hooks.common.kube_types.secrets import secret_value_of
 from hooks.common.reconcile.ports import KubePort
@@ -174,7 +175,7 @@ class PreparedKube(KubePort):
         return self._respond(found.get((namespace, name)))
 
     async def list_objects(self, plural, selector, deadline):
-        return self._respond([raw for raw in self._of_kind(plural) if _is_selected(raw, selector)])
+        return self._respond([raw for raw in self._of_kind(plural) if selector_matches(selector, raw)])
 
     async def get_namespace(self, name, deadline):
         found = {raw["metadata"]["name"]: raw for raw in self._objects if raw["kind"] == "Namespace"}
@@ -185,11 +186,11 @@ class PreparedKube(KubePort):
     async def cluster_id(self, deadline):
         return "cluster"
 
-    async def secret_value(self, namespace, name, key, secret_type, deadline):
+    async def secret_value(self, namespace, name, key, secret_types, deadline):
         secrets = (raw for raw in self._objects if raw["kind"] == "Secret")
         found = {(raw["metadata"]["namespace"], raw["metadata"]["name"]): raw for raw in secrets}
         secret = found.get((namespace, name))
-        return self._respond(secret and secret_value_of(secret, key, secret_type))
+        return self._respond(secret and secret_value_of(secret, key, secret_types))
 
     async def delete(self, plural, namespace, name, uid, deadline):
         self.writes.append(("delete", f"{plural}/{namespace}/{name}", uid))
@@ -203,11 +204,6 @@ class PreparedKube(KubePort):
     async def set_finalizers(self, target, finalizers, deadline):
         self.writes.append(("set finalizers", target.uid, finalizers))
         return self.write_failure or Patched({})
-
-
-def _is_selected(raw, selector):
-    label, _, values = selector.replace(" in (", "=").removesuffix(")").partition("=")
-    return not selector or raw["metadata"]["labels"].get(label) in values.split(",")
 
 
 class PreparedCloud:

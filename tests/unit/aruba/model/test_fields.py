@@ -14,7 +14,11 @@ from tests.aruba.kinds.data import kind_data, update_advice
 
 KINDS = {kind.names.kind: kind for kind in discover()}
 IGNORED = {"tenant"}
-ONLY_SENT = {"userData", "userDataFrom.secretKeyRef", "target.securityGroupReference", "target.elasticIPReference"}
+ONLY_IN_CLUSTER = {"maxUnavailableServers", "userDataRevision", "passwordFrom.generate"}
+ONLY_SENT = {
+    *("userData", "userDataFrom.secretKeyRef", "userDataVariables"),
+    *("target.securityGroupReference", "target.elasticIPReference"),
+}
 """The API does not return user data. The group or address of a target is compared as `target.value`."""
 
 
@@ -32,6 +36,7 @@ def test_every_field_is_compared_or_in_the_path_or_ignored_with_a_reason(name: s
     may_be_ignored |= {"connectionSecret.name"} if kind.output else set()  # the kind writes a connection Secret
     may_be_ignored |= {kind.resize.policy, kind.resize.rebuild.policy} if kind.resize else set()  # the consents
     may_be_ignored |= {f.name for f in kind.references if kind.invocation} - in_path  # invocation: only a POST is sent
+    may_be_ignored |= ONLY_IN_CLUSTER & set(kind.by_name)
     advice = (
         f"Give the field the mark At or ReadBy in hooks/aruba/kinds/{name.lower()}.py. "
         "If it cannot be compared, add an exception to tests/unit/aruba/model/test_fields.py"

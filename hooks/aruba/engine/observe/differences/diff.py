@@ -34,6 +34,7 @@ from hooks.aruba.engine.observe.replacement.rebuild import built_values, edited_
 from hooks.aruba.engine.read.bindings import recorded_bindings, redirected_references
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.engine.read.resize import TurnWait
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model import keyed
@@ -120,6 +121,12 @@ class Diff(NamedTuple):
     """The fields that the cloud has accepted but does not show."""
     rebuilt: tuple[str, ...] = ()
     """The fields in `immutable` whose edit a rebuild can apply."""
+    turn_wait: TurnWait | None = None
+    """Why a resize or a rebuild, if the spec asks for one, must wait for other servers."""
+    user_data_changed: bool | None = None
+    """Whether the Secrets give other user data than the server booted with; None if this pass cannot tell."""
+    user_data_error: str = ""
+    """Why the Secrets give no user data at all."""
     edits: tuple[Edit, ...] = ()
     """The state of the fields that only an edit changes. A difference that gets no request is in `immutable`."""
 

@@ -12,7 +12,7 @@ from hooks.aruba.engine.observe.differences.diff import Diff, PendingChange
 from hooks.aruba.engine.observe.differences.values import digest
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.fingerprint import UNKNOWN, Fingerprint
-from hooks.aruba.engine.read.secrets import advise_confirmation, rotated_key
+from hooks.aruba.engine.read.secrets import advise_confirmation, is_generated, rotated_key
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.annotations import RESTORED, SECRET_REPLACED, recorded_value
@@ -43,7 +43,12 @@ def with_rotation(ctx: Context, diff: Diff, ready: Live | None) -> Diff:
 
 
 def secret_error(ctx: Context) -> str:
-    """Returns why the Secret cannot be used. The value is validated only if it must be sent."""
+    """Returns why the Secret cannot be used. The value is validated only if it must be sent.
+
+    An adopted resource keeps its own password, so the operator generates no Secret for it, and needs none.
+    """
+    if ctx.secret.is_missing and is_generated(ctx.kind, ctx.parent.spec) and current_fingerprint(ctx).unsent:
+        return ""
     return ctx.secret.error if not ctx.secret.fingerprint.version or _needs_rotation(ctx) else ""
 
 

@@ -28,7 +28,7 @@ async def await_new_rules(ctx: Context, diff: Diff, kube: KubePort, deadline: De
         rules = await _list_rules(ctx, field, pending, kube, deadline)
         if isinstance(rules, KubeFailure):
             return diff._replace(failure=rules)
-        if awaited := sorted({str(rule): rule for rule in rules if not _is_in_effect(rule)}.values(), key=str):
+        if awaited := sorted({str(rule): rule for rule in rules if not is_in_effect(rule)}.values(), key=str):
             changes = tuple(change for change in diff.changes if change is not pending)
             diff = diff._replace(changes=changes, awaited_rules=(*diff.awaited_rules, *awaited))
     return diff
@@ -63,7 +63,7 @@ def _names(rule: OtherObject, group: OtherObject) -> bool:
     return any(rule.refers_to(field.name, *group.key) for field in fields)
 
 
-def _is_in_effect(rule: OtherObject) -> bool:
+def is_in_effect(rule: OtherObject) -> bool:
     """Whether the rule has a resource for its current spec. It is Updating while it deletes the replaced one."""
     is_current = rule.status.get("observedGeneration") == rule.metadata.get("generation")
     has_resource = bool(rule.id) and not rule.has_replaced(rule.id) and (rule.ready or rule.phase == Phase.UPDATING)

@@ -27,6 +27,8 @@ class BuildValue(NamedTuple):
 
 
 OMITTED = BuildValue("none")
+SENT_USER_DATA = "sentUserData"
+"""The entry with the digest of user data that depends on Secrets. It is no field, so it never asks for a rebuild."""
 
 
 def spec_values(ctx: Context) -> dict[str, BuildValue]:
@@ -45,14 +47,23 @@ def _spec_value(ctx: Context, field: FieldSpec) -> BuildValue:
 
 def built_values(ctx: Context) -> dict[str, BuildValue]:
     """Returns the values from which the present resource was built."""
+    recorded = _recorded_values(ctx)
+    return {name: recorded.get(name, value) for name, value in spec_values(ctx).items()}
+
+
+def sent_user_data_digest(ctx: Context) -> str:
+    """Returns the digest of the user data that the server booted with; empty if none is recorded."""
+    return _recorded_values(ctx).get(SENT_USER_DATA, BuildValue("")).name
+
+
+def _recorded_values(ctx: Context) -> dict[str, BuildValue]:
     bindings = recorded_bindings(ctx.previous).values()
     bound = {binding.field: BuildValue(binding.name, binding.id) for binding in bindings}
     in_status = parse_values(ctx.previous.texts_of("builtFrom"))
     annotation = recorded_value(ctx.parent.metadata, REQUESTED) if ctx.origin is Origin.CREATED else None
     requested = parse_values((annotation or "").split(";"))
     status_knows_resource = bool(ctx.previous.text_of("resourceID"))
-    recorded = bound | requested | in_status if status_knows_resource else in_status | requested
-    return {name: recorded.get(name, value) for name, value in spec_values(ctx).items()}
+    return bound | requested | in_status if status_knows_resource else in_status | requested
 
 
 def edited_fields(ctx: Context, live: Live) -> tuple[str, ...]:
@@ -98,7 +109,10 @@ def next_built_values(ctx: Context, live: Live) -> dict[str, BuildValue]:
     built, wanted = built_values(ctx), spec_values(ctx)
     kept = {*edited_fields(ctx, live), *undecided_fields(ctx)}
     kept |= {name for name, value in wanted.items() if value == BuildValue(built[name].name)}  # its ID is unknown now
-    return {name: built[name] if name in kept else value for name, value in wanted.items()}
+    values = {name: built[name] if name in kept else value for name, value in wanted.items()}
+    if user_data_digest := sent_user_data_digest(ctx):
+        values[SENT_USER_DATA] = BuildValue(user_data_digest)
+    return values
 
 
 def format_values(values: Mapping[str, BuildValue]) -> list[str]:

@@ -50,6 +50,8 @@ BUILT_FROM = [
     "keyPairReference default/keypair keypair-id",
     "userData none",
     "userDataFrom.secretKeyRef none",
+    "userDataRevision none",
+    "userDataVariables none",
 ]
 RECORD = {"resourceID": "cloudserver-id", "previous": "CSO2A4", "stopped": False}
 NEW_FLAVOR = {"flavorName": "CSO4A8"}
