@@ -30,6 +30,15 @@ def repository(holder, *, without=(), extra=None, **specs):
     return files
 
 
+def move_to_late_chart(**spec):
+    """Returns the repository with the objects in a new chart of a later wave, which computes their names."""
+    late = yaml.safe_load(child("late", **spec))
+    late["metadata"]["annotations"] = {APPLY_ORDER: "1"}
+    computed = re.sub(r"\b(data|db|settings)\b(?!\"?:)", r'{{ "\1" }}', "\n---\n".join(MOVED))
+    files = repository("", extra={"apps": (yaml.safe_dump(late),)})
+    return files | {"late/Chart.yaml": "name: late\nversion: 1.0.0\n", "late/templates/all.yaml": computed}
+
+
 def moved_uids(uids):
     return {name: uid for name, uid in uids.items() if "base-" not in name}
 
@@ -240,12 +249,7 @@ async def test_data_waits_for_an_undecided_component_whose_files_do_not_name_it(
 async def test_a_giver_keeps_everything_for_a_new_chart_in_a_later_wave_and_does_not_block_that_wave(tmp_path):
     async with git_team(tmp_path, repository("left")) as team:
         uids = moved_uids(await team.uids())
-        late = yaml.safe_load(child("late"))
-        late["metadata"]["annotations"] = {APPLY_ORDER: "1"}
-        computed = re.sub(r"\b(data|db|settings)\b(?!\"?:)", r'{{ "\1" }}', "\n---\n".join(MOVED))
-        files = repository("", extra={"apps": (yaml.safe_dump(late),)})
-        files |= {"late/Chart.yaml": "name: late\nversion: 1.0.0\n", "late/templates/all.yaml": computed}
-        await team.flux.release(REPOSITORY, "v1", pack(team.root | files))
+        await team.flux.release(REPOSITORY, "v1", pack(team.root | move_to_late_chart()))
         await team.flux.fetch(REPOSITORY)
         await asyncio.sleep(20)
         assert (set((await team.states()).values()), moved_uids(await team.uids())) == ({"Ready"}, uids)
@@ -284,3 +288,15 @@ async def test_a_dropped_child_that_returns_is_not_ready_without_the_objects_tha
         assert (await team.states())["left"] == "PartlyHandedOver"
         await team.merge(repository("left", without=("inner",), extra=cache, right={"suspend": True}))
         assert "owned by Component default/right" in await team.message("left")
+
+
+@pytest.mark.quick
+@pytest.mark.prune_automatic
+async def test_a_workload_waits_for_a_new_chart_in_a_later_wave_whose_input_is_late(tmp_path):
+    async with git_team(tmp_path, repository("left")) as team:
+        uids = moved_uids(await team.uids())
+        files = move_to_late_chart(valuesFrom=[{"name": "input"}])
+        await team.flux.publish(REPOSITORY.name, pack(team.root | files))
+        await asyncio.sleep(28)
+        assert moved_uids(await team.uids()) == uids
+        await team.user.until_gone("Deployment", "db")

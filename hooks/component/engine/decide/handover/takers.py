@@ -4,7 +4,8 @@ A Component cannot render the manifests of another one, so it learns of a move i
 
 - The other Component *claims* the object: its status names it as not yet written. The object is kept for it.
 - The other Component has the same source, and is still reading the commit. The pruning waits for that, for `PATIENCE`.
-- The other Component has the same source, and has still to write a child. Everything is kept until it has.
+- The other Component has the same source, and has still to write a child. Everything is kept until it has. A child
+  that was just written may lack an input for a moment, so all undecided Components then count as reading.
 - The other Component has the same source, but cannot render it, or is suspended. The object is kept if its files have
   a manifest of that kind and name. To keep everything would let one broken Component stop all pruning.
 
@@ -20,6 +21,7 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.times import parse_time
 from hooks.component.engine.decide.handover.progress import entry_of, is_dropped, pending_change, unwritten_entries
 from hooks.component.engine.decide.other_components.dependencies import (
     ComponentName,
@@ -34,6 +36,7 @@ from hooks.component.engine.decide.other_components.parents import (
     parent_of,
 )
 from hooks.component.engine.observe.ownership import is_deleting
+from hooks.component.engine.read.workloads import values_at
 from hooks.component.model.kinds import COMPONENT_KIND, CONFIG_MAP, SECRET
 from hooks.component.model.names import DROPPED, OWNER_ID, ROOT
 from hooks.component.model.status import Key, Phase, State
@@ -89,9 +92,9 @@ def peer_summary(plural: str, component: Raw) -> Raw:
         for condition in dig(component, "status", "conditions") or ()
     ]
     status["inventory"] = [
-        {name: record.get(name, "") for name in (*Key._fields, "phase")}
+        {name: record.get(name, "") for name in (*Key._fields, "phase", "lastAppliedAt")}
         for record in dig(component, "status", "inventory") or ()
-        if record.get("phase") == Phase.SCHEDULED_FOR_APPLICATION
+        if record.get("phase") == Phase.SCHEDULED_FOR_APPLICATION or record.get("kind") == COMPONENT_KIND[1]
     ]
     return summary | {"status": status}
 
@@ -119,6 +122,8 @@ def find_peers(giver: Raw, components: Iterable[Raw], digest: str | None) -> Pee
     undecided = [raw for raw in following if not _has_decided(raw, digest)]
     working = [raw for raw in undecided if _is_reading(raw, digest)]
     creating = [raw for raw in working if has_read(raw, digest) and has_rendered(raw)]
+    if any(_has_just_written_child(raw, giver) for raw in following):
+        working = list(undecided)
     if is_pinned(giver):  # a parent may be about to give another child the same pin
         parents = [raw for raw in same_source if not is_pinned(raw) and has_unwritten_child(raw)]
         undecided += parents
@@ -161,6 +166,14 @@ def _is_reading(peer: Raw, digest: str | None) -> bool:
     if dig(peer, "spec", "suspend"):
         return False
     return not (has_read(peer, digest) and dig(peer, "status", "state") in (State.ERROR, State.PENDING))
+
+
+def _has_just_written_child(peer: Raw, giver: Raw) -> bool:
+    """Says whether the peer has written a child since the giver has read the commit."""
+    read_at = parse_time(dig(giver, "status", "revisedAt"))
+    children = (item for item in values_at(peer, "status", "inventory", "*") if item["kind"] == COMPONENT_KIND[1])
+    times = (parse_time(item.get("lastAppliedAt")) for item in children)
+    return any(read_at and written_at and written_at >= read_at for written_at in times)
 
 
 def has_unwritten_child(component: Raw) -> bool:
