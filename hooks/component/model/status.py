@@ -376,6 +376,8 @@ class Rollback(ApiModel):
     """Why the upgrade failed. Not set for a requested rollback."""
     intent: str = ""
     """Short digest of the spec and annotations. A change ends the rollback."""
+    keepsPolicy: bool | None = None
+    """True while setting spec.wait to false ends the rollback, which keeps a removed NetworkPolicy and is not ready."""
     rejectedRevision: int | None = None
     """The failed or rejected revision. If it is not set, any change of values or files ends the rollback."""
     rejected: str | None = None

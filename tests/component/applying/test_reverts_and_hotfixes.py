@@ -191,6 +191,7 @@ async def test_the_switch_ends_a_rollback_that_keeps_a_network_policy_unless_the
     await asyncio.sleep(120)
     assert await image_of(user) == "1"
     assert ("prune the removed network policy" in whole_message(await user.status())) != has_helped
+    assert ("keepsPolicy" in (await user.status())["operation"]["rollback"]) != has_helped
     await user.patch("Component", "app", NOT_WAITING)
     await asyncio.sleep(10)
     assert bool(await user.get("NetworkPolicy", "deny")) == has_helped

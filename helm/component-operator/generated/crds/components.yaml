@@ -778,6 +778,10 @@ spec:
                         intent:
                           description: Short digest of the spec and annotations. A change ends the rollback.
                           type: string
+                        keepsPolicy:
+                          description: True while setting spec.wait to false ends the rollback, which keeps a removed NetworkPolicy
+                            and is not ready.
+                          type: boolean
                         rejectedRevision:
                           description: The failed or rejected revision. If it is not set, any change of values or files
                             ends the rollback.

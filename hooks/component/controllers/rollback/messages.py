@@ -2,7 +2,7 @@
 
 from hooks.common.advice import Message
 from hooks.common.text import list_first
-from hooks.component.engine.decide.rollback.history import UNREADY, ends_without_waiting, existing_removed
+from hooks.component.engine.decide.rollback.history import UNREADY, existing_removed
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import NextPass, Outcome
 from hooks.component.model import remedies
@@ -91,7 +91,7 @@ def _advise_undo(rollback: Rollback, component: Component) -> Message:
 
 
 def _advise_not_waiting(rollback: Rollback, component: Component) -> Message:
-    if not ends_without_waiting(rollback, component):
+    if not rollback.keepsPolicy:
         return Message()
     goal = "end the rollback and prune the removed network policy"
     return component.advisor.for_component(remedies.STOP_WAITING, {"spec": {"wait": False}}, goal=goal)

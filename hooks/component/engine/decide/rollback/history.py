@@ -187,7 +187,8 @@ def rollback_operation(
     rollback = Rollback(
         to=target.revision,
         failure=failure,
-        intent=_intent_digest(component, automatic, while_waiting=keeps_policy and waits_for_readiness(component.raw)),
+        intent=_intent_digest(component, automatic),
+        keepsPolicy=(keeps_policy and waits_for_readiness(component.raw)) or None,
         rejectedRevision=rejected_revision(last) if result or not automatic else None,
         rejected=result.objects if result else None,
         rejectedHooks=result.hooks if result else None,
@@ -278,10 +279,9 @@ def with_skipped_hooks(operation: Operation, component: Component) -> Operation:
     if rollback is None or operation.stage is OperationStage.DONE:
         return operation
     automatic = rollback.is_automatic
-    for mark in (False, True):
-        if rollback.intent == _intent_digest(component, automatic, while_waiting=mark, skipHooks=False):
-            return _with_rollback_fields(operation, intent=_intent_digest(component, automatic, while_waiting=mark))
-    return operation
+    if rollback.intent != _intent_digest(component, automatic, skipHooks=False):
+        return operation
+    return _with_rollback_fields(operation, intent=_intent_digest(component, automatic))
 
 
 def find_dropped_policies(inventory: Iterable[Item]) -> set[tuple[str, str]]:
@@ -298,19 +298,14 @@ def were_unready_before(inventory: Iterable[Item]) -> bool:
     return bool(unready) and all(item.wasUnready for item in unready)
 
 
-def ends_without_waiting(rollback: Rollback, component: Component) -> bool:
-    """Says whether `spec.wait: false` ends the rollback, because it keeps a network policy and has not helped yet."""
-    return rollback.intent == _intent_digest(component, rollback.is_automatic, while_waiting=True)
-
-
 def with_recovery_noted(operation: Operation, component: Component) -> Operation:
     """Lets the rollback outlast `spec.wait: false` once its objects have been ready, so that the policy is harmless."""
     rollback = operation.rollback
-    if rollback is None or operation.stage is not OperationStage.DONE or not ends_without_waiting(rollback, component):
+    if rollback is None or operation.stage is not OperationStage.DONE or not rollback.keepsPolicy:
         return operation
     if any(item.is_needed and item.status in UNREADY for item in component.status.inventory):
         return operation
-    return _with_rollback_fields(operation, intent=_intent_digest(component, rollback.is_automatic))
+    return _with_rollback_fields(operation, keepsPolicy=None)
 
 
 def is_superseded(operation: Operation, component: Component, inputs: str, rendered: ManifestDigests) -> bool:
@@ -321,26 +316,22 @@ def is_superseded(operation: Operation, component: Component, inputs: str, rende
     """
     rollback = operation.rollback
     assert rollback is not None, "only a rollback gets here"
-    if ends_without_waiting(rollback, component):
-        if not waits_for_readiness(component.raw):
-            return True
-    elif rollback.intent != _intent_digest(component, rollback.is_automatic):
+    if rollback.keepsPolicy and not waits_for_readiness(component.raw):
+        return True
+    if rollback.intent != _intent_digest(component, rollback.is_automatic):
         return True
     is_rejected = rollback.rejected == rendered.objects and rollback.rejectedHooks in (None, rendered.hooks)
     return inputs != operation.digest and not is_rejected
 
 
-def _intent_digest(component: Component, automatic: bool, *, while_waiting: bool = False, **overrides: object) -> str:
+def _intent_digest(component: Component, automatic: bool, **overrides: object) -> str:
     """Returns a digest of the spec and annotations whose change ends a rollback.
 
     `spec.suspend`, `spec.wait` and `spec.bundledHealthChecks` do not count, because people change them during the
     incident. After a rollback that a person requested, only the rollback annotation counts among the annotations.
-    `while_waiting` gives another digest, which marks a rollback that `spec.wait: false` does end.
     """
     spec = {"skipHooks": False} | component.raw["spec"] | {"suspend": None} | overrides
     spec.pop("wait", None)
     spec.pop("bundledHealthChecks", None)
-    if while_waiting:
-        spec["wait"] = True
     names = component.annotations.keys() - _IGNORED_ANNOTATIONS if automatic else {ROLLBACK}
     return digest([spec, {name: component.annotations.get(name) for name in names}])[:16]
