@@ -32,9 +32,10 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            Component {{ $labels.namespace }}/{{ $labels.name }} has waited for an hour for the confirmation of a
-            deletion. The data is kept, and is still billed.
+            Component {{ $labels.namespace }}/{{ $labels.name }} has waited for an hour to delete data, for a
+            confirmation or for another Component. The data is kept, and is still billed.
           description: >-
+            The Component's message says what it waits for.
             To see the data and to answer, run: kubectl component confirm {{ $labels.name }} --namespace
             {{ $labels.namespace }}
           runbook_url: docs/troubleshooting.md#a-deletion-hangs

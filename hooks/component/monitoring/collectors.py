@@ -11,8 +11,9 @@ from prometheus_client.registry import Collector
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.component.clusters.remotes import RemoteClusterCache
+from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import Phase, State
+from hooks.component.model.status import Key, Phase, State
 from hooks.component.monitoring.counters import CONTROLLER, SAP_PREFIX
 from hooks.component.render import sandbox
 from hooks.component.render.renderer import Renderer
@@ -96,7 +97,8 @@ class StateCollector(Collector):
         unready_help = "Objects that are neither Ready nor Completed."
         unready = _gauge(f"{SAP_PREFIX}_unready_dependents_total", unready_help, *LABELS)
         suspended = _gauge("suspended", "Whether the Component is suspended.", "namespace", "name")
-        unconfirmed = _gauge("unconfirmed", "Deletions that wait for a confirmation.", "namespace", "name")
+        unconfirmed_help = "Deletions that wait for a confirmation, or data that waits for another Component."
+        unconfirmed = _gauge("unconfirmed", unconfirmed_help, "namespace", "name")
         for summary in self._summaries or ():
             labels = (CONTROLLER, COMPONENT.group, COMPONENT.kind, *summary["names"])
             for state in State:
@@ -119,7 +121,17 @@ def _summarize(component: Raw) -> Raw:
         "names": (meta["namespace"], meta["name"]),
         "state": status.get("state") or State.PENDING,
         "dependents": len(inventory),
-        "unconfirmed": len(status.get("unconfirmed") or ()),
+        "unconfirmed": len(status.get("unconfirmed") or ()) or _count_held_data(status),
         "unready": sum(item.get("phase") not in (Phase.READY, Phase.COMPLETED) for item in inventory),
         "suspended": bool((component.get("spec") or {}).get("suspend")) and not meta.get("deletionTimestamp"),
     }
+
+
+def _count_held_data(status: Raw) -> int:
+    """Counts the removed data that a Ready Component keeps for another one. If that is suspended, it has no alert."""
+    if status.get("state") != State.READY:
+        return 0
+    removed = (item for item in status.get("inventory") or () if item.get("phase") == Phase.SCHEDULED_FOR_DELETION)
+    held = (item for item in removed if not item.get("keptFor"))
+    keys = (Key(*(item.get(name, "") for name in Key._fields)) for item in held)
+    return sum(map(may_hold_data, keys))

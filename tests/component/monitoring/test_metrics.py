@@ -11,6 +11,7 @@ import yaml
 from hooks.component.monitoring.collectors import LISTING_TTL  # seconds for which scrapes share a list
 from tests.support.alerts import check_names, queries
 from tests.support.component.app import deployment
+from tests.support.component.git_team import child, folder, git_team
 from tests.support.component.monitoring import metric_values, scrape
 from tests.support.component.rollbacks import claim
 from tests.support.component.running import HOOKS, running_components
@@ -29,6 +30,20 @@ async def test_an_open_question_is_a_metric_although_the_component_is_ready(clus
     await user.install(config_map("a"), as_revision=2)
     await asyncio.sleep(LISTING_TTL)
     assert metric_values(await scrape(cluster, HOOKS), "component_unconfirmed") == [2]
+
+
+@pytest.mark.quick
+@pytest.mark.prune_automatic
+async def test_data_that_waits_for_a_suspended_component_counts_as_unconfirmed(tmp_path) -> None:
+    def repository(*objects, suspend=False):
+        apps = folder("apps", child("shop"), child("other", suspend=suspend))
+        return apps | folder("other", config_map("a")) | folder("shop", config_map("b"), *objects)
+
+    async with git_team(tmp_path, repository(claim("data"))) as team:
+        for suspend, waiting in ((True, 1), (False, 0)):
+            await team.merge(repository(suspend=suspend))
+            await asyncio.sleep(70)
+            assert metric_values(await scrape(team.cluster, HOOKS), "component_unconfirmed", name="shop") == [waiting]
 
 
 async def test_an_idle_replica_reports_the_same_components_and_drops_deleted_ones(cluster, user) -> None:
