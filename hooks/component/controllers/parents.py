@@ -87,7 +87,10 @@ def _has_started(component: Component) -> bool:
 
 
 def with_advice_for_root(outcome: Outcome, component: Component) -> Outcome:
-    """A Component that cannot render its source does not get a correction of its own manifest from there."""
+    """A Component that cannot render its source does not get a correction of its own manifest from there.
+
+    If a child applies that manifest, the child still follows the source, so a commit is enough.
+    """
     applies_itself = owner_of(component.raw).endswith(f"/{component.namespace}/{component.name}")
     if not applies_itself or outcome.state is not State.ERROR or outcome.changes.inventory is not None:
         return outcome

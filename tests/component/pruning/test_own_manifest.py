@@ -46,3 +46,13 @@ async def test_a_root_with_its_own_manifest_can_be_deleted(tmp_path, holder):
     async with git_team(tmp_path, repository(holder, child("root", "apps"))) as team:
         await team.user.delete_and_wait("Component", "root")
         assert await team.user.get(PVC, "data") is None
+
+
+async def test_a_commit_repairs_a_root_whose_manifest_a_child_applies(tmp_path):
+    correct = repository("db", child("root", "apps"))
+    async with git_team(tmp_path, correct) as team:
+        team.root = {}
+        await team.merge(repository("db", child("root", "aps")))
+        assert (await team.status("root"))["state"] == "Error"
+        await team.merge(correct)
+        assert await team.states() == {"root": "Ready", "db": "Ready"}
