@@ -137,8 +137,10 @@ class RollbackRun(ReachedRun):
         cause = message.cause.removeprefix(f"{progress}. ")
         return message.with_cause(cause.replace(f". {about_source}", ""))
 
-    async def summarize(self, is_explained: Callable[[Key], bool], ended_waits: Container[Key]) -> ComponentPlan:
-        planned = await super().summarize(is_explained, ended_waits)
+    async def summarize(
+        self, is_explained: Callable[[Key], bool], ended_waits: Container[Key], holding_children: Container[Key]
+    ) -> ComponentPlan:
+        planned = await super().summarize(is_explained, ended_waits, holding_children)
         planned.is_rollback = True
         planned.changes = [self._with_remarks(change) for change in planned.changes]
         planned.refusal = await self._find_refusal()

@@ -28,6 +28,7 @@ from hooks.component.engine.decide.pruning.keep_or_delete import Deletion, Verdi
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.kinds import read_kinds, read_owner
 from hooks.component.engine.observe.ownership import is_foreign
+from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.component import Component, read_component, waits_for_readiness
 from hooks.component.engine.read.confirmation import confirmed_tokens
 from hooks.component.engine.read.dependent import Dependent
@@ -300,10 +301,24 @@ class ComponentRun:
         awaits_child = outcome.progress.waits_for_objects and self._observed.awaits_child
         return outcome.reason is Reason.AWAITING_HANDOVER or awaits_child
 
-    async def summarize(self, is_explained: Callable[[Key], bool], ended_waits: Container[Key]) -> ComponentPlan:
+    def holds_removals_of_parent(self, ended_waits: Container[Key]) -> bool:
+        """Says whether the commit changes this Component, but not an object that already keeps it from being Ready."""
+        is_ready = self._first["status"].get("state") == State.READY
+        is_leaving = self.is_deleted or is_dropped(self.raw)
+        if is_ready or is_leaving or self.is_resumed or not waits_for_readiness(self.raw):
+            return False
+        before = {item.key: item.digest for item in self._first_inventory() if item.is_needed}
+        after = {item.key: item.digest for item in _inventory_of(self.raw) if item.is_needed}
+        is_changed = before != after or applied_digest(self._first) != applied_digest(self.raw)
+        unchanged = (after.keys() & self.unready) - {write.key for write in self.writes}
+        return is_changed and any(key[:2] != COMPONENT_KIND and key not in ended_waits for key in unchanged)
+
+    async def summarize(
+        self, is_explained: Callable[[Key], bool], ended_waits: Container[Key], holding_children: Container[Key]
+    ) -> ComponentPlan:
         """`is_explained` says whether the plan of a child shows if it becomes ready, so that no wait is reported.
 
-        `ended_waits` are the unready objects that get what they wait for.
+        `ended_waits` are the unready objects that get what they wait for. Removals wait for `holding_children`.
         """
         planned = ComponentPlan(self.name, is_requested=self.is_requested, is_local=self.is_local)
         planned.is_leaving = self.is_deleted or is_dropped(self.raw)
@@ -334,7 +349,7 @@ class ComponentRun:
         unready = {key: text for key, text in observed.unready.items() if key not in ended_waits}
         unchanged = _without_changed(unready, planned.changes)
         if forecast and not self.is_deleted:
-            planned.changes = self._mark_waiting(planned.changes, unchanged, forecast.snapshot)
+            planned.changes = self._mark_waiting(planned.changes, unchanged, holding_children, forecast.snapshot)
         self._report_progress(planned, outcome, deletions)
         self._report_waits(planned, {key: text for key, text in unchanged.items() if not is_explained(key)})
         planned.acting_as = self._describe_identity()
@@ -370,11 +385,12 @@ class ComponentRun:
             planned.notes += filter(None, [describe_warnings(observed.rendered.warnings)])
 
     def _mark_waiting(
-        self, changes: list[ObjectChange], unready: Container[Key], after: Snapshot
+        self, changes: list[ObjectChange], unready: Container[Key], children: Container[Key], after: Snapshot
     ) -> list[ObjectChange]:
-        stuck = [item for item in self._first_inventory() if item.is_needed and item.key in unready]
+        needed = (item for item in self._first_inventory() if item.is_needed)
+        stuck = [item for item in needed if item.key in unready or item.key in children]
         snapshot = after.with_live({**self._observed.unready_objects, **after.live})
-        return mark_waiting_removals(changes, self._records, stuck, snapshot) if stuck else changes
+        return mark_waiting_removals(changes, self._records, stuck, children, snapshot) if stuck else changes
 
     def _mark_delayed(self, changes: list[ObjectChange]) -> list[ObjectChange]:
         """Marks the changes that happen only after a suspension has ended."""
@@ -515,8 +531,7 @@ class ComponentRun:
             return default_kinds()
 
     def _first_inventory(self) -> tuple[Item, ...]:
-        component = read_component(self._first)
-        return component.status.inventory if isinstance(component, Component) else ()
+        return _inventory_of(self._first)
 
     def _pruned_later(self, outcome: Outcome) -> list[Item]:
         if outcome.progress.is_pruning_blocked:  # the obstacle names them
@@ -550,6 +565,11 @@ class ComponentRun:
         elif self._context.own.has_fake_key:
             secret = f"Secret {self._context.ports.releases.key.namespace}/{KEY_SECRET}"
             yield f"you have no permission to read {secret}, so generated values may wrongly appear as changed"
+
+
+def _inventory_of(raw: Raw) -> tuple[Item, ...]:
+    component = read_component(raw)
+    return component.status.inventory if isinstance(component, Component) else ()
 
 
 def _find_held_data(

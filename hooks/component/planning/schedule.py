@@ -133,7 +133,10 @@ class Schedule:
         return [await self._summarize(run, ended_waits) for run in self._started.values()]
 
     async def _summarize(self, run: ComponentRun, ended_waits: EndedWaits) -> ComponentPlan:
-        plan = await run.summarize(self._is_explained, ended_waits if run.is_local else ())
+        applied = (self._runs[name] for name in run.children if name in self._runs)
+        children = (child for child in applied if parent_of(child.raw) == run.name)  # a root is nobody's child
+        holding = {Key.of(child.raw) for child in children if child.holds_removals_of_parent(ended_waits)}
+        plan = await run.summarize(self._is_explained, ended_waits if run.is_local else (), holding)
         awaited = (self._find_run(key) for key in run.unready)
         if any(child and child.is_resumed for child in awaited):
             plan.waits_for_resume = True

@@ -4,7 +4,7 @@ The passes of a plan treat every object as ready, so that they reach the pruning
 the true state of those objects.
 """
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Container, Iterable, Mapping
 
 from hooks.component.engine.decide.applying.past_readiness import has_been_ready
 from hooks.component.engine.decide.pruning.admission_rules import find_due_rules
@@ -18,12 +18,20 @@ from hooks.component.planning.changes import ChangeVerb, ObjectChange
 
 
 def mark_waiting_removals(
-    changes: Iterable[ObjectChange], records: Mapping[Key, Item], unready: Collection[Item], snapshot: Snapshot
+    changes: Iterable[ObjectChange],
+    records: Mapping[Key, Item],
+    unready: Collection[Item],
+    changed_children: Container[Key],
+    snapshot: Snapshot,
 ) -> list[ObjectChange]:
-    """`records` are those after the plan, and `unready` are the records of the unready objects before it."""
+    """`records` are those after the plan, and `unready` are the records of the unready objects before it.
+
+    `changed_children` are the children among them that must become ready again, because the commit changes them.
+    """
     changes = list(changes)
     snapshot = snapshot._replace(readiness=lambda *_: in_progress("it does not change"))
     starting = [item for item in unready if item.key[:2] != COMPONENT_KIND and not has_been_ready(item, snapshot)]
+    starting += (item for item in unready if item.key in changed_children)
     first = min(unready, key=lambda item: item.applyOrder)
     later = (change.key for change in changes if not change.wave.deletes and change.wave.order > first.applyOrder)
     scheduled = {"phase": Phase.SCHEDULED_FOR_APPLICATION}

@@ -302,3 +302,33 @@ async def test_a_removed_admission_rule_does_not_wait_for_a_stuck_workload(tmp_p
         plan = json.loads((await team.plan(folder("apps", stuck))).json)
         remarks = {change["name"]: change["remarks"] for change in plan["component"]["components"][0]["changes"]}
         assert remarks == {"rule": [], "old": ["waits until Deployment default/web is ready"]}
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize(("change", "waits"), [("nothing", False), ("files", True), ("spec", True), ("mend", False)])
+async def test_a_removal_waits_for_a_stuck_child_only_if_the_commit_changes_that_child(tmp_path, change, waits):
+    own, stuck = config_map("own"), deployment("web")
+    apps = folder("apps", child("shop"), config_map("old"))
+    async with git_team(tmp_path, apps | folder("shop", own)) as team:
+        await team.merge(apps | folder("shop", own, stuck))
+        files = folder("apps", child("shop", timeout="9m") if change == "spec" else child("shop"))
+        files |= folder("shop", *{"files": [stuck], "mend": [own]}.get(change, [own, stuck]))
+        plan = json.loads((await team.plan(files)).json)
+        changes = (found for entry in plan["component"]["components"] for found in entry["changes"])
+        remarks = next(found["remarks"] for found in changes if found["name"] == "old")
+        assert remarks == (["waits until Component default/shop is ready"] if waits else [])
+        await team.merge(files)
+        assert bool(await team.user.get("ConfigMap", "old")) == waits
+
+
+@pytest.mark.quick
+async def test_a_removal_does_not_wait_for_the_root_that_applies_its_own_manifest(tmp_path):
+    kept = child("root", "apps"), deployment("web", ready_after="0s")
+    async with git_team(tmp_path, folder("apps", *kept, config_map("old"))) as team:
+        team.root = {}
+        crash = {"metadata": {"annotations": {"simulated/ready-after": "never"}}, "spec": {"minReadySeconds": 1}}
+        await team.user.patch("Deployment", "web", crash)
+        await team.merge(folder("apps", *kept, config_map("old"), config_map("new")))
+        output = await team.plan(folder("apps", *kept, config_map("new")))
+        assert output.verbs == {"old": "delete"}
+        assert "waits until" not in output.text

@@ -166,8 +166,7 @@ class Team:
     def _compare(self, plan: Object, before: dict[str, Object], is_foreseeable: bool) -> Iterator[str]:
         """Yields the differences.
 
-        A planned deletion may wait for a new manifest that does not become ready, which no plan can know. It may also
-        wait for a child that is not ready, which the plan reports only in the section of that child.
+        A planned deletion may wait for a new manifest that does not become ready, which no plan can know.
         """
         checker = self._checker
         changes = [change for component in plan["components"] for change in component["changes"]]
@@ -180,7 +179,7 @@ class Team:
                 if "delete" not in actions and not is_unforeseeable and owner_of(old) != NOBODY:
                     yield f"{key} was deleted, but the plan says {said}"
             elif "delete" in actions:
-                if is_foreseeable and checker.unready_children() <= {owner_of(old)}:
+                if is_foreseeable:
                     yield f"{key} was not deleted, but the plan says {said}"
             elif is_foreseeable:
                 owner = owner_of(checker.live[key])

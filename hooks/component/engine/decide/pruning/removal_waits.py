@@ -7,6 +7,9 @@ All of them wait, because a wrong wait costs a delay, and a wrong deletion an ou
 - An object that is in the way of its successor (`early_pruning`).
 - A firewall rule whose group stays, unless its removal is part of a replacement.
 
+A child that the commit has not changed counts as having been ready, so a broken application does not keep its parent
+from retiring another one.
+
 With `spec.wait: false`, only data waits once everything is written. `PrunePlanner` deletes the rest, with its guards.
 """
 
