@@ -65,14 +65,46 @@ async def test_the_answer_for_a_child_also_applies_to_what_it_needs(answer, rema
         assert bool(await user.get("ConfigMap", "may-serve")) == bool(remaining)
 
 
+def tenant():
+    """Returns the Namespace `red`, and a child that puts a volume there."""
+    child = component("red")
+    child["spec"]["namespace"] = "red"
+    return RED, json.dumps(blueprint("red", claim("uploads"))), json.dumps(child)
+
+
+async def add_volume_by_hand(user):
+    volume = yaml.safe_load(claim("by-hand"))
+    volume["metadata"]["namespace"] = "red"
+    await user.apply(volume)
+
+
+@pytest.mark.prune_automatic
+async def test_a_consent_in_advance_covers_a_tenant_with_only_its_own_data(user):
+    await user.install(OWN, *tenant())
+    await user.set_manifests(OWN)
+    await user.until_gone("Namespace", "red")
+
+
+@pytest.mark.parametrize("is_child_gone", [False, True])
+@pytest.mark.prune_automatic
+async def test_a_consent_in_advance_does_not_cover_other_data_in_the_namespace_of_a_tenant(user, is_child_gone):
+    await user.install(OWN, *tenant())
+    await add_volume_by_hand(user)
+    await user.set_manifests(OWN)
+    await user.until_status("Ready", "need your confirmation")
+    if is_child_gone:
+        await user.delete("Component", "red")
+    await asyncio.sleep(1300)
+    assert await user.get(PVC, "by-hand", "red")
+    assert bool(await user.get(PVC, "uploads", "red")) != is_child_gone
+    await Commands(user)("component confirm app --yes")
+    await user.until_gone("Namespace", "red")
+
+
 async def test_a_confirmed_namespace_is_deleted_after_the_child_that_was_removed_with_it():
-    namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "red"}}
-    tenant = (namespace, blueprint("red", claim("uploads")), component("red", namespace="red"))
-    tenant[2]["metadata"]["namespace"] = "default"
-    tenant[2]["spec"]["namespace"] = "red"
     async with running_components() as cluster:
         user = cluster.user()
-        await user.install(OWN, *map(json.dumps, tenant))
+        await user.install(OWN, *tenant())
         await user.set_manifests(OWN)
         await user.until_status("Ready", "need your confirmation")
         await Commands(user)("component confirm app --yes")

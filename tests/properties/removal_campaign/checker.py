@@ -87,7 +87,8 @@ class Checker:
             return
         if (unready := self._find_unready(key)) and not self._may_go_early(key):
             yield f"while {min(unready)} has not been ready"
-        if kind_of(key) in DATA_KINDS and self._policy != "automatic" and self._answers.get(key) is not Answer.YES:
+        has_consent = self._policy == "automatic" and self._known[key].owner != NOBODY
+        if kind_of(key) in DATA_KINDS and not has_consent and self._answers.get(key) is not Answer.YES:
             yield "without a confirmation"
         if self._answers.get(key) is Answer.KEEP:
             yield "although the user has kept it"
@@ -120,10 +121,6 @@ class Checker:
 
     def obstacles(self) -> set[Obstacle]:
         return {entry.obstacle for entry in self.wanted.values() if entry.obstacle} - self.ended_obstacles
-
-    def unready_children(self) -> set[str]:
-        children = (key for key in self.wanted if kind_of(key) == "Component" and key != ROOT)
-        return {key for key in children if key in self.live and not _is_ready(self.live[key])}
 
     def questions(self) -> set[str]:
         """Returns the objects about which a Component asks."""

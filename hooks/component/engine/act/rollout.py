@@ -20,7 +20,7 @@ from hooks.component.engine.decide.applying.shared_crds import is_shared_with
 from hooks.component.engine.decide.applying.waves import plan_taking_offers, plan_waves
 from hooks.component.engine.decide.handover.offers import NO_OFFERS, Offers
 from hooks.component.engine.decide.handover.takers import Takers, without_replaced
-from hooks.component.engine.decide.pruning.inventory_verdicts import find_dropped
+from hooks.component.engine.decide.pruning.inventory_verdicts import find_dropped, find_tenant_namespaces
 from hooks.component.engine.decide.pruning.keep_or_delete import delete_policies, find_limit
 from hooks.component.engine.decide.pruning.late_creates import find_owned, find_settled, note_existing
 from hooks.component.engine.decide.release.hook_steps import HookEvent, is_settled, plan_hooks
@@ -321,17 +321,23 @@ def _describe_reverted(write_counts: Mapping[tuple[Key, WriteAction], int]) -> l
 def _unchecked_pvc_owners(planned: Plan, snapshot: Snapshot) -> list[Raw]:
     """Returns the objects that the plan would delete without knowing whether they own PVCs.
 
-    A question includes the objects of later delete waves, so that one answer is enough.
+    A question includes the objects of later delete waves, so that one answer is enough. The contents of a tenant's
+    Namespace must be known before its child is deleted, because a question about them holds the whole tenant.
     """
     deleted = {step.item.key: step.live for step in planned.steps if step.action is WriteAction.DELETE and step.live}
     if planned.unconfirmed:
         dropped = (item.key for item in find_dropped(planned.inventory, snapshot))
         deleted |= {key: snapshot.live[key] for key in dropped if may_hold_data(key)}
-    return [live for key, live in deleted.items() if key not in snapshot.owned_pvcs and _needs_check(live, snapshot)]
+    owners = {key for key, live in deleted.items() if _needs_check(live, snapshot)}
+    if planned.prunes or planned.prunes_ahead:
+        tenants = find_tenant_namespaces(planned.inventory, snapshot)
+        deleted |= {key: snapshot.live[key] for key in sorted(tenants)}
+        owners |= tenants
+    return [live for key, live in deleted.items() if key in owners and key not in snapshot.owned_pvcs]
 
 
 def _needs_check(live: Raw, snapshot: Snapshot) -> bool:
-    """The contents of a Namespace matter only if the consent is limited to a list."""
+    """The contents of any other Namespace matter only if the consent is limited to a list."""
     key = Key.of(live)
     if key[:2] == NAMESPACE:
         return find_limit(live, snapshot.policies) is not None

@@ -58,7 +58,7 @@ class OwnedPvcs(NamedTuple):
     unknown: bool = False
     """Objects of this kind often own PVCs, and the Component lacks the permission to find out."""
     contents: tuple[Raw, ...] = ()
-    """For a Namespace: the objects with data in it that belong to no Component. They change no verdict."""
+    """For a Namespace: the objects with data in it that belong to no Component."""
 
     def __bool__(self) -> bool:
         return bool(self.items) or self.unknown

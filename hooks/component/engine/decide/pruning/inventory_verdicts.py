@@ -183,20 +183,44 @@ def find_mounting(key: Key, snapshot: Snapshot) -> Key | None:
     return None
 
 
+def find_tenant_namespaces(inventory: Iterable[Item], snapshot: Snapshot) -> set[Key]:
+    """Returns the Namespaces that are pruned together with a child, or whose question is open.
+
+    A tenant may have put data there that no Component has applied. No consent in advance covers that data.
+    """
+    if snapshot.deleting:
+        return set()
+    dropped = [item for item in inventory if item.since]
+    child_times = {item.since for item in dropped if item.key[:2] == COMPONENT_KIND}
+    found = set()
+    for item in dropped:
+        live = snapshot.live.get(item.key)
+        if live is None or item.key[:2] != NAMESPACE or is_deleting(live):
+            continue
+        if item.since in child_times or consent_token(live) in snapshot.policies.asked:
+            found.add(item.key)
+    return found
+
+
 def _decide_each(unneeded: Iterable[Item], snapshot: Snapshot) -> dict[Key, Deletion]:
     reason = DeleteReason.DELETE if snapshot.deleting else DeleteReason.PRUNE
+    unneeded = list(unneeded)
+    tenants = find_tenant_namespaces(unneeded, snapshot)
     found = ((item, snapshot.live.get(item.key)) for item in unneeded)
     return {
-        item.key: _decide_alone(reason, item, live, snapshot)
+        item.key: _decide_alone(reason, item, live, snapshot, item.key in tenants)
         for item, live in found
         if live and is_owned_by(live, snapshot.owner)
     }
 
 
-def _decide_alone(reason: DeleteReason, item: Item, live: Raw, snapshot: Snapshot) -> Deletion:
+def _decide_alone(reason: DeleteReason, item: Item, live: Raw, snapshot: Snapshot, is_tenant: bool) -> Deletion:
     deletion = decide_deletion(reason, item, live, snapshot.policies, pvcs=snapshot.pvcs_of(item.key))
     if deletion.is_kept:
         return deletion
+    has_foreign_data = is_tenant and any(key != item.key for key in deletion.loss.objects)
+    if has_foreign_data and consent_token(live) not in snapshot.policies.tokens:
+        deletion = await_consent(deletion.loss)
     if awaited := snapshot.awaited.get(item.key):
         return Deletion(Verdict.LATER, deletion.loss, Wait.READINESS, f"it is deleted when {awaited} is ready")
     if claim := snapshot.takers.claims.get(item.key):
