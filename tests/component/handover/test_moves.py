@@ -292,8 +292,10 @@ async def test_a_dropped_child_that_returns_is_not_ready_without_the_objects_tha
 
 @pytest.mark.quick
 @pytest.mark.prune_automatic
-async def test_a_workload_waits_for_a_new_chart_in_a_later_wave_whose_input_is_late(tmp_path):
-    async with git_team(tmp_path, repository("left")) as team:
+async def test_a_workload_waits_for_a_chart_in_a_later_wave_whose_new_input_is_late(tmp_path):
+    before = move_to_late_chart() | folder("left", config_map("base-left"), child("inner"), *MOVED)
+    before["late/templates/all.yaml"] = config_map("base-late")
+    async with git_team(tmp_path, before) as team:
         uids = moved_uids(await team.uids())
         files = move_to_late_chart(valuesFrom=[{"name": "input"}])
         await team.flux.publish(REPOSITORY.name, pack(team.root | files))
