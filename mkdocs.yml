@@ -64,6 +64,7 @@ nav:
       - cloud/networks.md
       - cloud/vpn.md
       - cloud/database.md
+      - cloud/web-with-database.md
       - cloud/kubernetes.md
       - cloud/backups.md
       - cloud/deletion.md

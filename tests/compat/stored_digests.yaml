@@ -35,6 +35,11 @@ CloudServer:
         {name: a}], keyPairReference: {name: a}, bootVolumeReference: {name: a}, projectReference: {
         name: a}, userDataFrom: {secretKeyRef: {name: init, key: user-data}}}
     digests: {appliedSpec: c0dc3a71566e, builtFrom.userDataFrom.secretKeyRef: 69162ec167f6}
+  - spec: {flavorName: CSO2A4, vpcReference: {name: a}, subnetReferences: [{name: a}], securityGroupReferences: [
+        {name: a}], bootVolumeReference: {name: a}, userData: '${A}', userDataRevision: '2',
+      userDataVariables: {A: {secretKeyRef: {name: login, key: a}, encoding: base64}}}
+    digests: {appliedSpec: c0dc3a71566e, builtFrom.userData: 8c6a481f90c4, builtFrom.userDataVariables: be584140396f,
+      builtFrom.userDataRevision: cc11310c456c}
 
 ContainerRegistry:
   - spec: {adminUsername: keeper, vpcReference: {name: a}, subnetReference: {name: a}, securityGroupReference: {

@@ -7,7 +7,7 @@ from typing import Any
 
 from hooks.fakes.aruba_cloud import FAST, Timings
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
-from tests.docs.situation import Setup, Situation
+from tests.docs.situation import Setup, Situation, Subject
 from tests.docs.situations_creating import (
     BILLING_ERROR,
     FAST_POLLING,
@@ -21,6 +21,7 @@ from tests.support import kinds
 from tests.support.console import change_attachments, set_in_cloud
 from tests.support.edits import objects_for_edits
 from tests.support.empty_tenant import EMPTY_TENANT_FAULTS, create_in_nonempty_project
+from tests.support.fleet import fleet, node_names
 from tests.support.manifests import ref
 from tests.support.resizing import copy_of_part
 from tests.support.system import CLOUD, System
@@ -89,6 +90,14 @@ def resized(flavor: str, **quirks: object) -> Setup:
         return "CloudServer"
 
     return setup
+
+
+async def two_servers_resized(system: System) -> Subject:
+    await system.apply_until_active(*fleet(2))
+    await system.set_quirks(neverSettle="CloudServer")
+    for name in node_names(2):
+        await system.patch("CloudServer", name, {"spec": {"flavorName": "CSO2A4", "resizePolicy": "Replace"}})
+    return Subject("CloudServer", "node-2")
 
 
 async def key_pair_edited(system: System) -> str:
@@ -253,6 +262,9 @@ CHANGES = [  # title, reason of Ready, setup, what the message must name, and a 
     Situation("A check prevents a resize", "ResizeBlocked", resized("CSO4A9"), must_name="spec.flavorName"),
     Situation(
         "A resize deletes the server", "Resizing", resized("CSO2A4", neverSettle="CloudServer"), must_contain="deleted"
+    ),
+    Situation(
+        "Another server is replaced first", "WaitingForTurn", two_servers_resized, "CloudServer default/node-1", "until"
     ),
     Situation(
         "The key pair was replaced",

@@ -6,7 +6,9 @@ from typing import Any
 
 from tests.docs.situation import Setup, Situation, Subject
 from tests.support import kinds
+from tests.support.fleet import variable
 from tests.support.manifests import cloud_object, ref
+from tests.support.stacks import stack_of
 from tests.support.system import System
 from tests.support.vault import FakeVault, vault_options
 
@@ -47,6 +49,19 @@ async def volume_missing(system: System) -> str:
     return "CloudServer"
 
 
+async def rule_not_ready(system: System) -> str:
+    await system.set_quirks(neverSettle="SecurityRule")
+    await system.apply(*stack_of("server"))
+    return "CloudServer"
+
+
+async def variable_missing(system: System) -> str:
+    variables = {"DB_HOST": variable("shop-database", "host")}
+    await kinds.create_prerequisites(system, "CloudServer")
+    await system.apply(kinds.subject("CloudServer", userData="${DB_HOST}", userDataVariables=variables))
+    return "CloudServer"
+
+
 async def added_subnet_missing(system: System) -> str:
     await kinds.create_subject(system, "CloudServer")
     await system.patch("CloudServer", "shop", {"spec": {"subnetReferences": [ref("shop"), ref("next")]}})
@@ -67,6 +82,8 @@ WAITING = [  # title, reason of Ready, setup, what the message must name, and a 
         "BlockStorage default/shop-data",
         must_contain="data",
     ),
+    Situation("A new server waits for its rules", WAITING_REASON, rule_not_ready, "SecurityRule default/", "in effect"),
+    Situation("A new server waits for a variable", "WaitingForSecret", variable_missing, "spec.userDataVariables"),
     Situation(
         "A new subnet of an Active server does not exist", WAITING_REASON, added_subnet_missing, "Subnet default/next"
     ),

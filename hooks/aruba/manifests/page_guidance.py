@@ -107,6 +107,7 @@ _SCALING = "../../cloud/kubernetes.md#3-scale-and-upgrade"
 _RULE_CHANGE = "#changing-a-rule"
 _REPLACEMENT = "#specresizepolicy-and-specrebuildpolicy"
 _USER_DATA = "#specuserdata-and-specuserdatafrom"
+_FIRST_BOOT = "../phases.md#what-a-new-server-waits-for"
 _LAST_RUN = "#specuntil-and-specat"
 _VOLUME_FROM_COPY = "#specsnapshotreference-and-specbackupreference"
 FIELD_LINKS = {
@@ -132,10 +133,13 @@ FIELD_LINKS = {
     "CloudServer.resizePolicy": _REPLACEMENT,
     "CloudServer.rebuildPolicy": _REPLACEMENT,
     "CloudServer.bootVolumeReference": "#specbootvolumereference",
-    "CloudServer.dataVolumeReferences": "../phases.md#a-server-with-a-missing-data-volume",
+    "CloudServer.dataVolumeReferences": _FIRST_BOOT,
+    "CloudServer.securityGroupReferences": _FIRST_BOOT,
     "CloudServer.powerState": "../../cloud/how-it-works.md#changes-and-drift",
     "CloudServer.userData": _USER_DATA,
     "CloudServer.userDataFrom": _USER_DATA,
+    "CloudServer.userDataVariables": "#specuserdatavariables",
+    "CloudServer.userDataRevision": "../../cloud/servers.md#apply-changed-user-data",
     "ContainerRegistry.volumeReference": "#specvolumereference",
     "DBaaS.engine": "../catalog.md#databases",
     "DBaaS.flavorName": "../catalog.md#databases",
@@ -146,6 +150,7 @@ FIELD_LINKS = {
     "KaaS.nodePools.flavorName": "../catalog.md#kubernetes-clusters",
     "KaaS.nodePools.zone": _ZONES,
     "KaaS.deleteLoadBalancerIPs": "../../cloud/deletion.md#what-the-cloud-leaves-behind",
+    "Project.maxUnavailableServers": "../../cloud/servers.md#replace-several-servers-one-at-a-time-rolling-update",
     "ScheduledJob.until": _LAST_RUN,
     "ScheduledJob.at": _LAST_RUN,
     "SecurityRule.protocol": _RULE_CHANGE,

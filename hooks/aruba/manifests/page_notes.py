@@ -88,7 +88,7 @@ _SERVER = {
     "spec.resizePolicy and spec.rebuildPolicy": """
 These policies allow [the replacement of the server](../../cloud/servers.md#how-a-server-is-replaced). Only an edit of
 the spec starts a replacement, and reverting a commit counts as an edit. The operator does not rebuild a server when the
-contents of the Secret in `userDataFrom` change, or when a referenced object is renamed with `moved-from`.
+contents of a Secret change, or when a referenced object is renamed with `moved-from`.
 
 The server must have neither `deletion-protection` nor `delete-policy: orphan`, and an adopted server needs
 `delete-policy: delete`. Its spec must name everything that is attached to it. Until these and the other checks pass,
@@ -119,6 +119,14 @@ operator first sets `deletion-protection` on the old volume, unless that volume 
 Write plain text, which the operator encodes in base64. We have not tested this encoding against the real cloud. User
 data never appears in a status, a log, an Event or the output of `plan`. If it contains passwords,
 [pass it from a Secret](../../cloud/servers.md#pass-user-data-from-a-secret-to-cloud-init).
+""",
+    "spec.userDataVariables": """
+Each entry has `secretKeyRef` with `name` and `key`, and optionally `encoding: base64`. Its value
+[replaces `${NAME}`](../../cloud/servers.md#put-values-from-secrets-into-user-data), and `$${NAME}` gives the text
+`${NAME}`. A server can have 16 variables, and its user data must use each of them.
+
+Without `encoding`, a value may contain only letters, digits and `_+/`, and after its first character also `=.-:@%!^`.
+It must not end with a colon. Put the variable in quotes where YAML could take the value for a number or a boolean.
 """,
 }
 _REGISTRY = {

@@ -70,6 +70,18 @@ def test_the_tutorial_can_be_followed(reader: GuideReader) -> None:
     reader.run("! kubectl get projects --request-timeout=5s 2>/dev/null")
 
 
+def test_one_apply_gives_a_web_server_the_generated_password_of_its_database(reader: GuideReader) -> None:
+    page = "docs/cloud/web-with-database.md"
+    reader.follow_page(page, "1.")
+    assert "unchecked" not in reader.run("kubectl aruba check -f blog.yaml")
+    assert "Note" not in reader.run("kubectl aruba plan -f blog.yaml")
+    reader.follow_page(page, "2.", "Check the result")
+    created = [call["path"].rpartition("/")[2] for call in reader.simulator("GET", "calls") if call["status"] == 201]
+    assert created[-2:] == ["grants", "cloudServers"]
+    reader.follow_page(page, "Clean up")
+    assert reader.resource_ids() == set()
+
+
 def test_the_readme_shows_real_output(reader: GuideReader) -> None:
     reader.follow_page("README.md")
 

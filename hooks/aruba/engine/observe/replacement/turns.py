@@ -1,4 +1,4 @@
-"""Lets the servers of a project take turns with their replacements, without a leader or a lock (protocol §16.2).
+"""Lets the servers of a project take turns with their replacements, without a leader or a lock (protocol §16.1).
 
 The annotation `resizing` is the claim. A server writes it, lists the others live, and sends its DELETE only if fewer
 than the limit have a claim. Of any servers that compete, the last one to list sees all other claims, so the limit holds
