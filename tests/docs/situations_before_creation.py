@@ -156,7 +156,6 @@ RULES: list[tuple[str, str, Setup]] = [
     ),
     ("A bootable volume has no image", "spec.image", invalid_spec("BlockStorage", drop="image", bootable=True)),
     ("A volume with an image is not bootable", "spec.bootable", invalid_spec("BlockStorage", bootable=False)),
-    ("A volume is billed by the month", "spec.billingPeriod", invalid_spec("BlockStorage", billingPeriod="Month")),
     ("The boot volume is not bootable", "BlockStorage default/shop-data", not_bootable),
     ("The boot volume is also a data volume", "spec.data", invalid_spec("CloudServer", dataVolumeReferences=[SHOP])),
     ("The CIDR is invalid", "spec.cidr", invalid_spec("Subnet", cidr="192.168.1.5/24")),

@@ -80,8 +80,8 @@ async def _check_impossible_values(kube: AsyncClient) -> None:
         assert bool(count_warnings(response)) == bool(invalid_field), change
     url = f"{API}/namespaces/default/blockstorages"
     response = await kube.post(url, json=changed_sample("BlockStorage", {}))
-    # A volume cannot be billed by the month. Only the change that asks for it warns.
-    for change, count in (({"billingPeriod": "Month"}, 1), ({"sizeGB": 50}, 0), ({"billingPeriod": "Hour"}, 0)):
+    # A bootable volume needs an image. Only the change that asks for it warns.
+    for change, count in (({"bootable": True}, 1), ({"sizeGB": 50}, 0), ({"bootable": False}, 0)):
         old = response.json()
         response = await merge_patch(kube, f"{url}/sample", {"spec": change})
         assert count_warnings(response, old) == count

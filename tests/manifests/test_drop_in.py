@@ -154,7 +154,7 @@ def test_a_field_accepts_every_value_that_the_go_operator_accepts(crd_of, kind, 
 def test_enums_and_limits_are_those_of_the_go_operator(crd_of, kind):
     for name, theirs in GO_SPECS[kind].items():
         ours, _ = field_schema(top_level_schema(crd_of[kind], "spec"), name)
-        assert set(ours.get("enum", ())) - {"Year"} == set(theirs.enum), name  # we add the billing period Year
+        assert set(ours.get("enum", ())) - {"Year", "ANY"} == set(theirs.enum), name  # we add a period and a protocol
         assert {word: ours[word] for word in theirs.limits} == theirs.limits, name
 
 

@@ -80,7 +80,6 @@ CASES = [
     ("BlockStorage", {"bootable": False, "image": "LU24-001"}, "bootable"),
     ("BlockStorage", {"bootable": True, "snapshotReference": ref("a")}, ""),
     ("BlockStorage", {"backupReference": ref("a"), "snapshotReference": ref("a")}, "backupReference"),
-    *_field_cases("BlockStorage", "billingPeriod", ["Month"], ["Hour"]),
     *_field_cases(
         "CloudServer", "dataVolumeReferences", [[ref("shop-web1-boot")], [ref("a")] * 2], [[ref("a"), ref("b")]]
     ),

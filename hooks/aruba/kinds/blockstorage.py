@@ -7,7 +7,7 @@ from pydantic import Field
 
 from hooks.aruba.kinds.elasticip import OLD_PERIODS, Period, used_by
 from hooks.aruba.kinds.samples import PROJECT_FIELD, ZONAL_FIELDS
-from hooks.aruba.model.kind import Check, Collection, Holder, Impossible, Kind, Names, Put
+from hooks.aruba.model.kind import Check, Collection, Holder, Impossible, Kind, Names, Put, Refusal
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import At, CaseInsensitive, Column, Grows, Ignored, ReadBy, Seed, SeedMinimum, To, UsedBy
 from hooks.aruba.model.schema import CommonStatus, Ref, RegionalSpec
@@ -36,7 +36,7 @@ class BlockStorageSpec(RegionalSpec):
     the original volume.
     """
     billingPeriod: Annotated[Period, At("billingPeriod"), ReadBy(billing_period)] = "Hour"
-    """Billing period of the volume. Use Hour: the cloud refuses Month and Year for a volume."""
+    """Billing period of the volume. The published API has only Hour, so the cloud may refuse the others."""
     type: Annotated[Literal["Standard", "Performance"] | None, At("type")] = None
     """Type of the disk. By default the platform chooses it."""
     bootable: Annotated[bool | None, At("bootable")] = None
@@ -72,11 +72,11 @@ def image_when_bootable(spec: BlockStorageSpec) -> str | None:
     return None
 
 
-def hourly_only(spec: BlockStorageSpec) -> str | None:
-    """Checks the billing period. The schema allows more for existing volumes than the API accepts (api §8.8)."""
+def period_advice(spec: BlockStorageSpec) -> str | None:
+    """Aruba's clients offer Month and Year, but the published API has only Hour (api §8.8)."""
     if spec.billingPeriod == "Hour":
         return None
-    return f"spec.billingPeriod {spec.billingPeriod} is not possible for a volume: the cloud accepts only Hour"
+    return f"The cloud does not accept spec.billingPeriod {spec.billingPeriod} for this volume: set it to Hour"
 
 
 def is_empty(spec: BlockStorageSpec) -> bool:
@@ -95,7 +95,6 @@ IMPOSSIBLE = (
     Impossible(f"{_SOURCES} > 1", "set only one of spec.image, spec.snapshotReference and spec.backupReference"),
     Impossible(f"{_BOOTABLE} && {_SOURCES} == 0", "spec.image is needed on a bootable volume, for example LU24-001"),
     Impossible(f"{_IMAGE} && !{_BOOTABLE}", "spec.image needs spec.bootable: true"),
-    Impossible("self.billingPeriod != 'Hour'", "spec.billingPeriod of a volume can only be Hour"),
 )
 
 BLOCK_STORAGE = Kind(
@@ -109,7 +108,8 @@ BLOCK_STORAGE = Kind(
             ("tags", "sizeGB", "billingPeriod"), body=("sizeGb", "billingPeriod", "dataCenter"), only_if_shown=("zone",)
         ),
     ),
-    checks=(Check(("bootable", "image"), image_when_bootable), Check(("billingPeriod",), hourly_only)),
+    checks=(Check(("bootable", "image"), image_when_bootable),),
+    refusals=(Refusal(r"billing ?(period|plan)", period_advice, also_changes=True),),
     held_by=(
         # If a volume is deleted before its snapshots, they can never be deleted (api §8.8).
         Holder("Aruba.Storage/snapshots", "volume"),

@@ -56,8 +56,8 @@ class Target(Schema):
 class SecurityRuleSpec(InVpcSpec):
     """A rule of a security group."""
 
-    protocol: Annotated[Literal["TCP", "UDP", "ICMP", "ALL"], At("protocol"), Column("Protocol", priority=1)]
-    """Protocol of the traffic. ALL means any protocol."""
+    protocol: Annotated[Literal["TCP", "UDP", "ICMP", "ALL", "ANY"], At("protocol"), Column("Protocol", priority=1)]
+    """Protocol of the traffic. ALL and ANY both mean any protocol."""
     port: Annotated[Port, At("port"), Column("Port")] = ""
     """A port (80), a range (80-90) or ALL. Only for TCP and UDP."""
     direction: Annotated[Literal["Ingress", "Egress"], At("direction"), Column("Direction", priority=1)]
@@ -75,9 +75,9 @@ class SecurityRuleStatus(CommonStatus):
 
 
 def port_fits(spec: SecurityRuleSpec) -> str | None:
-    """Checks that a rule for TCP or UDP has a valid port, and that a rule for ICMP or ALL has none."""
+    """Checks that a rule for TCP or UDP has a valid port, and that a rule for another protocol has none."""
     any_port = spec.port.upper() in ("ALL", "*", "")
-    if spec.protocol in ("ICMP", "ALL"):
+    if _normalize_protocol(spec.protocol) in PORTLESS:
         text = f"spec.port {spec.port!r} is not possible with {spec.protocol}: remove it or set it to ALL"
         return None if any_port else text
     if spec.port.upper() in ("ALL", "*"):
@@ -204,8 +204,8 @@ _PORT, _ANY = "string(self.port)", "(?i:ALL)|[*]"
 _NUMBERS = f"{_PORT}.split('-').map(one, int(one))"
 IMPOSSIBLE = (
     Impossible(
-        f"self.protocol in ['ICMP', 'ALL'] && !{matches(_PORT, f'{_ANY}|')}",
-        "spec.port is not possible with the protocols ICMP and ALL: remove it",
+        f"self.protocol in ['ICMP', 'ALL', 'ANY'] && !{matches(_PORT, f'{_ANY}|')}",
+        "spec.port is not possible with the protocols ICMP, ALL and ANY: remove it",
     ),
     Impossible(
         f"self.protocol in ['TCP', 'UDP'] && !{matches(_PORT, _ANY)}"

@@ -255,6 +255,14 @@ RECREATE = Remedy(
     annotations={keys.ON_EXTERNAL_DELETE: "recreate"},
     once=True,
 )
+REPLACE_FAILED_SERVER = Remedy(
+    "replace-failed-server",
+    "The cloud reports that a server has failed. Deleting a server deletes neither its volumes nor its address. Its "
+    "ScheduledJobs must be deleted and applied again with it.",
+    "To replace the server with a new one that has the same volumes and ElasticIP, delete this object and apply its "
+    "manifest again. For the deletion",
+    "kubectl delete {object}",
+)
 CORRECT_DRIFT = Remedy(
     "correct-drift",
     "The cloud resource differs from the spec, and the operator only reports the difference.",

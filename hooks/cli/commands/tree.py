@@ -14,7 +14,7 @@ from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.objects.arguments import describe_scope, is_component_plugin, run_with_objects
 from hooks.cli.objects.billable import summarize_billable
 from hooks.cli.objects.cached_reader import CachedReader
-from hooks.cli.objects.facts import ObjectFacts, read_facts, with_last_backups
+from hooks.cli.objects.facts import ObjectFacts, combine_facts, needed_objects, read_facts
 from hooks.cli.objects.inventory import inventory_of
 from hooks.cli.objects.lookup import find_named_objects, list_installed
 from hooks.cli.objects.object_client import CommandError, ObjectClient
@@ -55,11 +55,13 @@ async def print_tree(objects: ObjectClient, namespace: str, args: Namespace) -> 
         views = await _add_inventory_objects(reader, listing.by_key, roots)
         nodes = _build_nodes(views, roots)
         views |= await _read_last_copies(reader, views)
-        elsewhere = await _count_in_other_namespaces(objects, nodes, namespace)
+        everywhere = await _list_all_namespaces(objects, nodes, namespace)
         edits = await _find_live_edits(objects, nodes)
     # The inventory of a Component tells enough about the objects that cannot be read.
     problems = [] if roots is not None and all(obj.key.is_component for obj in roots) else listing.problems
-    facts = with_last_backups({key: read_facts(obj) for key, obj in views.items()})
+    elsewhere = None if everywhere is None else _count_in_other_namespaces(everywhere, nodes, namespace)
+    needed = (key for obj in everywhere or () for key in needed_objects(obj))
+    facts = combine_facts({key: read_facts(obj) for key, obj in views.items()}, needed)
     if args.output == "json":
         report = {
             "objects": [_node_as_json(node, _facts_of(node, facts), edits.get(node.item.key)) for node in nodes],
@@ -122,18 +124,28 @@ def _build_nodes(views: dict[ObjectKey, ObjectView], roots: list[ObjectView] | N
     return [*nodes, *cloud.walk(obj for obj in roots if obj.key not in visible)]
 
 
-async def _count_in_other_namespaces(
-    objects: ObjectClient, nodes: list[TreeNode], namespace: str
-) -> dict[str, int] | None:
-    """Counts by namespace the cloud objects that would be deleted with the shown ones. None if that is unknown."""
+def _cloud_objects_of(nodes: list[TreeNode]) -> dict[ObjectKey, ObjectView]:
     items = (node.item for node in nodes)
-    visible = {item.key: item for item in items if isinstance(item, ObjectView) and not item.key.is_component}
-    if not (namespace and visible):
-        return {}
+    return {item.key: item for item in items if isinstance(item, ObjectView) and not item.key.is_component}
+
+
+async def _list_all_namespaces(objects: ObjectClient, nodes: list[TreeNode], namespace: str) -> list[ObjectView] | None:
+    """Lists all cloud objects if those of other namespaces may depend on the shown ones. None if that fails."""
+    if not (namespace and _cloud_objects_of(nodes)):
+        return []
     try:
-        below = ObjectTree((await objects.list_cloud_objects("", slim=True)).by_key.values()).walk(visible.values())
+        listed = await objects.list_cloud_objects("", slim=True)
     except CommandError:
         return None
+    return list(listed.by_key.values())
+
+
+def _count_in_other_namespaces(everywhere: list[ObjectView], nodes: list[TreeNode], namespace: str) -> dict[str, int]:
+    """Counts by namespace the cloud objects that would be deleted with the shown ones."""
+    if not everywhere:
+        return {}
+    visible = _cloud_objects_of(nodes)
+    below = ObjectTree(everywhere).walk(visible.values())
     unlisted = {node.item.key for node in below} - visible.keys()
     return dict(sorted(Counter(key.namespace for key in unlisted if key.namespace != namespace).items()))
 

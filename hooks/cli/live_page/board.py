@@ -18,7 +18,7 @@ from hooks.cli.diagnosis.output import WithFlags
 from hooks.cli.live_page.informer import REFUSED_RETRY_DELAY, Informer
 from hooks.cli.live_page.rows import BoardRow, build_rows, select_component
 from hooks.cli.objects.billable import summarize_billable
-from hooks.cli.objects.facts import ObjectFacts, read_facts, with_last_backups
+from hooks.cli.objects.facts import ObjectFacts, combine_facts, read_facts
 from hooks.cli.objects.inventory import InventoryEntry, inventory_of
 from hooks.cli.objects.object_tree import ObjectTree
 from hooks.cli.objects.views import ObjectView, parse_cloud_object, parse_component, parse_schedule
@@ -119,7 +119,7 @@ class Board:
             informers = (*self._cloud_informers, self._schedule_informer)
             cloud = [entry for informer in informers for entry in informer.items.values()]
             members += (entry.view for entry in cloud)
-            facts = with_last_backups({entry.view.key: entry.facts for entry in cloud})
+            facts = combine_facts({entry.view.key: entry.facts for entry in cloud})
             self._rows = build_rows(ObjectTree(members, lambda item: inventories[item.key]).walk(), facts)
         return self._rows
 

@@ -13,6 +13,8 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.kinds.cloudserver import POWER_STATES
 from hooks.aruba.manifests.cel_rules import Mutability, mutability_of
 from hooks.aruba.manifests.crd import printer_columns
+from hooks.aruba.model.annotations import MOVED_FROM
+from hooks.aruba.model.moves import parse_name
 from hooks.aruba.model.phases import Phase
 from hooks.cli.objects.views import ObjectKey, ObjectView
 from hooks.common.kube_types.conditions import ready_condition
@@ -66,6 +68,10 @@ class ObjectFacts(NamedTuple):
     """Identifies the cloud resource among all others. Empty if the object has none."""
     backup: BackupRecord | None = None
     """Set for a complete backup."""
+    needs: frozenset[ObjectKey] = frozenset()
+    """The objects that it uses, or waits to use."""
+    former_key: ObjectKey | None = None
+    """The name before a rename, under which others may still refer to the object."""
 
     def get(self, field: str) -> str | int | bool | None:
         return next((fact.value for fact in self.facts if fact.field == field), None)
@@ -94,11 +100,11 @@ class _Column(NamedTuple):
 
 
 def read_facts(obj: ObjectView) -> ObjectFacts:
-    """Returns the facts of an object of either operator. `with_last_backups` adds those that other objects have."""
+    """Returns the facts of an object of either operator. `combine_facts` adds what other objects tell about it."""
     if obj.key.is_component:
         return ObjectFacts()
     if obj.key.is_schedule:
-        return ObjectFacts(tuple(_schedule_facts(obj)))
+        return ObjectFacts(tuple(_schedule_facts(obj)), needs=needed_objects(obj))
     read = _READERS.get(obj.key.kind, _column_facts)
     facts = {fact.field: fact for fact in read(obj)}
     for fact in (*_column_facts(obj), *_location_facts(obj)):
@@ -109,10 +115,40 @@ def read_facts(obj: ObjectView) -> ObjectFacts:
         facts[doubt.field] = doubt
     if _is_unused(obj):
         facts["unused"] = Fact("unused", "Unused", value=True, text="unused", is_mark=True)
-    return ObjectFacts(tuple(facts.values()), _resource_id(obj), _backup_record(obj))
+    needs = needed_objects(obj)
+    return ObjectFacts(tuple(facts.values()), _resource_id(obj), _backup_record(obj), needs, _former_key(obj))
 
 
-def with_last_backups(objects: Mapping[ObjectKey, ObjectFacts]) -> dict[ObjectKey, ObjectFacts]:
+def needed_objects(obj: ObjectView) -> frozenset[ObjectKey]:
+    """Returns the objects that this one uses, or waits to use. A copy or restore needs its volume until it is ready."""
+    kind = discover().get(obj.key.kind)
+    only_copies = kind is None or kind.source or kind.overwrites
+    if obj.deleting or (only_copies and obj.ready):
+        return frozenset()
+    return frozenset(key for _, key in obj.references)
+
+
+def _former_key(obj: ObjectView) -> ObjectKey | None:
+    name = parse_name(obj.annotations.get(MOVED_FROM, ""), obj.key.namespace)
+    return ObjectKey(obj.key.kind, *name) if name else None
+
+
+def combine_facts(
+    objects: Mapping[ObjectKey, ObjectFacts], needed_elsewhere: Iterable[ObjectKey] = ()
+) -> dict[ObjectKey, ObjectFacts]:
+    """Corrects the facts of each object with those of the others. `needed_elsewhere` is what further objects need.
+
+    People delete what is marked as unused. The cloud also reports a volume as free while its server waits.
+    """
+    needed = set(needed_elsewhere).union(*(item.needs for item in objects.values()))
+    result = _with_last_backups(objects)
+    for key, item in result.items():
+        if key in needed or item.former_key in needed:
+            result[key] = item._replace(facts=tuple(fact for fact in item.facts if fact.field != "unused"))
+    return result
+
+
+def _with_last_backups(objects: Mapping[ObjectKey, ObjectFacts]) -> dict[ObjectKey, ObjectFacts]:
     """Adds the time of its newest complete backup to each volume and database.
 
     IDs are compared, because a backup of an earlier resource with the same name does not have the present data.
@@ -192,7 +228,7 @@ def _rule_facts(obj: ObjectView) -> Iterator[Fact]:
         if name := dig(spec, "target", field, "name"):
             peer = f"{kind} {name}"
     preposition = "to" if spec.get("direction") == "Egress" else "from"
-    port = None if spec.get("protocol") in ("ICMP", "ALL") else spec.get("port")
+    port = None if spec.get("protocol") in ("ICMP", "ALL", "ANY") else spec.get("port")
     words = (spec.get("direction"), spec.get("protocol"), port, preposition, peer)
     if peer:
         phrase = one_line(" ".join(str(word) for word in words if word))

@@ -12,6 +12,7 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import API_VERSION, GROUP, VERSION
 from hooks.aruba.schedules.model import SCHEDULE, BackupScheduleSpec
 from hooks.cli.connection.cluster import ARUBA_API, path_name
+from hooks.cli.previews.old_format import explain_old_field, explain_old_kind
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.model.resources import COMPONENT
 from hooks.component.planning.offline import intended_kind
@@ -44,7 +45,7 @@ def validate_manifests(
             problems += error.args
             continue
         schema = schema_of_kind(catalog, item["kind"])
-        faults = list(_find_unknown_fields({**item, "metadata": None, "status": None}, schema))
+        faults = list(_find_unknown_fields(item["kind"], {**item, "metadata": None, "status": None}, schema))
         if faults := faults or _check_spec(catalog, manifest):
             refusals.append(RefusedManifest(manifest, f"{file}: {'; '.join(faults)}"))
         else:
@@ -80,7 +81,7 @@ def _identify_manifest(catalog: Catalog, item: Raw, file: str, namespace: str) -
     kind = str(item.get("kind"))
     meta = item.get("metadata")
     if kind not in plurals or item["apiVersion"] != API_VERSION:
-        hint = f": use {API_VERSION}" if kind in plurals else suggest(kind, plurals)
+        hint = f": use {API_VERSION}" if kind in plurals else explain_old_kind(kind) or suggest(kind, plurals)
         if intended_kind(COMPONENT.group, kind):
             hint = f": use {COMPONENT.api_version}"
         raise CannotPlan(f"{file}: {item['apiVersion']} {item.get('kind')} is not a kind of this operator{hint}")
@@ -104,16 +105,17 @@ def _without_empty_fields(item: Raw) -> Raw:
     return {name: value for name, value in item.items() if value is not None} | {"metadata": meta}
 
 
-def _find_unknown_fields(value: Any, schema: Any, path: str = "") -> Iterator[str]:
+def _find_unknown_fields(kind: str, value: Any, schema: Any, path: str = "") -> Iterator[str]:
     if isinstance(value, list):
         for index, child in enumerate(value):
-            yield from _find_unknown_fields(child, dig(schema, "items"), f"{path}[{index}]")
+            yield from _find_unknown_fields(kind, child, dig(schema, "items"), f"{path}[{index}]")
     elif isinstance(value, dict) and (properties := dig(schema, "properties")):
         for name, child in value.items():
             field = f"{path}.{name}".removeprefix(".")
             if name not in properties:
-                yield f'unknown field "{field}"{suggest(name, properties)}'
-            yield from _find_unknown_fields(child, properties.get(name), field)
+                hint = explain_old_field(kind, field) or suggest(name, properties)
+                yield f'unknown field "{field}"{hint}'
+            yield from _find_unknown_fields(kind, child, properties.get(name), field)
 
 
 def suggest(word: str, names: Iterable[str], cutoff: float = 0.6) -> str:

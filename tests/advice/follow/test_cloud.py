@@ -390,6 +390,21 @@ async def has_new_user_data(problem: CloudProblem) -> bool:
     return booted_with == ["second"] and await is_ready(problem)
 
 
+async def failed_server(system):
+    await shop.apply_and_wait(system, *resizing.stack())
+    [row] = await system.resources("CloudServer")
+    await system.admin("POST", f"resources/{row['id']}", {"state": "Failed"})
+    await system.annotate(*resizing.SERVER, reconcile_at="1")
+    return resizing.SERVER
+
+
+async def has_new_server_when_applied_again(problem: CloudProblem) -> bool:
+    """`CloudProblem` checks that no volume and no address is lost."""
+    if await problem.live() is None:
+        await problem.system.apply(resizing.stack()[-1])
+    return await has_resources("CloudServer", count=1)(problem)
+
+
 async def server_name_is_taken(system):
     await shop.apply_and_wait(system, *resizing.stack())
     await create_foreign_resource(system, "CloudServer", tags=[])
@@ -661,6 +676,7 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
     CloudCase(remedies.UNPROTECT, "resize", resized_server_with(**PROTECTED), is_resized),
     CloudCase(remedies.ALLOW_FLAVOR, "new flavor", resized_server_with(UNLISTED_FLAVOR), is_resized),
     CloudCase(remedies.APPLY_USER_DATA, "changed Secret", changed_user_data, has_new_user_data),
+    CloudCase(remedies.REPLACE_FAILED_SERVER, "was Active", failed_server, has_new_server_when_applied_again),
     CloudCase(remedies.RENAME_SERVER, "same name", server_name_is_taken, is_resized),
     CloudCase(remedies.FORGET_REPLACED, "forged", replaced_without_proof, has_resources("SecurityRule", count=2)),
     CloudCase(remedies.ALLOW_RESTORE, "volume", creating.no_consent, is_ready, kinds=RESTORE_KINDS),

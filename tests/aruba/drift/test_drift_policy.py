@@ -42,7 +42,7 @@ REPORTED_CASES = [(kind, field, "report") for kind, field in FIELDS] + [
 CONSOLE_VALUES = {
     ("Project", "description"): "words of somebody else",
     ("Subnet", "dhcp.enabled"): False,
-    **{(kind, "billingPeriod"): "Month" for kind in ("ElasticIP", "KMS", "ContainerRegistry")},
+    **{(kind, "billingPeriod"): "Month" for kind in ("BlockStorage", "ElasticIP", "KMS", "ContainerRegistry")},
     ("BlockStorage", "sizeGB"): 30,
     ("VPNTunnel", "peerAddress"): "203.0.113.30",
     ("ScheduledJob", "enabled"): False,
@@ -51,7 +51,7 @@ CONSOLE_VALUES = {
 SPEC_VALUES = {
     ("Project", "description"): "words of the owner",
     ("Subnet", "dhcp.enabled"): False,
-    **{(kind, "billingPeriod"): "Month" for kind in ("ElasticIP", "KMS", "ContainerRegistry")},
+    **{(kind, "billingPeriod"): "Month" for kind in ("BlockStorage", "ElasticIP", "KMS", "ContainerRegistry")},
     ("BlockStorage", "sizeGB"): 50,
     ("VPNTunnel", "peerAddress"): "203.0.113.50",
     ("ScheduledJob", "enabled"): False,

@@ -100,29 +100,6 @@ async def test_another_order_of_a_list_sends_nothing(kind: str, field: str) -> N
         assert await system.writes(since) == []
 
 
-async def test_a_volume_accepts_only_hourly_billing() -> None:
-    """Another period in the spec is rejected before any call. One in the cloud is corrected (aruba-api.md §8.8)."""
-    async with running_system(environ=FAST_POLLING) as system:
-        resource_id = await create_for_edits(system, "BlockStorage")
-        since = await last_call_number(system)
-        await edit(system, "BlockStorage", "billingPeriod", "Month")
-        await system.until(lambda: _is_stalled(system), within=10)
-        item = await system.get("BlockStorage", "shop") or {}
-        assert condition(item, "Active")["reason"] == "IntentionValidationFailed"
-        assert "[HourlyOnly]" in item["status"]["message"]
-        await asyncio.sleep(60)
-        await edit(system, "BlockStorage", "billingPeriod", "Hour")
-        await system.until(lambda: is_up_to_date(system, "BlockStorage"), within=10)
-        assert await system.writes(since) == []
-        change = {"metadata": {"name": NAME_FROM_CONSOLE}, "properties": {"billingPeriod": "Month"}}
-        await system.admin("POST", f"resources/{resource_id}", change)
-        await system.until(
-            lambda: cloud_value(system, "BlockStorage", resource_id, "billingPeriod") == "Hour", within=30
-        )
-        [call] = await system.writes(since)
-        await check_request(system, "BlockStorage", "billingPeriod", "Month", call)
-
-
 async def _is_stalled(system: System) -> bool:
     return condition(await system.get("BlockStorage", "shop") or {}, "Stalled")["status"] == "True"
 

@@ -162,7 +162,6 @@ def _check_broken_rules(observed: ObservedObject) -> Iterator[str]:
     cloud_subnets = [item for item in observed.resources.values() if item.kind.name == "Subnet"]
     broken = {
         "TagsFit": any(not VALID_TAG.fullmatch(tag) for tag in spec.get("tags") or ()),
-        "HourlyOnly": spec.get("billingPeriod") != "Hour",
         "NoDuplicates": len(set(subnets)) < len(subnets),
         "CidrMustNotOverlap": any(item.id in observed.message for item in cloud_subnets),
     }

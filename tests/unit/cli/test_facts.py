@@ -6,7 +6,7 @@ import pytest
 
 from hooks.aruba.kinds import discover
 from hooks.cli.objects.billable import summarize_billable
-from hooks.cli.objects.facts import read_facts, with_last_backups
+from hooks.cli.objects.facts import ObjectFacts, combine_facts, read_facts
 from hooks.cli.objects.views import ObjectKey, ObjectView, parse_object
 
 READY = {"type": "Ready", "status": "True", "reason": "Available"}
@@ -28,7 +28,7 @@ def view(kind: str, spec: dict | None = None, name: str = "shop", **status) -> O
 
 
 def facts_of(*objects: ObjectView) -> dict:
-    return with_last_backups({obj.key: read_facts(obj) for obj in objects})
+    return combine_facts({obj.key: read_facts(obj) for obj in objects})
 
 
 @pytest.mark.parametrize(
@@ -126,7 +126,7 @@ def test_a_default_that_an_adopted_resource_ignores_and_a_refused_schedule_are_l
 @pytest.mark.parametrize("kind", [*map(str, discover()), "BackupSchedule"])
 def test_an_object_without_spec_and_status_has_no_facts(kind):
     obj = parse_object(discover(), ObjectKey(kind, "default", "shop"), {"metadata": {"name": "shop"}})
-    assert read_facts(obj) == ((), "", None)
+    assert read_facts(obj) == ObjectFacts()
 
 
 @pytest.mark.parametrize(
@@ -143,6 +143,23 @@ def test_an_object_without_spec_and_status_has_no_facts(kind):
 )
 def test_an_address_is_unused_only_if_a_current_status_says_so(status, is_unused):
     assert read_facts(view("ElasticIP", **status)).marks == ["unused"] * is_unused
+
+
+@pytest.mark.parametrize(
+    ("user", "is_unused"),
+    [
+        (view("CloudServer", {"bootVolumeReference": {"name": "shop"}}, conditions=[NOT_READY]), False),
+        (view("CloudServer", {"dataVolumeReferences": [{"name": "shop"}]}), False),
+        (view("CloudServer", {"dataVolumeReferences": [{"name": "former"}]}, conditions=[NOT_READY]), False),
+        (view("CloudServer", {"dataVolumeReferences": [{"name": "other"}]}, conditions=[NOT_READY]), True),
+        (view("Backup", {"volumeReference": {"name": "shop"}}, conditions=[NOT_READY]), False),
+        (view("Backup", {"volumeReference": {"name": "shop"}}), True),
+    ],
+)
+def test_a_volume_is_not_unused_while_an_object_needs_it(user, is_unused):
+    volume = view("BlockStorage", cloudState="NotUsed")
+    volume.raw["metadata"]["annotations"] = {"arubacloud.com/moved-from": "former"}
+    assert facts_of(volume, user)[volume.key].marks == ["unused"] * is_unused
 
 
 def test_the_last_good_backup_is_the_newest_complete_one_of_the_present_resource():

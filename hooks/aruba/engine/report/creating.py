@@ -192,7 +192,8 @@ def report_not_ready(assessment: Assessment) -> PassReport:
             f"The cloud reports {live.state}{cause}. {_advise_on_failed(assessment, live)}; the operator keeps checking"
         )
         delay = requeue.POLL_INTERVAL
-        return PassReport(Phase.FAILED, Reason.SYNCHRONIZED, text, "CloudFailed", stalled=True, requeue_after=delay)
+        report = PassReport(Phase.FAILED, Reason.SYNCHRONIZED, text, "CloudFailed", stalled=True, requeue_after=delay)
+        return report._replace(advice=_advise_replacement(assessment, live))
     return _report_in_progress(assessment, live)
 
 
@@ -205,6 +206,19 @@ def _advise_on_failed(assessment: Assessment, live: Live) -> str:
     if assessment.previous.was_active or assessment.origin is not Origin.CREATED:
         return "Repair the resource in the cloud, or ask Aruba's support"
     return "Repair the resource in the cloud, or delete this object"
+
+
+def _advise_replacement(assessment: Assessment, live: Live) -> tuple[Advice, ...]:
+    """Returns how to replace a failed server, if deleting its object deletes it and its manifest creates a new one.
+
+    An open resize has a way back of its own. A disabled server needs a payment, and no replacement.
+    """
+    if assessment.kind.resize is None or assessment.previous.resize or live.state.lower() == DISABLED:
+        return ()
+    policies = assessment.policies
+    if assessment.origin is Origin.ADOPTED or policies.deletion == "orphan" or policies.protected or policies.observing:
+        return ()
+    return (remedies.REPLACE_FAILED_SERVER.advise(assessment.subject),)
 
 
 def _report_in_progress(assessment: Assessment, live: Live) -> PassReport:

@@ -18,6 +18,8 @@ from hooks.cli.checkout.findings import CheckedObject, CheckFinding, error, unch
 from hooks.cli.commands.check import flux_sources
 from hooks.cli.commands.check.sizes import check_size
 from hooks.cli.previews.manifests import schema_of_kind, suggest
+from hooks.cli.previews.old_format import explain_old_field, explain_old_kind
+from hooks.cli.previews.rendered import is_cloud_object
 from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.quantities import QUANTITY_PATTERN
 from hooks.component import manifests as component
@@ -139,6 +141,8 @@ class SchemaCheck:
 
     def _misspelling(self, name: str) -> str | None:
         """Returns a hint, perhaps an empty one, if the kind cannot exist."""
+        if hint := explain_old_kind(name.removeprefix(f"{API_VERSION}/")):
+            return hint
         if _group(name) in map(_group, self._certain):
             return suggest(name, self._certain)
         if _group(name) == flux.GROUP:  # other versions of Flux have other kinds and API versions
@@ -205,6 +209,8 @@ def _report_unknown(obj: CheckedObject, paths: Iterable[str], schema: Schema) ->
     explained = set()
     for path in paths:
         explanation = explain_flux_field(path) if is_component(obj.raw) else ""
+        if is_cloud_object(obj.raw):
+            explanation = explain_old_field(obj.key.kind, path)
         if explanation in explained:
             continue
         if explanation:

@@ -30,7 +30,7 @@ DATA = KindData(  # __init__.py explains the fields and the imported constants
         "bootable": ImmutableValues(rejected_by_rule(value=False, rule="ImageWhenBootable")),
         "image": ImmutableValues(rejected_by_cloud("XX99-001", "image 'XX99-001' not found"), valid="LU24-001"),
     },
-    edits={"billingPeriod": (), "sizeGB": (50, 60), "tags": TAGS},
+    edits={"billingPeriod": ("Month", "Year"), "sizeGB": (50, 60), "tags": TAGS},
     other_spelling={
         "properties": {"billingPeriod": "hourly", "type": "STANDARD", "dataCenter": "itbg-1", "image": "lu20-001"}
     },

@@ -66,21 +66,21 @@ def situation(
 
 @pytest.mark.parametrize("cloud", ResourceState)
 def test_rules_for_a_creation_apply_only_before_a_creation(cloud: ResourceState) -> None:
-    # The name is too short, and volumes are billed only by the hour.
-    new = object_under_test("BlockStorage", name="net", spec={"billingPeriod": "Month"})
+    # The name is too short, and a bootable volume needs an image.
+    new = object_under_test("BlockStorage", name="net", spec={"bootable": True})
     assert violated_rules(new, cloud=cloud) == (
-        [] if cloud in (*EXISTING_STATES, ResourceState.ADOPTABLE) else ["NameFits", "HourlyOnly"]
+        [] if cloud in (*EXISTING_STATES, ResourceState.ADOPTABLE) else ["NameFits", "ImageWhenBootable"]
     )
 
 
 def test_for_an_existing_resource_only_fields_of_the_next_change_are_validated() -> None:
-    item = volume(spec={"billingPeriod": "Month", "tags": ["web"]})  # both are invalid: the tag is too short
+    item = volume(spec={"bootable": True, "tags": ["web"]})  # both are invalid: the tag is too short
     assert violated_rules(item) == []
     assert violated_rules(item, Diff(changes=(RESIZE,))) == []
     assert violated_rules(item, Diff(changes=(RETAG,))) == ["TagsFit"]
     assert violated_rules(item, Diff(changes=(RESIZE, RETAG))) == []  # a pass sends only the first change
-    both = PendingChange(UPDATE, ("tags", "billingPeriod"), "digest-c")
-    assert violated_rules(item, Diff(changes=(both,))) == ["TagsFit", "HourlyOnly"]
+    both = PendingChange(UPDATE, ("tags", "bootable"), "digest-c")
+    assert violated_rules(item, Diff(changes=(both,))) == ["TagsFit", "ImageWhenBootable"]
 
 
 def test_rules_about_references_always_apply() -> None:

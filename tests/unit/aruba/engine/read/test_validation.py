@@ -71,11 +71,11 @@ def test_invalid_tags(tags: list[str], named: str) -> None:
 
 
 def test_a_field_is_checked_only_if_the_call_sends_it() -> None:
-    item = object_under_test("BlockStorage", spec={"tags": ["web"], "billingPeriod": "Month"})  # the tag is too short
+    item = object_under_test("BlockStorage", spec={"tags": ["web"], "bootable": True})  # the tag is too short
     assert violated_rules(item, "sizeGB") == []
     assert violated_rules(item, "tags") == ["TagsFit"]
-    assert violated_rules(item, "billingPeriod") == ["HourlyOnly"]
-    assert violated_rules(item, "sizeGB", "tags", "billingPeriod") == ["TagsFit", "HourlyOnly"]
+    assert violated_rules(item, "bootable") == ["ImageWhenBootable"]
+    assert violated_rules(item, "sizeGB", "tags", "bootable") == ["TagsFit", "ImageWhenBootable"]
 
 
 def test_a_duplicate_reference_in_a_list_is_rejected() -> None:
@@ -138,13 +138,10 @@ def test_a_spec_that_cannot_be_parsed_violates_no_rule() -> None:
     assert (violations_before_create(item), violated_rules(item, "tags")) == ([], [])
 
 
-HOURLY_ONLY_MESSAGE = "spec.billingPeriod Month is not possible for a volume: the cloud accepts only Hour"
-
-
 @pytest.mark.parametrize(
     ("kind", "spec", "expected"),
     [
-        ("BlockStorage", {"billingPeriod": "Month"}, Violation("HourlyOnly", HOURLY_ONLY_MESSAGE)),
+        ("BlockStorage", {"billingPeriod": "Month"}, None),
         ("ElasticIP", {"billingPeriod": "Month"}, None),
         (
             "BlockStorage",
