@@ -99,7 +99,8 @@ def assemble(  # noqa: PLR0913 - the assembly gets every port by name
     )
     new_delayer = partial(ReplyDelayer, clock.sleep, current.replicas)
     outputs = Outputs(kube_port.secrets, cloud_port.download)
-    ports = Ports(cloud_port, kube_port, kube_port, outputs, partial(log_kept_resource, telemetry))
+    log_kept = partial(log_kept_resource, telemetry)
+    ports = Ports(cloud_port, kube_port, kube_port, outputs, log_kept, read_health=cloud_port.download)
     read_engine_settings = _derive_from_settings(read_settings, engine_settings)
     by_plural = build_controllers(catalog, ports, read_engine_settings, new_delayer)
     if has_schedules(catalog):

@@ -55,6 +55,28 @@ groups:
             To find the cause, run: kubectl aruba why backupschedule/{{ $labels.name }}
             --namespace {{ $labels.namespace }}
           runbook_url: docs/troubleshooting.md#a-backup-is-overdue
+      - alert: ArubaVPNTunnelDown
+        expr: >-
+          max by (customresource_kind, namespace, name) (aruba_vpn_connection_state{state="Down"}) == 1
+          unless on (customresource_kind, namespace, name) aruba_object_suspended == 1
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: VPNTunnel {{ $labels.namespace }}/{{ $labels.name }} has been down for 15 minutes.
+          description: *why
+          runbook_url: docs/troubleshooting.md#a-tunnel-is-down-or-a-job-has-failed
+      - alert: ArubaScheduledJobFailed
+        expr: >-
+          max by (customresource_kind, namespace, name) (aruba_job_last_result{state="Failed"}) == 1
+          unless on (customresource_kind, namespace, name) aruba_object_suspended == 1
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: The last run of ScheduledJob {{ $labels.namespace }}/{{ $labels.name }} has failed.
+          description: *why
+          runbook_url: docs/troubleshooting.md#a-tunnel-is-down-or-a-job-has-failed
       - alert: ArubaCredentialsFailing
         # There is one alert for each tenant whose own key fails. Other failures concern all tenants, and name none.
         # An idle object tries again every five minutes. A longer window would page for a short fault that is over.
@@ -76,10 +98,10 @@ groups:
             To see them, run: kubectl get aruba --all-namespaces -o wide
           runbook_url: docs/troubleshooting.md#credentials-are-refused
       - alert: ArubaCloudFailing
-        # The status 0 means that there was no response.
+        # The status 0 means that there was no response. The operator works without the two excluded reads.
         expr: >-
-          sum(rate(aruba_cloud_requests_total{status=~"0|429|5.."}[10m]))
-          / sum(rate(aruba_cloud_requests_total[10m])) > 0.25
+          sum(rate(aruba_cloud_requests_total{status=~"0|429|5..",collection!~"connectionState|executions"}[10m]))
+          / sum(rate(aruba_cloud_requests_total{collection!~"connectionState|executions"}[10m])) > 0.25
         for: 15m
         labels:
           severity: warning

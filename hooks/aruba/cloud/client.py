@@ -6,7 +6,7 @@ share them, and a rotated key starts afresh.
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, MutableMapping
+from collections.abc import Awaitable, Callable, Mapping, MutableMapping
 from contextvars import ContextVar
 from datetime import datetime
 from typing import NamedTuple, TypeVar
@@ -186,12 +186,12 @@ class CloudClient:
         body = read_json(response.body)
         return self._parser.parse(call.path, body if isinstance(body, dict) else {})
 
-    async def download(self, tenant: str, path: str, deadline: Deadline) -> Raw | Failure:
-        """Reads confidential data, which is neither cached nor shared with other passes."""
+    async def download(self, tenant: str, path: str, deadline: Deadline, query: Mapping[str, str] | None = None) -> Raw | Failure:
+        """Reads data that is neither cached nor shared with other passes, such as a kubeconfig."""
 
         async def read(connection: _Connection) -> RawResponse | Failure:
             session, url = connection.session, paths.validate(path)
-            return session.admit_read(url, joins=False) or await session.read(url, deadline)
+            return session.admit_read(url, joins=False) or await session.read(url, deadline, query)
 
         response = await self._with_credential(tenant, deadline, read)
         if isinstance(response, Failure):

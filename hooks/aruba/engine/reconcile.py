@@ -29,6 +29,7 @@ from hooks.aruba.engine.observe.differences.attachments import observe_attachmen
 from hooks.aruba.engine.observe.differences.diff import Diff, prioritize_changes
 from hooks.aruba.engine.observe.differences.rotation import with_rotation
 from hooks.aruba.engine.observe.differences.user_data import compare_user_data
+from hooks.aruba.engine.observe.health import HealthSchedule, observe_health
 from hooks.aruba.engine.observe.lookup.job_durations import JobDurationEstimator
 from hooks.aruba.engine.observe.lookup.resource import observe
 from hooks.aruba.engine.observe.observation import Observation
@@ -74,10 +75,11 @@ class ReplicaCache(NamedTuple):
     replies: ReplyCache
     durations: JobDurationEstimator
     candidates: CandidateCache
+    health: HealthSchedule
 
     @classmethod
     def empty(cls, clock: PassClock) -> ReplicaCache:
-        return cls(ReplyCache(clock.monotonic), JobDurationEstimator(), CandidateCache())
+        return cls(ReplyCache(clock.monotonic), JobDurationEstimator(), CandidateCache(), HealthSchedule())
 
 
 async def reconcile(
@@ -139,6 +141,7 @@ async def _observe_and_act(
     observation = await _observe_cloud(ctx, ports, deadline.within(ports.clock.monotonic(), LOOKUP_TIMEOUT))
     if observation.failure is not None and observation.failure.cause is Cause.BUSY:
         return retry_cloud(observation.failure, 2)
+    observation = await observe_health(ctx, observation, cache.health, ports, deadline)
     observation = await forget_moved(ctx, observation, ports.kube, deadline)
     ctx.references = with_minimums(ctx, observation)
     deletion = DeletionState(dependents) if dependents else None

@@ -7,6 +7,7 @@ from pydantic import Field
 
 from hooks.aruba.kinds.samples import PROJECT_FIELD, REGIONAL_FIELDS
 from hooks.aruba.model.fields import without_none
+from hooks.aruba.model.health import EventList, Health
 from hooks.aruba.model.impossible import matches
 from hooks.aruba.model.kind import Collection, Kind, Names, Put, ReferenceCheck, Refusal, Replace, Translation
 from hooks.aruba.model.live import Live, last_segment
@@ -80,6 +81,33 @@ class ScheduledJobStatus(CommonStatus):
 
     nextExecution: Annotated[str | None, ReadBy(next_run), Column("Next run")] = None
     """Time of the next run."""
+    lastResult: Annotated[str | None, Column("Last result")] = None
+    """Result of the last run: Succeeded, Failed, Running, NotRun, or Unknown if the cloud does not tell.
+
+    It does not affect Ready.
+    """
+    lastRunTime: str | None = None
+    """Time when that run started."""
+
+
+def start_time(run: Live) -> str | None:
+    return in_utc(run.get("startedAt")) or in_utc(run.meta("creationDate"))
+
+
+def read_last_run(run: Live) -> dict[str, str | None] | None:
+    success = run.get("success")
+    if isinstance(success, bool):
+        return {"lastResult": "Succeeded" if success else "Failed", "lastRunTime": start_time(run)}
+    if success is None and in_utc(run.get("startedAt")) and not run.get("terminatedAt"):
+        return {"lastResult": "Running", "lastRunTime": start_time(run)}
+    return None
+
+
+def warn_if_failed(status: Mapping[str, Any]) -> str | None:
+    if status.get("lastResult") != "Failed":
+        return None
+    run = f"the last run, at {status['lastRunTime']}," if status.get("lastRunTime") else "the last run"
+    return f"{run} has failed: check the server's power state, and read the log of the run in the console"
 
 
 def to_request(properties: Raw) -> Raw:
@@ -183,6 +211,15 @@ SCHEDULED_JOB = Kind(
     reference_checks=(ReferenceCheck("serverReference", server_has_no_power_state, lasting=True),),
     refusals=(Refusal(r"\bCron\b", cron_advice),),
     notes=(disabled_note,),
+    health=Health(
+        "executions",
+        fields=("lastResult", "lastRunTime"),
+        values=("Succeeded", "Failed", "Running", "NotRun"),
+        read=read_last_run,
+        warn=warn_if_failed,
+        metric="job_last_result",
+        events=EventList(start_time, result="success", if_empty="NotRun"),
+    ),
     sample=_SAMPLE,
     full_sample={**REGIONAL_FIELDS, **_SAMPLE, "enabled": True, **PROJECT_FIELD},
 )

@@ -1,8 +1,9 @@
 """VPNTunnel: an IPsec tunnel to another site. Reads do not return its key, so every PUT has it (api §8.17)."""
 
 import re
+from collections.abc import Mapping
 from datetime import timedelta
-from typing import Annotated
+from typing import Annotated, Any
 
 from pydantic import Field
 
@@ -11,11 +12,16 @@ from hooks.aruba.kinds.elasticip import Period, billing_period
 from hooks.aruba.kinds.ipsec import CLIENT
 from hooks.aruba.kinds.ranges import IS_RANGE, range_warnings, validate_range
 from hooks.aruba.kinds.samples import PROJECT_FIELD, REGIONAL_FIELDS, VPC_FIELD
+from hooks.aruba.model.health import Health
 from hooks.aruba.model.impossible import ADDRESS, matches
 from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Part, Put, Refusal, Rotate, Translation
+from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import PASSWORD, At, Column, Confidential, Exclusive, Of, ReadBy, To
 from hooks.aruba.model.schema import InVpcSpec, Ref, RotatingStatus, Schema, SecretKey
 
+_UP_WORDS = ("up", "established", "connected", "active", "installed")
+_DOWN_WORDS = ("down", "disconnected", "notconnected", "connecting", "inactive", "failed")
+"""The API publishes no values, so these are the words of common IPsec gateways (api §8.17)."""
 _SITE = Field(min_length=1)
 INVALID_PEER_TEXT = "spec.peerAddress must be an IPv4 address such as 203.0.113.1, not a name or a range"
 
@@ -67,6 +73,25 @@ class VPNTunnelStatus(RotatingStatus):
 
     publicIP: Annotated[str | None, Of("elasticIPReference", "address"), Column("Public IP")] = None
     """The public address to which the other site connects."""
+    connectionState: Annotated[str | None, Column("Connection")] = None
+    """Whether the peer is connected: Up, Down, or Unknown if the cloud does not tell. It does not affect Ready."""
+
+
+def read_connection(response: Live) -> dict[str, str] | None:
+    """A finished key exchange alone carries no traffic, so `ikeStatus` can only show that the tunnel is down."""
+    tunnel = str(response.get("vpnStatus")).lower()
+    key_exchange = str(response.get("ikeStatus")).lower()
+    if tunnel in _UP_WORDS:
+        return {"connectionState": "Up"}
+    if tunnel in _DOWN_WORDS or key_exchange in _DOWN_WORDS:
+        return {"connectionState": "Down"}
+    return None
+
+
+def warn_if_down(status: Mapping[str, Any]) -> str | None:
+    if status.get("connectionState") != "Down":
+        return None
+    return "the tunnel is down: check that the peer is running, and has the same key and IKE and ESP settings"
 
 
 def cidr_must_be_valid(spec: VPNTunnelSpec) -> str | None:
@@ -134,6 +159,14 @@ VPN_TUNNEL = Kind(
         Impossible("!has(self.psk.secretFrom)", f"spec.psk.secretFrom must name a Secret of the type {PASSWORD}"),
     ),
     refusals=(Refusal("overlaps", cidr_advice), Refusal(r"Psk\.Secret|confidential", key_advice)),
+    health=Health(
+        "connectionState",
+        fields=("connectionState",),
+        values=("Up", "Down"),
+        read=read_connection,
+        warn=warn_if_down,
+        metric="vpn_connection_state",
+    ),
     max_job_duration=timedelta(minutes=20),
     sample=_SAMPLE,
     sample_needs={"elasticIPReference": {}},

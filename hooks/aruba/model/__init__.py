@@ -4,6 +4,7 @@
 """
 
 from hooks.aruba.model.by_name import ByName
+from hooks.aruba.model.health import EventList, Health
 from hooks.aruba.model.kind import (
     Action,
     Check,
@@ -103,9 +104,11 @@ __all__ = [
     "ConnectionSecret",
     "DefaultFrom",
     "Download",
+    "EventList",
     "Exclusive",
     "From",
     "Grows",
+    "Health",
     "Holder",
     "Ignored",
     "Impossible",

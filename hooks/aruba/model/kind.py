@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 from hooks.aruba.model.by_name import ByName
 from hooks.aruba.model.fields import FieldSpec, spec_fields
 from hooks.aruba.model.groups import GROUPS
+from hooks.aruba.model.health import Health
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.marks import UsedBy
 from hooks.aruba.model.output import Output
@@ -400,6 +401,7 @@ class Kind:
     edit_advice: Mapping[str, str] = field(default_factory=dict)
     """By field: what to do instead of an edit that the API server refuses."""
     reported_contents: ReportedContents | None = None
+    health: Health | None = None
 
     def __post_init__(self) -> None:
         if bool(self.output) != ("connectionSecret.name" in self.by_name and "connection" in self.status.model_fields):

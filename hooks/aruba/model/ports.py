@@ -1,6 +1,6 @@
 """The interfaces through which the engine uses the Aruba API, the Kubernetes API and the clock."""
 
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Mapping
 from datetime import datetime
 from typing import NamedTuple, Protocol
 
@@ -76,6 +76,10 @@ class Outputs(NamedTuple):
     download: Callable[[str, str, Deadline], Awaitable[Raw | Failure]]
 
 
+ReadUncached = Callable[[str, str, Deadline, Mapping[str, str]], Awaitable[Raw | Failure]]
+"""Sends a GET. It takes a tenant, a path, a deadline and a query."""
+
+
 class KeptResource(NamedTuple):
     """A resource that remains in the cloud although its object is removed."""
 
@@ -95,3 +99,5 @@ class Ports(NamedTuple):
     outputs: Outputs | None = None
     """A plan has none, so it neither downloads nor writes a Secret."""
     log_kept: Callable[[KeptResource], None] = lambda resource: None
+    read_health: ReadUncached | None = None
+    """A plan has none, so it keeps what the status says about the health of a resource."""

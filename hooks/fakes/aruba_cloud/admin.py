@@ -24,6 +24,7 @@ from hooks.fakes.aruba_cloud.errors import ApiError
 from hooks.fakes.aruba_cloud.faults import Fault
 from hooks.fakes.aruba_cloud.quirks import Quirks
 from hooks.fakes.aruba_cloud.resource import Resource
+from hooks.fakes.aruba_cloud.schedule.runs import record_run
 from hooks.fakes.aruba_cloud.world import World
 
 
@@ -53,6 +54,14 @@ class Kubeconfig(_Body):
     content: str | None = None
 
 
+class Connection(_Body):
+    state: str
+
+
+class Run(_Body):
+    success: bool
+
+
 _FAULTS = TypeAdapter(list[Fault])
 _OBJECT = TypeAdapter(dict[str, Any])
 
@@ -77,6 +86,8 @@ class AdminApi:
             _route("/resources/{id}/pools", GET=self.pools, POST=self.set_pool),
             _route("/resources/{id}/pools/{name}", DELETE=self.remove_pool),
             _route("/resources/{id}/kubeconfig", GET=self.kubeconfig, POST=self.rotate_kubeconfig),
+            _route("/resources/{id}/connection", POST=self.set_connection),
+            _route("/resources/{id}/runs", POST=self.add_run),
             _route("/kubeconfig", POST=self.set_kubeconfig),
             _route("/tokens", POST=self.tokens),
             _route("/quirks", GET=self.quirks, POST=self.set_quirks),
@@ -164,6 +175,17 @@ class AdminApi:
         """Sets the kubeconfig of all clusters, also of later ones, that were not given their own."""
         self.world.kubeconfig = Kubeconfig.model_validate_json(body).content
         return {"content": self.world.kubeconfig}
+
+    def set_connection(self, request: Request, body: bytes) -> Any:
+        """Sets what a tunnel reports about its peer, such as `up` or `down`."""
+        state = Connection.model_validate_json(body).state
+        self._find(request, "VPNTunnel").hidden["connection"] = state
+        return {"state": state}
+
+    def add_run(self, request: Request, body: bytes) -> Any:
+        """Records a run of a job with this result, without switching its server."""
+        job = self._find(request, "ScheduledJob")
+        return record_run(job, self.world.now(), success=Run.model_validate_json(body).success)
 
     def tokens(self, request: Request, body: bytes) -> Any:
         change, tokens = TokenChange.model_validate_json(body), self.world.tokens

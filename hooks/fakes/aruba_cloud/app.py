@@ -37,6 +37,7 @@ from hooks.fakes.aruba_cloud.network import routes as network
 from hooks.fakes.aruba_cloud.project.routes import ProjectCollection
 from hooks.fakes.aruba_cloud.project.rules import ProjectRules
 from hooks.fakes.aruba_cloud.schedule.jobs import JobRules
+from hooks.fakes.aruba_cloud.schedule.runs import JobCollection
 from hooks.fakes.aruba_cloud.security.keys import FlatBodyCollection, KeyRules, KmipCollection, KMIPRules
 from hooks.fakes.aruba_cloud.security.kms import KmsCollection, KMSRules
 from hooks.fakes.aruba_cloud.storage.backup import BackupRules
@@ -93,7 +94,7 @@ def _build_collections(world: World) -> Mapping[str, Collection | NamedCollectio
     managed += [RegistryCollection(world, RegistryRules()), KmsCollection(world, KMSRules())]
     managed += [FlatBodyCollection(world, KeyRules()), KmipCollection(world, KMIPRules())]
     managed += [DatabaseCollection(world), UserCollection(world), GrantCollection(world)]
-    managed += [DatabaseBackupCollection(world, DatabaseBackupRules()), Collection(world, JobRules())]
+    managed += [DatabaseBackupCollection(world, DatabaseBackupRules()), JobCollection(world, JobRules())]
     return MappingProxyType({**basic, **{item.kind.name: item for item in managed}})
 
 

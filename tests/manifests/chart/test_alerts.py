@@ -36,9 +36,12 @@ def test_queries_name_only_metrics_and_labels_that_exist():
             {f"{name}_count": labels, f"{name}_bucket": labels | {"le"}} if kind == "histogram" else {name: labels}
         )
     # The metrics that kube-state-metrics derives from the objects.
-    resource = yaml.safe_load((CHART / "generated/groups.yaml").read_text())["groups"]["operations"]["metrics"][0]
-    for metric in resource["metrics"]:
-        served[f"aruba_{metric['name']}"] = {"customresource_kind", *resource["labelsFromPath"]}
-    served["aruba_object_phase"].add("phase")
+    groups = yaml.safe_load((CHART / "generated/groups.yaml").read_text())["groups"]
+    for resource in (resource for group in groups.values() for resource in group["metrics"]):
+        for metric in resource["metrics"]:
+            labels = {"customresource_kind", *resource["labelsFromPath"]}
+            if states := metric["each"].get("stateSet"):
+                labels.add(states["labelName"])
+            served[f"aruba_{metric['name']}"] = labels
     for query, labels_in_texts in queries(CHART / "monitoring"):  # texts: alert annotations and legends
         check_names(query, labels_in_texts, served)  # fails if the query uses another metric or label

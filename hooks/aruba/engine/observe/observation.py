@@ -1,6 +1,7 @@
 """The result of a lookup in the cloud, and how old a reading may be for each purpose."""
 
-from datetime import timedelta
+from collections.abc import Mapping
+from datetime import datetime, timedelta
 from enum import Enum, auto
 from typing import NamedTuple
 
@@ -62,6 +63,15 @@ FOREIGN_STATES = frozenset({ResourceState.NOT_OURS, ResourceState.AMBIGUOUS, Res
 """States in which the resource that was seen is not this object's, so the status records nothing of it."""
 
 
+class HealthReading(NamedTuple):
+    """What a pass has learnt about the `Health` of the resource."""
+
+    fields: Mapping[str, str | None]
+    """The status fields that get a new value."""
+    recheck_at: datetime | None = None
+    """When a reading that has failed is repeated."""
+
+
 class Observation(NamedTuple):
     """The result of a lookup."""
 
@@ -80,6 +90,7 @@ class Observation(NamedTuple):
     """The account that showed the resource."""
     contents: tuple[str, ...] | None = None
     """The reported contents that have no object; None if this pass has not listed them."""
+    health: HealthReading = HealthReading({})
 
     @property
     def ready(self) -> Live | None:

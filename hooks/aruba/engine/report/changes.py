@@ -144,6 +144,7 @@ def report_up_to_date(assessment: Assessment, outcome: Outcome) -> PassReport:
             return _active_report(assessment, message, "WaitingForReferences", "False")
         return PassReport(Phase.WAITING, Reason.SYNCHRONIZING, "", "WaitingForReferences").with_message(message)
     notes = [
+        *_health_notes(assessment),
         *_kind_notes(assessment),
         *_source_notes(assessment),
         *_recovery_notes(assessment),
@@ -273,6 +274,12 @@ def _describe_differences(assessment: Assessment, names: Iterable[str]) -> str:
 def _format_differences(fields: Iterable[tuple[str, Any, Any]]) -> str:
     texts = (f"spec.{name} is {format_value(spec)}, the cloud has {format_value(live)}" for name, spec, live in fields)
     return "; ".join(texts)
+
+
+def _health_notes(assessment: Assessment) -> Iterator[str]:
+    health = assessment.kind.health
+    if health and (warning := health.warn({**assessment.previous.raw, **assessment.observation.health.fields})):
+        yield warning
 
 
 def _kind_notes(assessment: Assessment) -> Iterator[str]:

@@ -155,6 +155,8 @@ def _requeue_after(assessment: Assessment, report: PassReport) -> float:
     follows_user_data = assessment.diff.user_data_changed is not None or assessment.diff.user_data_error
     if assessment.kind.rotation or "connectionSecret" in assessment.parent.spec or follows_user_data:
         wait = min(wait, SECRET_POLL_INTERVAL)
+    if recheck_at := assessment.observation.health.recheck_at:
+        wait = min(wait, (recheck_at - assessment.now).total_seconds())
     return min(wait, assessment.listing_wait or wait)
 
 

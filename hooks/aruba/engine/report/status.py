@@ -82,6 +82,7 @@ def compose_status(step: Step, assessment: Assessment, outcome: Outcome, report:
     status["refusedSince"] = _refused_since(step, assessment, outcome, report)
     status["replaces"] = _replaced_paths(step, assessment, outcome)
     status.update(_cloud_fields(step, assessment, outcome, report, live))
+    status.update(_health_fields(step, assessment))
     status.update(minimum_fields(assessment, assessment.observation))
     status["lostResourceID"] = None if status.get("resourceID") else _lost_resource_id(assessment)
     status["tenantAdded"] = _has_added_tenant(assessment) or None
@@ -225,6 +226,13 @@ def _cloud_fields(step: Step, assessment: Assessment, outcome: Outcome, report: 
             adopted_origin = TAKEN_OVER if assessment.origin is Origin.GO_OPERATOR else ADOPTED
             fields["origin"] = CREATED if isinstance(outcome, Done) and outcome.created else adopted_origin
     return fields
+
+
+def _health_fields(step: Step, assessment: Assessment) -> Raw:
+    """A new resource starts without the health of its predecessor."""
+    if assessment.kind.health and step is Step.RECORD_INTENT:
+        return assessment.kind.health.fields_for(None)
+    return dict(assessment.observation.health.fields)
 
 
 def _edit_fields(step: Step, assessment: Assessment, outcome: Outcome) -> Raw:

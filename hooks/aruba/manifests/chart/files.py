@@ -12,6 +12,7 @@ from hooks.aruba.manifests.text import BANNER as KINDS_BANNER
 from hooks.aruba.manifests.text import manifest
 from hooks.aruba.model import naming
 from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.health import UNKNOWN
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION, GROUP, VERSION, Phase
 from hooks.aruba.names import operator_names
@@ -110,7 +111,7 @@ def kube_state_metrics(catalog: Iterable[Kind]) -> Raw:
     `phase` is 1 for the current phase of an object and 0 for the others, so its sum counts the objects in a phase.
     """
     kinds = tuple(catalog)
-    resources = [_resource_metrics(kind.names.kind, kind.names.plural) for kind in kinds]
+    resources = [_kind_metrics(kind) for kind in kinds]
     if has_schedules(kinds):
         schedules = _resource_metrics(SCHEDULE.kind, SCHEDULE.plural)
         schedules["metrics"] += [
@@ -121,6 +122,16 @@ def kube_state_metrics(catalog: Iterable[Kind]) -> Raw:
         ]
         resources = sorted([*resources, schedules], key=lambda resource: resource["resourcePlural"])
     return {"kind": "CustomResourceStateMetrics", "spec": {"resources": resources}}
+
+
+def _kind_metrics(kind: Kind) -> Raw:
+    resource = _resource_metrics(kind.names.kind, kind.names.plural)
+    if kind.health:
+        field = kind.health.fields[0]
+        states = {"labelName": "state", "path": ["status", field], "list": [*kind.health.values, UNKNOWN]}
+        each = {"type": "StateSet", "stateSet": states}
+        resource["metrics"].append({"name": kind.health.metric, "help": f"status.{field}", "each": each})
+    return resource
 
 
 def _resource_metrics(kind: str, plural: str) -> Raw:

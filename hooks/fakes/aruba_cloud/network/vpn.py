@@ -40,9 +40,11 @@ class TunnelCollection(Collection):
         return [*super().routes(), state]
 
     def handle_connection_state(self, request: ApiRequest) -> Response:
-        """Reports the tunnel as down, because no peer ever responds. The real names of the states are not published."""
-        state = {"linkedResources": [], "ikeStatus": "down", "vpnStatus": "down"}
-        return JSONResponse(self.body(self.find(request)) | {"properties": state})
+        """Reports the tunnel as up, unless the admin API has set a state. The real states are not published."""
+        tunnel = self.find(request)
+        state = tunnel.hidden.get("connection", "up")
+        properties = {"linkedResources": [], "ikeStatus": state, "vpnStatus": state}
+        return JSONResponse(self.body(tunnel) | {"properties": properties})
 
 
 class TunnelRules(defaults.NetworkRules):

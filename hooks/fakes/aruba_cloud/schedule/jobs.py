@@ -1,4 +1,4 @@
-"""Scheduled jobs (api §8.18). They switch their server in the simulated time. Past runs are not listed."""
+"""Scheduled jobs (api §8.18). They switch their server in the simulated time."""
 
 from dataclasses import replace
 from datetime import UTC, datetime
@@ -11,6 +11,7 @@ from hooks.fakes.aruba_cloud.compute.server import CLOUD_SERVER
 from hooks.fakes.aruba_cloud.project.rules import PROJECT
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
+from hooks.fakes.aruba_cloud.schedule.runs import record_run
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from hooks.fakes.aruba_cloud.validation import BodyReader, resolve_uri
 from hooks.fakes.aruba_cloud.world import World
@@ -143,6 +144,8 @@ def _run_job(world: World, job: Resource, when: datetime) -> None:
         return
     server, schedule = job.hidden["server"], job.hidden["schedule"]
     from_state, to_state = _POWER_STATES[schedule["steps"][0]["actionUri"].removeprefix("/")]
+    if job.properties["enabled"] is not False:
+        record_run(job, when, success=server.alive and server.state in (from_state, to_state))
     if server.state == from_state and job.properties["enabled"] is not False:
         server.enter("Updating", when)
         duration = world.timings.duration(CLOUD_SERVER.name, "action")
