@@ -279,7 +279,7 @@ async def observed_with_child(system: System) -> str:
     return "VPC"
 
 
-OBSERVED_NAMESAKE = existing_vpcs(tags=[], mode="observe", adoption_policy="if-unowned")
+OBSERVED_NAMESAKE = existing_vpcs(tags=[], mode="observe", adoption_policy="restore")
 SUSPENDED = [
     Situation("Suspended while Active", "Available", suspended_vpc, "arubacloud.com/suspend", "Suspended"),
     Situation(

@@ -130,7 +130,7 @@ def cloud_rows() -> Iterator[Row]:
     yield Row("the own Namespace", cloud("VPC", {"projectReference": {"name": "ours", "namespace": HOME}}), "")
     yield Row("an edit beside a stored reference", shared, "may not use projects/theirs", {"spec": {"tags": ["more"]}})
     yield Row("a label beside a stored reference", shared, "", {"metadata": {"labels": {"team": "home"}}})
-    yield Row("a policy beside a stored reference", shared, "", {"metadata": annotated(suspend="true")})
+    yield Row("a policy beside a stored reference", shared, "", {"metadata": annotated(drift_policy="report")})
     yield Row("a deletion beside a stored reference", shared, "", deletes=True)
     hostile = cloud("VPC", {"projectReference": {"name": "x'; id; '", "namespace": OTHER}})
     yield Row("a name with shell syntax", hostile, "^[^;]*invalid name[^;]*$", has_command=False)
@@ -172,6 +172,10 @@ def _adoption_rows() -> Iterator[Row]:
         yield Row(f"an edit beside {name}", cloud("Project", {}, **metadata), "", {"spec": {"tags": ["more"]}})
     for policy in ("if-unowned", "always", "restore"):
         yield Row(f"adoption-policy {policy}", cloud("Project", {}, **annotated(adoption_policy=policy)), refusal)
+    observe = annotated(mode="observe")
+    yield Row("a new object observes by name", cloud("Project", {}, **observe), refusal + "mode")
+    yield Row("a waiting object begins to observe", plain, refusal + "mode", {"metadata": observe})
+    yield Row("an object observes its own resource", plain, "", {"metadata": observe}, status=adopted)
     by_name = cloud("Project", {}, **annotated(adoption_policy="always"))
     yield Row("a stored object gets a policy", plain, refusal, {"metadata": annotated(adoption_policy="always")})
     yield Row("another name", by_name, refusal, {"metadata": annotated(resource_name="theirs")}, status=adopted)
@@ -396,7 +400,7 @@ class Table:
 def _suspended(item: Object) -> Object:
     if item["kind"] == "Component":
         return merge_values(item, {"spec": {"suspend": True}})
-    return merge_values(item, {"metadata": annotated(mode="observe")})
+    return merge_values(item, {"metadata": annotated(suspend="true")})
 
 
 def all_rows(*, has_tenants: bool, default_account: str, listed_url: str = "") -> list[Row]:

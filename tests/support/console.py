@@ -63,3 +63,12 @@ async def set_in_cloud(system: System, kind: str, field: str, value: Any) -> Non
 async def last_call_number(system: System) -> int:
     """Returns the number of the last call to the cloud, as a start for `system.calls(since)`."""
     return max((row["n"] for row in await system.calls()), default=0)
+
+
+async def open_port(system: System, name: str, port: int) -> None:
+    """Opens a port to the world in the SecurityGroup `shop`."""
+    group = await system.status("SecurityGroup", "shop")
+    target = {"kind": "Ip", "value": "0.0.0.0/0"}
+    properties = {"direction": "Ingress", "protocol": "TCP", "port": str(port), "target": target}
+    place = {"projectId": group["projectID"], "parentId": group["resourceID"]}
+    await system.admin("POST", "resources", {"kind": "SecurityRule", "name": name, "properties": properties, **place})

@@ -186,7 +186,9 @@ class CloudClient:
         body = read_json(response.body)
         return self._parser.parse(call.path, body if isinstance(body, dict) else {})
 
-    async def download(self, tenant: str, path: str, deadline: Deadline, query: Mapping[str, str] | None = None) -> Raw | Failure:
+    async def download(
+        self, tenant: str, path: str, deadline: Deadline, query: Mapping[str, str] | None = None
+    ) -> Raw | Failure:
         """Reads data that is neither cached nor shared with other passes, such as a kubeconfig."""
 
         async def read(connection: _Connection) -> RawResponse | Failure:

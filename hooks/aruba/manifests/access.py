@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import (
     ADOPTION_POLICY,
+    MODE,
     MOVED_FROM,
     OPERATOR_ANNOTATIONS,
     OWNER_LABEL,
@@ -137,6 +138,7 @@ def _adoption_variables() -> dict[str, str]:
     own_policy = f"object.metadata.?annotations[?'{ADOPTION_POLICY}']"
     shared_policy = f"namespaceObject.metadata.?annotations[?'{ADOPTION_POLICY}']"
     moved_from = f"object.metadata.annotations['{MOVED_FROM}'].trim()"
+    has_no_resource = "oldObject.?status.?resourceID.orValue('') == ''"
     return {
         "adoption": (
             f"variables.isNamespace ? {own_policy}.value()\n"
@@ -145,10 +147,15 @@ def _adoption_variables() -> dict[str, str]:
         "looksByName": (
             f"oldObject == null || {differs(f'?annotations[?{ADOPTION_POLICY!r}]')}\n"
             f"|| {differs(f'?annotations[?{RESOURCE_NAME!r}]')}\n"
-            "|| variables.changesSpec && oldObject.?status.?resourceID.orValue('') == ''"
+            f"|| variables.changesSpec && {has_no_resource}"
+        ),
+        "observesByName": (
+            f"!variables.isNamespace && object.metadata.?annotations[?'{MODE}'].orValue('') == 'observe'\n"
+            f"&& (variables.looksByName || '{MODE}' in variables.changedAnnotations && {has_no_resource})"
         ),
         "adoptingKeys": (
             f"(!(variables.adoption in ['', 'never']) && variables.looksByName ? ['{ADOPTION_POLICY}'] : [])\n"
+            f"+ (variables.observesByName ? ['{MODE}'] : [])\n"
             f"+ variables.changedAnnotations.filter(key, key == '{RESOURCE_ID}' || key == '{MOVED_FROM}'\n"
             f"  && {moved_from}.contains('/')\n"
             f"  && !{moved_from}.startsWith(request.namespace + '/'))"

@@ -48,6 +48,7 @@ def describe_for_components(kind: Kind, catalog: Catalog) -> KindDescription:
         orphanedBy=(
             _policy(DELETE_POLICY, off="delete", on="orphan"),
             ObjectSwitch(annotation=DELETE_POLICY, off="delete", field="status.origin", on="Adopted", inherited=False),
+            ObjectSwitch(annotation=DELETE_POLICY, off="delete", field="status.origin", on="Observed", inherited=False),
         ),
         adoptWith={} if kind.overwrites else {ADOPTION_POLICY: "always"},
         partOf=tuple(found for field in parents for found in _references(kind, field, catalog)),

@@ -133,8 +133,8 @@ class CommonStatus(Schema):
     origin: str | None = None
     """How the object got its resource.
 
-    The value is Created (by this operator), TakenOver (from Aruba's Go operator) or Adopted (the resource existed
-    before).
+    The value is Created (by this operator), TakenOver (from Aruba's Go operator), Adopted (the resource existed
+    before) or Observed (the object has found the resource by name, and only reads it).
     """
     cloudState: str | None = None
     """State of the resource when the operator last read it, as the Aruba API names it."""

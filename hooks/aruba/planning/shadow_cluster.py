@@ -87,6 +87,15 @@ class ShadowObjects(KubePort):
     def get(self, key: ObjectKey) -> Raw | None:
         return self._items.get(key)
 
+    def find(self, kind: str, path: str) -> Raw | None:
+        """Returns the object of a cloud kind with this `namespace/name`."""
+        namespace, _, name = path.partition("/")
+        return self._items.get((self._plurals.get(kind, ""), namespace, name))
+
+    def remaining(self) -> list[Raw]:
+        """Returns the objects that are not being deleted."""
+        return [item for item in self._items.values() if not item["metadata"].get("deletionTimestamp")]
+
     def apply(self, manifest: Raw, now: str, replaces: bool = False) -> ObjectKey:
         """Creates or changes an object like `kubectl apply`; `now` is used as the creationTimestamp.
 

@@ -23,13 +23,13 @@ from hooks.cli.installation.operators import check_installed
 from hooks.cli.machine.host import Host, this_host
 from hooks.cli.machine.interrupts import interruptible
 from hooks.cli.output.progress import ProgressLine
-from hooks.cli.previews import components
+from hooks.cli.previews import cloud_report, components
 from hooks.cli.previews.checkout import CheckoutRoots, Documents, read_checkout
 from hooks.cli.previews.cloud import check_rendered, log, plan_files, read_settings
 from hooks.cli.previews.manifests import CannotPlan
 from hooks.cli.previews.output import PlanReport, exit_code, render
-from hooks.cli.previews.rendered import NOTHING_RENDERED, is_cloud_object
 from hooks.cli.previews.secrets import is_cloud_secret
+from hooks.cli.previews.rendered import NOTHING_RENDERED, RenderedObjects, is_cloud_object
 from hooks.common.clock import SystemClock
 from hooks.common.http import InvalidURL
 from hooks.common.parsing.documents import read_objects
@@ -139,10 +139,15 @@ async def _build_reports(
         settings = read_settings(args, host.environ)
         async with connect(NAME) as cluster:
             return {"aruba": await plan_files(cluster, settings, documents, cloud_notes, rendered, args)} | reports
+    return await _report_rendered(rendered, args, connect) | reports
+
+
+async def _report_rendered(rendered: RenderedObjects, args: Namespace, connect: Connect) -> dict[str, PlanReport]:
+    """Returns the report about the cloud objects of Components, unless there is nothing to say."""
     if rendered:
         async with connect(NAME) as cluster:
-            return {"aruba": await check_rendered(rendered, args, cluster)} | reports
-    return reports
+            return {"aruba": await check_rendered(rendered, args, cluster)}
+    return {"aruba": cloud_report.build_report([], [], warnings=rendered.warnings)} if rendered.warnings else {}
 
 
 def _has_components(documents: Documents) -> bool:

@@ -3,13 +3,14 @@
 import sys
 from argparse import Namespace
 from collections.abc import AsyncIterator, Callable, Container, Iterable, Iterator, Mapping, Sequence
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from dataclasses import replace
 from functools import partial
 from typing import NamedTuple, Protocol, Self
 
 from hooks.aruba import operator
 from hooks.aruba.engine.decide.failures import KEY_CHANGED
+from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Cause, Failure
@@ -35,14 +36,17 @@ from hooks.cli.previews.cloud_deletions import (
     with_lost_manifests,
 )
 from hooks.cli.previews.cloud_report import build_report
+from hooks.cli.previews.connection_secrets import with_secret_conflicts
 from hooks.cli.previews.manifests import CannotPlan, RefusedManifest, describe_refusal, validate_manifests
 from hooks.cli.previews.output import Highlight, PlanReport, Risk, as_text, with_cluster_flags, wrap_line
 from hooks.cli.previews.pending_deletions import find_pending_losses, highlight_pending_losses, note_pending_losses
 from hooks.cli.previews.renames import warn_of_renames, with_blocked_successors
 from hooks.cli.previews.rendered import NOTHING_RENDERED, RenderedObjects
+from hooks.cli.previews.rollouts import MAX_REPEATS, RememberingCloud, is_overtaken
 from hooks.cli.previews.schedules import SchedulePlanner, split_schedules
 from hooks.cli.previews.secrets import load_secrets, note_changed_variables, secrets_in_manifests
 from hooks.cli.previews.suspended import mark_suspended, note_suspended
+from hooks.cli.previews.warnings import ObjectWarning, find_planned_warnings, read_warnings
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw, dig, with_annotations
 from hooks.common.kube_types.results import KubeFailure
@@ -109,7 +113,8 @@ async def check_rendered(rendered: RenderedObjects, args: Namespace, cluster: Ap
         return await _plan_rendered(rendered, args, cluster)
     except CannotPlan as error:
         problems, refusals = (error.problems, error.refusals) if isinstance(error, _UnreadableCloud) else ([], [])
-        report = build_report([], problems, [f"the cloud objects are not fully checked: {error.args[0]}"], refusals)
+        note = f"the cloud objects are not fully checked: {error.args[0]}"
+        report = build_report([], problems, [note], refusals, rendered.warnings)
         count = len(problems) + len(refusals)
         summary = f"No plan for the cloud. Problems in its manifests: {count}."
         unknown = Highlight(Risk.UNKNOWN, "what happens in Aruba Cloud")
@@ -123,6 +128,23 @@ async def _plan_rendered(rendered: RenderedObjects, args: Namespace, cluster: Ap
         return await plan_aruba([], cluster, _NoCloud(error.args[0]), Settings(), delete=False, rendered=rendered)
     async with _open_cloud(cluster, settings) as cloud:
         return await plan_aruba([], cluster, cloud, settings, delete=False, rendered=rendered)
+
+
+async def find_unchanged_warnings(live: Sequence[Raw], args: Namespace, cluster: ApiClient) -> list[ObjectWarning]:
+    """Returns the warnings of cloud objects that no Component would write.
+
+    They come from the status. With an API key, unmanaged contents are looked up too, because the status is minutes old.
+    """
+    containers = [item for item in live if (kind := discover().get(item["kind"])) and kind.reported_contents]
+    current: dict[tuple[str, str], Raw] = {(item["kind"], path_name(item)): item for item in live}
+    if containers:
+        with suppress(CannotPlan):
+            settings = read_settings(args, cluster.host.environ)
+            rendered = NOTHING_RENDERED.with_unchanged(containers)
+            async with _open_cloud(cluster, settings) as cloud:
+                plan = await simulate_manifests([], cluster, cloud, settings, rendered=rendered)
+            current |= {name: plan.objects.find(*name) or current[name] for name in rendered.names}
+    return list(read_warnings(current.values()))
 
 
 async def plan_writes(
@@ -182,10 +204,19 @@ async def plan_aruba(
     may_delete = delete or prune is not None or bool(rendered.deleted)
     if may_delete and not settings.confirm_deletion and await is_confirm_deletion_installed(cluster):
         settings = replace(settings, confirm_deletion=True)
-    plan = await simulate_manifests(documents, cluster, cloud, settings, delete=delete, prune=prune, rendered=rendered)
+    readings = RememberingCloud(cloud.for_tenant)
+    run = partial(simulate_manifests, documents, cluster, readings, settings)
+    for _ in range(1 + MAX_REPEATS):
+        plan = await run(delete=delete, prune=prune, rendered=rendered)
+        if not await is_overtaken(discover(), cluster, plan.objects, plan.outcomes):
+            break
     pending = find_pending_losses(plan.objects, plan.outcomes)
     notes = [*earlier_notes, *plan.notes, *note_pending_losses(pending, plan.outcomes)]
-    report = build_report(list(map(rendered.without_secrets, plan.actions)), plan.outcomes, notes, plan.refusals)
+    planned = {(outcome.kind, outcome.path) for outcome in plan.outcomes}
+    warnings = find_planned_warnings(plan.objects, plan.actions, plan.outcomes)
+    warnings += (warning for warning in rendered.warnings if (warning.kind, warning.path) not in planned)
+    actions = list(map(rendered.without_secrets, plan.actions))
+    report = build_report(actions, plan.outcomes, notes, plan.refusals, warnings)
     return report._replace(highlights=[*report.highlights, *highlight_pending_losses(pending)])
 
 
@@ -234,11 +265,11 @@ async def simulate_manifests(
         keys += objects.delete_all(absent, ())
         await planner.prune(in_files, prune)
     resources = ShadowCloud(catalog, cloud.for_tenant, clock)
-    count_pass, engine = partial(cluster.progress.count, "Passes simulated"), operator.engine_settings(settings)
+    count_pass, engine = partial(cluster.progress.count, "Passes simulated"), _engine_settings(settings)
     planned, outcomes = await simulate(catalog, objects, resources, clock, engine, keys, count_pass)
     await planner.check_sources(ignored=pruned)
     _check_cloud_reads(resources, [*outcomes, *planner.outcomes], refusals, objects, catalog)
-    outcomes = with_blocked_successors(catalog, planned, outcomes, rendered)
+    outcomes = with_blocked_successors(catalog, planned, with_secret_conflicts(catalog, objects, outcomes), rendered)
     outcomes = with_lost_manifests(catalog, outcomes, () if delete else _without_checked(manifests, (), whole))
     notes += [
         *note_questions(outcomes),
@@ -250,6 +281,10 @@ async def simulate_manifests(
     all_notes = [*notes, *(warn_of_renames(catalog, planned, manifests, absent) if documents else ()), *planner.notes]
     plan = CloudPlan(planned + planner.actions, outcomes + planner.outcomes, all_notes, refusals, objects)
     return _with_suspensions(plan, resumed, planner, rendered)
+
+
+def _engine_settings(settings: Settings) -> EngineSettings:
+    return operator.engine_settings(settings)._replace(lets_children_settle=False)
 
 
 def _with_suspensions(

@@ -11,6 +11,7 @@ from hooks.aruba.planning.simulation import PlanVerb
 from hooks.cli.connection.cluster import meta, path_name
 from hooks.cli.previews.manifests import RefusedManifest
 from hooks.cli.previews.output import Highlight, PlanReport, Risk, prefixed, remedies_of
+from hooks.cli.previews.warnings import ObjectWarning, format_warnings
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 
@@ -25,6 +26,7 @@ def build_report(
     outcomes: Sequence[FinalStatus],
     notes: Sequence[Message | str] = (),
     refusals: Sequence[RefusedManifest] = (),
+    warnings: Sequence[ObjectWarning] = (),
 ) -> PlanReport:
     entries, stuck = _build_entries(planned), [result for result in outcomes if not result.done]
     counts = Counter(entry["action"] for entry in entries)
@@ -45,10 +47,12 @@ def build_report(
         lines += [f"! {manifest['kind']} {path_name(manifest)} would be refused by the API server", f"    {message}"]
         identity = {"kind": manifest["kind"], "namespace": meta(manifest)["namespace"], "name": meta(manifest)["name"]}
         problems.append({**identity, "phase": "Refused", "message": message, "remedies": []})
+    lines += format_warnings(warnings)
     lines += [prefixed("Note: ", note) for note in notes]
     totals = ", ".join(f"{counts[verb]} to {verb}" for verb in PlanVerb if counts[verb] or verb in SIGNS)
     observed = sum(outcome.is_observed for outcome in stuck)
-    has_changes = bool(entries or observed)
+    unmanaged = sum(len(warning.unmanaged) for warning in warnings)
+    has_changes = bool(entries or observed or unmanaged)
     summary = f"Plan: {totals}." if has_changes else "No changes."
     unconfirmed = sum(outcome.after_confirmation and outcome.done for outcome in outcomes)
     if outcomes:
@@ -61,12 +65,17 @@ def build_report(
         summary += f" Suspended objects: {len(suspended)}."
     if observed:
         summary += f" Objects whose changes the mode observe prevents: {observed}."
+    if unmanaged:
+        summary += f" Cloud resources that no manifest declares: {unmanaged}."
+    if warnings:
+        summary += f" Objects with a warning: {len(warnings)}."
     if delayed:
         summary += f" Changes that happen only after a resume: {delayed}."
     summary += f" {len(refusals)} would be refused." * bool(refusals)
     data = {
         "changes": entries,
         "problems": problems,
+        "warnings": [warning.as_json() for warning in warnings],
         "suspended": suspended,
         "notes": list(map(str, notes)),
         "remedies": remedies_of(*notes),

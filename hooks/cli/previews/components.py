@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from hooks.aruba.model.phases import GROUP
+from hooks.aruba.planning.suspension import is_reported_suspended
 from hooks.cli.charts.downloads import ChartDownloads
 from hooks.cli.checkout.source_folder import SourceFolder
 from hooks.cli.components.live_edits import LiveEditFinder, LiveEdits
@@ -17,13 +18,14 @@ from hooks.cli.inspection.component_settings import read_installed_settings
 from hooks.cli.objects.component_lookup import component_path
 from hooks.cli.output.progress import ProgressLine
 from hooks.cli.previews.checkout import CheckoutRoots, Documents, replace_source
+from hooks.cli.previews.cloud import find_unchanged_warnings
 from hooks.cli.previews.component_report import build_report
 from hooks.cli.previews.deletion import UNDESCRIBED, find_undescribed
 from hooks.cli.previews.manifests import CannotPlan
 from hooks.cli.previews.output import PlanReport
 from hooks.cli.previews.rendered import RenderedObjects
 from hooks.cli.previews.root_pruning import RootPruning, find_root_pruning
-from hooks.cli.previews.suspended import read_suspended
+from hooks.cli.previews.suspended import read_cloud_objects
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.settings import SettingsWatcher
@@ -76,12 +78,16 @@ async def plan_components(
                     continue
                 edits = await find_planned_edits(cluster, planned.plans)
                 unchanged = (key for plan in planned.plans if plan.is_local for key in plan.unchanged or ())
-                suspended = await read_suspended(cluster, unchanged)
+                live = await read_cloud_objects(cluster, unchanged)
                 break
+    # A change can wait in a suspended object although its manifest stays.
+    suspended = list(filter(is_reported_suspended, live))
+    warnings_in_cloud = await find_unchanged_warnings(live, args, cluster)
     if suspended and _IGNORES_CLOUD in planner.notes:
         planner.notes[planner.notes.index(_IGNORES_CLOUD)] = _COMPARES_ONLY_SUSPENDED
     report = build_report(planned.plans, planner.notes, planner.redactor, edits, planner.direct_changes)
-    return report, find_rendered(planned.plans).with_unchanged(suspended), planned.documents
+    rendered = find_rendered(planned.plans).with_unchanged(suspended)
+    return report, rendered._replace(warnings=warnings_in_cloud), planned.documents
 
 
 async def is_applied_by_component(cluster: ApiClient, checkout: CheckoutRoots, notes: list[str]) -> bool:

@@ -1,6 +1,6 @@
 """The cloud objects that Components would write, as an input for the plan of Aruba Cloud."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from hooks.aruba.model.phases import GROUP
@@ -8,6 +8,7 @@ from hooks.aruba.planning.simulation import PlannedAction
 from hooks.aruba.planning.values import FieldChange
 from hooks.cli.connection.cluster import path_name
 from hooks.cli.previews.secrets import is_cloud_secret
+from hooks.cli.previews.warnings import ObjectWarning
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.report.diff import HiddenFields
 from hooks.component.model.redaction import REDACTED
@@ -23,6 +24,8 @@ class RenderedObjects(NamedTuple):
     """The kind and `namespace/name` of those that are written only after something is resumed."""
     hidden: Mapping[tuple[str, str], HiddenFields] = {}
     """The fields that depend on secret inputs, by the kind and `namespace/name` of their objects."""
+    warnings: Sequence[ObjectWarning] = ()
+    """The warnings of the Components' other cloud objects, which need no plan."""
 
     def without_secrets(self, action: PlannedAction) -> PlannedAction:
         """Hides the values of those fields in an action of the cloud plan."""

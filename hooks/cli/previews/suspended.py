@@ -6,7 +6,6 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import SUSPEND
 from hooks.aruba.model.phases import API_VERSION, GROUP
 from hooks.aruba.planning import FinalStatus, PlannedAction
-from hooks.aruba.planning.suspension import is_reported_suspended
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.cli.connection.cluster import ARUBA_API, ApiClient
 from hooks.cli.objects.views import ObjectKey, parse_object
@@ -57,8 +56,8 @@ def _advise_resume(raw: Raw) -> tuple[Advice, ...]:
     return parse_object(discover(), key, raw).advise_resume(f"To resume {key}")
 
 
-async def read_suspended(cluster: ApiClient, keys: Iterable[Key]) -> list[Raw]:
-    """Returns the suspended cloud objects among these. A change can wait in them although their manifests stay."""
+async def read_cloud_objects(cluster: ApiClient, keys: Iterable[Key]) -> list[Raw]:
+    """Returns the live cloud objects among these, as far as they can be listed."""
     wanted = {key for key in keys if key.group == GROUP}
     plurals = {kind.names.kind: kind.names.plural for kind in discover()} | {SCHEDULE.kind: SCHEDULE.plural}
     found: list[Raw] = []
@@ -66,4 +65,4 @@ async def read_suspended(cluster: ApiClient, keys: Iterable[Key]) -> list[Raw]:
         listed = await cluster.list_items(path_of(ARUBA_API, plurals[kind], namespace), slim=True)
         if isinstance(listed, list):
             found += ({"apiVersion": API_VERSION, "kind": kind, **item} for item in listed)
-    return [item for item in found if Key.of(item) in wanted and is_reported_suspended(item)]
+    return [item for item in found if Key.of(item) in wanted]

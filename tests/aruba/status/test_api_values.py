@@ -14,6 +14,7 @@ from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.console import last_call_number
+from tests.support.edits import edit, is_up_to_date
 from tests.support.faults import record_requests
 from tests.support.kinds import apply_with_create_fault, inject_create_fault, live_subject, subject_status
 from tests.support.manifests import cloud_object, ref
@@ -345,3 +346,32 @@ async def test_a_child_waits_for_a_parent_that_is_not_ready(kind: str) -> None:
         await system.admin("POST", f"resources/{resource}", {"state": kinds.final_state(parent)})
         await system.until(system.all_active, within=40)
         assert [row["status"] for row in await system.writes() if row["status"] >= 400] == []
+
+
+@pytest.mark.quick
+@pytest.mark.kinds("SecurityRule")
+async def test_the_protocols_any_and_all_are_the_same_rule() -> None:
+    async with running_system() as system:
+        await kinds.create_prerequisites(system, "SecurityRule")
+        await system.apply_until_active(kinds.subject("SecurityRule", protocol="ANY", port=""))
+        before, since = await kinds.subject_status(system, "SecurityRule"), await last_call_number(system)
+        for protocol in ("ALL", "ANY"):
+            await edit(system, "SecurityRule", "protocol", protocol)
+            await system.until(lambda: is_up_to_date(system, "SecurityRule"))
+            assert (await kinds.subject_status(system, "SecurityRule"))["appliedSpec"] == before["appliedSpec"]
+        assert await system.writes(since) == []
+
+
+@pytest.mark.quick
+@pytest.mark.kinds("BlockStorage")
+async def test_the_billing_period_of_a_volume_is_sent_and_a_refusal_is_quoted() -> None:
+    async with running_system() as system:
+        await kinds.create_prerequisites(system, "BlockStorage")
+        await system.apply_until_active(kinds.subject("BlockStorage", billingPeriod="Month"))
+        [call] = await system.calls(method="POST", path="/blockStorages$")
+        assert call["requestBody"]["properties"]["billingPeriod"] == "Month"
+        body = {"title": "Bad", "errors": [{"field": "BillingPeriod", "message": "only Hour is valid"}]}
+        await system.inject_faults({"match": {"method": "PUT"}, "times": None, "then": {"status": 400, "body": body}})
+        await edit(system, "BlockStorage", "billingPeriod", "Year")
+        await kinds.until_message(system, "BlockStorage", "does not accept spec.billingPeriod Year for this volume")
+        assert "only Hour is valid" in (await kinds.subject_status(system, "BlockStorage"))["message"]

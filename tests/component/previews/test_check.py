@@ -14,7 +14,9 @@ from hooks.__main__ import main
 from hooks.cli.bundles.packing import pack_files
 from hooks.cli.commands.check import schemas
 from hooks.component.render.fault import BadInput
+from tests.support import shop
 from tests.support.component.user import crd_manifest
+from tests.support.manifests import cloud_object
 from tests.support.pages import REPO_ROOT
 from tests.support.sops import age_key, encrypted
 from tools import kubernetes_fields
@@ -59,6 +61,21 @@ def test_a_quantity_needs_a_unit_that_kubernetes_knows(run_check, size, is_valid
     quota = {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "a"}, "spec": {"hard": {"memory": size}}}
     errors, _ = run_check({"a.yaml": yaml.safe_dump(quota), "project.yaml": PROJECT})
     assert ["should be a quantity" in error for error in errors] == ([] if is_valid else [True])
+
+
+def test_the_older_format_of_the_go_operator_is_named_with_its_replacement(run_check):
+    files = {"a.yaml": VPC.replace("kind: VPC", "kind: Vpc"), "b.yaml": f"{VPC}  location: {{value: ITBG-Bergamo}}"}
+    (old_kind, old_field), _ = run_check(files | {"project.yaml": PROJECT})
+    assert "older format of Aruba's Go operator. Write the kind as VPC" in old_kind
+    assert "older format of Aruba's Go operator. Write spec.region instead of spec.location.value" in old_field
+
+
+def test_two_objects_with_one_connection_secret_are_an_error(run_check):
+    *others, user, grant = *shop.network(), *shop.database_server()
+    second_user = cloud_object("DBaaSUser", "second", user["spec"] | {"username": "second"})
+    copy = cloud_object("DBaaSGrant", "second", grant["spec"] | {"userReference": {"name": "second"}})
+    [error], _ = run_check({"a.yaml": yaml.safe_dump_all([*others, user, grant, second_user, copy])})
+    assert "also has the Secret default/conn in spec.connectionSecret" in error
 
 
 def test_an_object_above_the_size_limit_of_its_kind_is_an_error(run_check):

@@ -52,6 +52,8 @@ async def adopt(assessment: Assessment, ports: Ports, deadline: Deadline) -> Out
     """Looks for rivals, records the intent to adopt, looks again, and records the resource on the object."""
     live, meta = assessment.observation.live, assessment.parent.metadata
     assert live is not None, "only a resource that was seen can be adopted"
+    if assessment.only_observes:  # it claims nothing, so it has no rivals, and only its status records the ID
+        return Done(live)
     intent = mark_adopting(meta, live.id)
     has_intent = meta.annotations.get(ADOPTING) == intent[ADOPTING]
     result, version = await _find_rival(assessment, live, ports, deadline), meta.resourceVersion

@@ -268,7 +268,7 @@ def restrict_step(step: Step, ctx: Context) -> Step:
         return Step.DRY_RUN
     if ctx.policies.suspended:
         return Step.SUSPEND
-    adopts_by_name = step is Step.ADOPT and not ctx.annotated_id
+    adopts_by_name = step is Step.ADOPT and not (ctx.annotated_id or ctx.only_observes)
     forbidden = step in CLOUD_CHANGING_STEPS or step in (Step.ORPHAN, Step.HAND_BACK) or adopts_by_name
     return Step.DRY_RUN if ctx.policies.observing and forbidden else step
 

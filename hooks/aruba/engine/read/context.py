@@ -8,6 +8,7 @@ from hooks.aruba.engine.read.live_state import NOT_READ, LiveState
 from hooks.aruba.engine.read.location import collection_path, resource_tenant
 from hooks.aruba.engine.read.metadata import MetadataPatch, ownership_patch
 from hooks.aruba.engine.read.moves import Move, merge_related
+from hooks.aruba.engine.read.observing import is_observer, may_observe_by_name, without_ended_observation
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.owners import Ancestor
 from hooks.aruba.engine.read.policies import (
@@ -121,6 +122,8 @@ class Context:
     _: KW_ONLY
     secret: SecretRead = SecretRead()  # noqa: RUF009 - a tuple cannot change
     """The version of the Secret whose changes are sent to the cloud."""
+    only_observes: bool = False
+    """Whether the object finds its resource by name, and claims nothing (`hooks.aruba.model.observers`)."""
     move: Move = Move()  # noqa: RUF009 - a tuple cannot change
     ancestors: tuple[Ancestor, ...] = ()
     """The owners of an object that is being deleted, the outermost one first."""
@@ -321,12 +324,16 @@ def build_context(
 ) -> Context:
     """Combines the webhook call with what was read live."""
     related, namespace = _with_live_objects(call.related, live), _own_namespace(call, live)
-    parent = in_long_form(kind, catalog, call.parent, related)
-    meta = parent.metadata
+    meta = call.parent.metadata
+    policies = read_policies(meta, namespace_annotations(namespace), settings.default_policies)
+    may_observe = may_observe_by_name(kind, call.parent, policies)
+    parent = in_long_form(kind, catalog, without_ended_observation(call.parent, may_observe=may_observe), related)
     previous, attempt = read_status(parent), create_attempt(meta)
     new_secret = live.secret.fingerprint.version not in ("", previous.text_of("seenSecret"))
     forced = is_reconcile_requested(parent) or new_secret
-    policies = read_policies(meta, namespace_annotations(namespace), settings.default_policies)
+    only_observes = is_observer(previous, may_observe=may_observe)
+    if only_observes:
+        policies = policies._replace(own_deletion="")  # no policy makes the resource its own
     origin = origin_of(previous, meta, attempt, kind.names.singular)
     references = resolve_references(kind, catalog, parent, related, live.installation)
     references = _keep_stopped(kind, references, previous)
@@ -380,6 +387,7 @@ def build_context(
         if exists
         else check_create(kind, parent, references) + check_expiry(kind, references, now),
         reconcile_requested=forced,
+        only_observes=only_observes,
         secret=live.secret,
         conflicting_users=affected_users(relatives, catalog, parent.spec, call.related),
         contents=cached_contents(relatives, catalog, call.related),

@@ -40,6 +40,7 @@ from hooks.aruba.model.annotations import (
 from hooks.aruba.model.installation import Installation
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.moves import MOVE_LABEL, move_digest, moved_from
+from hooks.aruba.model.observers import OBSERVED
 from hooks.aruba.model.phases import API_VERSION
 from hooks.common.text import list_first
 from hooks.common.webhook_api.requests import Parent
@@ -73,7 +74,7 @@ def ownership_patch(
     The ID of the resource is also kept as an annotation, which survives a lost or restored status.
     """
     annotations: dict[str, str | None] = {}
-    not_created = origin in (Origin.ADOPTED, Origin.GO_OPERATOR)
+    not_created = origin in (Origin.ADOPTED, Origin.GO_OPERATOR) and previous.origin != OBSERVED
     if not_created and previous.resource_id and not named_resource_id(parent.metadata):
         annotations[RESOURCE_ID] = previous.resource_id
     requested = origin is Origin.CREATED and create_attempt(parent.metadata).at is not None

@@ -10,6 +10,7 @@ from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import ReferencedName, long_form
 from hooks.aruba.model.moves import MOVE_LABEL, MOVED, move_digest, parse_name
+from hooks.aruba.model.observers import OBSERVED, claims_nothing, has_own_observe_mode
 from hooks.aruba.model.phases import GROUP, Phase, Reason
 from hooks.aruba.model.replaced import Replaced, read_replaced
 from hooks.aruba.model.states import StateClass, States, classify_state
@@ -242,8 +243,17 @@ class OtherObject:
         return next((old for old in reversed(self.replaced) if old.collection and not old.deleted_at), None)
 
     @property
+    def only_observes(self) -> bool:
+        """Whether it has found its resource by name to read it, or is looking for one. It claims nothing."""
+        annotations = self.metadata.get("annotations") or {}
+        observes = self.status.get("origin") == OBSERVED if self.id else has_own_observe_mode(annotations)
+        return observes and claims_nothing(self.kind, annotations, self.metadata.get("finalizers") or ())
+
+    @property
     def movable_id(self) -> str:
         """The ID of the resource that a rename takes over; empty if there is none."""
+        if self.status.get("origin") == OBSERVED:
+            return ""
         return old.id if (old := self.still_in_effect) else self.id
 
     @property

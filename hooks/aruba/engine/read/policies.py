@@ -53,6 +53,8 @@ class EngineSettings(NamedTuple):
     """The deletion of data needs a confirmation also if no tool has applied the object."""
     protects_old_volumes: bool = True
     """A rebuild protects the old boot volume if the new one may only be its new name."""
+    lets_children_settle: bool = True
+    """A new object reports its unmanaged contents only after a while. A plan shows only the final status anyway."""
 
     @property
     def prune_duration(self) -> timedelta:

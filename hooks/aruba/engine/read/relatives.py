@@ -69,7 +69,7 @@ class RelativeFilter(NamedTuple):
         The status records the intent before any request. Without that, the mark of a request counts only in the
         target's Namespace, or until the operator has written a lost status again.
         """
-        if other.phase == Phase.DELETED:
+        if other.phase == Phase.DELETED or other.only_observes:
             return False
         if other.kind.invocation and other.namespace == self.target.namespace:
             return True  # a restore that waits for its consent needs the backup too

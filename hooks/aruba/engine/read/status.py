@@ -29,6 +29,7 @@ from hooks.aruba.model.annotations import (
 )
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.observers import OBSERVED
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.replaced import Replaced, read_replaced
 from hooks.common.advice import Message
@@ -49,7 +50,7 @@ class Origin(Enum):
     GO_OPERATOR = auto()
     """The Go operator created it for this object."""
     ADOPTED = auto()
-    """It existed before."""
+    """It existed before. This includes a resource that the object only observes."""
     UNPROVEN = auto()
     """Only the status says that it was created here: a lookup must show the owner tag first."""
 
@@ -92,7 +93,7 @@ class PreviousStatus(NamedTuple):
     resource_id: str
     """The recorded ID: from the annotation of a create request, which no restored status can replace, or the status."""
     origin: str
-    """`Created`, `TakenOver` or `Adopted`; empty before the resource exists."""
+    """`Created`, `TakenOver`, `Adopted` or `Observed`; empty before the resource exists."""
     phase_start: datetime | None
     """When the phase began or last made progress. Lookups and the timeout count from here."""
     next_attempt: datetime | None
@@ -272,7 +273,7 @@ def origin_of(previous: PreviousStatus, meta: ObjectMeta, attempt: CreateAttempt
         return Origin.GO_OPERATOR
     if created_id(meta):
         return Origin.CREATED
-    if previous.origin == ADOPTED and previous.resource_id:
+    if previous.origin in (ADOPTED, OBSERVED) and previous.resource_id:
         return Origin.ADOPTED
     has_named_id = named_resource_id(meta) and not previous.is_replaced(named_resource_id(meta))
     if attempt.at is not None or not (previous.resource_id or has_named_id):
@@ -318,7 +319,7 @@ def history_of(previous: PreviousStatus, meta: ObjectMeta, now: datetime, retry_
     if previous.resource_id:
         if previous.confirmed:
             return History.CONFIRMED
-        return History.ADOPTED if previous.origin in (ADOPTED, TAKEN_OVER) else History.CREATED
+        return History.ADOPTED if previous.origin in (ADOPTED, TAKEN_OVER, OBSERVED) else History.CREATED
     if not retry_now and _was_rejected_as_invalid(previous, meta.generation, now):
         return History.INVALID
     return History.INTENT_RECORDED if previous.intent_recorded else History.NEW

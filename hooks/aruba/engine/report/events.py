@@ -74,7 +74,7 @@ def _action_events(step: Step, assessment: Assessment, outcome: Outcome) -> Iter
     elif step is Step.CREATE:
         id_suffix = f": {outcome.live.id}" if outcome.live is not None and outcome.live.id else ""
         yield PassEvent(False, "Created", f"Sent the request to create this {assessment.kind}{id_suffix}")
-    elif step is Step.ADOPT and not outcome.rival and assessment.observation.live is not None:
+    elif step is Step.ADOPT and not (outcome.rival or assessment.only_observes) and assessment.observation.live:
         yield _adoption_event(assessment, assessment.observation.live.id)
     elif step is Step.UPDATE and assessment.observation.live is not None:
         change = assessment.diff.changes[0]

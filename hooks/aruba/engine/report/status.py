@@ -50,6 +50,7 @@ from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.long_form import omitted
 from hooks.aruba.model.marks import At, Of, OfSource, ReadBy, UsedBy
+from hooks.aruba.model.observers import OBSERVED
 from hooks.aruba.model.phases import TIMED, Phase, Reason
 from hooks.common.advice.details import details_of
 from hooks.common.kube_types.objects import Raw
@@ -222,6 +223,8 @@ def _cloud_fields(step: Step, assessment: Assessment, outcome: Outcome, report: 
         fields["resourceID"] = new.id
         if step is Step.CREATE:  # the response is the proof, because no lookup may show the owner tag
             fields |= {"origin": CREATED, "account": account}
+        elif assessment.only_observes:
+            fields["origin"] = OBSERVED
         elif assessment.situation.resource is ResourceState.ADOPTABLE:
             adopted_origin = TAKEN_OVER if assessment.origin is Origin.GO_OPERATOR else ADOPTED
             fields["origin"] = CREATED if isinstance(outcome, Done) and outcome.created else adopted_origin
@@ -280,6 +283,8 @@ def _origin_value(assessment: Assessment, live: Live) -> str:
     """Returns where the resource comes from. It is shown to people, and helps if the metadata is lost."""
     if assessment.owner_tag in live.tags:
         return CREATED
+    if assessment.only_observes:
+        return OBSERVED
     if assessment.origin is Origin.GO_OPERATOR or assessment.previous.origin == TAKEN_OVER:
         return TAKEN_OVER
     if assessment.origin is Origin.ADOPTED:

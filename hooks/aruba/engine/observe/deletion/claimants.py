@@ -70,7 +70,7 @@ class ClaimCandidates(NamedTuple):
 
     @classmethod
     def from_objects(cls, objects: Sequence[OtherObject], listed_at: datetime) -> ClaimCandidates:
-        active = (other for other in objects if not other.deleting)
+        active = (other for other in objects if not (other.deleting or other.only_observes))
         former_names = {other.moved_from for other in objects if other.deleting}
         claimants = tuple(
             other

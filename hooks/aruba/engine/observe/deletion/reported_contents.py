@@ -34,7 +34,7 @@ async def observe_contents(ctx: Context, observed: Observation, cloud: CloudPort
     if declared is None or child is None or live is None or ctx.goal is not Goal.KEEP or not is_id(live.id):
         return observed
     is_settled = ctx.now >= (ctx.parent.metadata.creationTimestamp or ctx.now) + SETTLING_TIME
-    if not (is_settled or ctx.reconcile_requested):
+    if ctx.settings.lets_children_settle and not (is_settled or ctx.reconcile_requested):
         return observed
     path = f"{ctx.path}/{live.id}/{child.collection.name}"
     since = ctx.now if ctx.reconcile_requested else ctx.now - ctx.settings.listing_age * SHARED_AGE_FACTOR

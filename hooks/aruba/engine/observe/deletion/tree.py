@@ -232,7 +232,7 @@ def _build_descendant(
     parent, policies = as_parent(other), policies_of(ctx, other, namespaces)
     previous, attempt = read_status(parent), create_attempt(parent.metadata)
     manager = ctx.installation.other_manager(other.annotation(INSTALLATION), other.uid, previous.installation)
-    had_resource = bool(previous.resource_id or attempt.at)
+    had_resource = bool(previous.resource_id or attempt.at) and not other.only_observes
     return Descendant(
         other,
         policies,

@@ -70,7 +70,7 @@ class _UnmanagedFinder:
         self, ctx: Context, tree: Sequence[OtherObject], since: datetime, cloud: CloudPort, deadline: Deadline
     ) -> None:
         self._ctx, self._tree, self._since, self._cloud, self._deadline = ctx, tree, since, cloud, deadline
-        self.ids = {other.id.lower() for other in tree if other.id}
+        self.ids = {other.id.lower() for other in tree if other.id and not other.only_observes}
         """The resources that the deletion removes."""
         self._listed: dict[str, Live] = {}
         # An object has no ID yet while its create is under way, and a replaced resource keeps the tag.

@@ -65,6 +65,11 @@ async def find_annotated_id(
     return Observation(ResourceState.ADOPTABLE, reading.live)
 
 
+def _policy_for_names(ctx: Context) -> str:
+    """Returns the adoption policy for a resource with the object's name. An observer takes it from nobody."""
+    return "always" if ctx.only_observes else ctx.policies.adoption
+
+
 def may_only_adopt(ctx: Context) -> bool:
     """Whether nothing can be created, but a resource may be adopted by name.
 
@@ -73,7 +78,7 @@ def may_only_adopt(ctx: Context) -> bool:
     unsent = not ctx.previous.resource_id and ctx.create_mark in (CreateMark.MISSING, CreateMark.INTENT)
     cannot_create = bool(ctx.create_violations or ctx.references.waits)
     cannot_adopt = ctx.violations or ctx.references.adoption_waits or ctx.policies.suspended
-    allowed = ctx.policies.adoption in ("if-unowned", "always") and ctx.goal is Goal.KEEP
+    allowed = _policy_for_names(ctx) in ("if-unowned", "always") and ctx.goal is Goal.KEEP
     is_named = ctx.id_to_adopt or ctx.move.handed_over or (ctx.move.predecessor and ctx.move.predecessor.raw)
     return unsent and cannot_create and allowed and not (cannot_adopt or is_named)
 
@@ -135,7 +140,7 @@ def resolve_name_conflicts(ctx: Context, rows: list[Live], by_go_operator: bool 
     if all(_is_other_copy(ctx, row) for row in active):
         return Observation(ResourceState.NOT_OURS, active[0])
     active = [row for row in active if not _is_other_copy(ctx, row)]
-    policy = "if-unowned" if by_go_operator else ctx.policies.adoption
+    policy = "if-unowned" if by_go_operator else _policy_for_names(ctx)
     unowned = [row for row in active if policy == "always" or not foreign_tag(ctx, row)]
     if policy not in ("if-unowned", "always") or not unowned:
         return Observation(ResourceState.NOT_OURS, active[0])

@@ -320,12 +320,12 @@ def _has_proof(ctx: Context, other: OtherObject, live: Live) -> bool:
 
 
 async def list_others(ctx: Context, kube: KubePort, deadline: Deadline) -> list[OtherObject] | KubeFailure:
-    """Lists all other objects of this kind live."""
+    """Lists the other objects of this kind live, except those that only observe a resource."""
     listed = await kube.list_objects(ctx.kind.names.plural, "", deadline)
     if isinstance(listed, KubeFailure):
         return listed
     others = [wrap_object(ctx.kind, raw) for raw in listed]
-    return [other for other in others if other.uid != ctx.parent.metadata.uid]
+    return [other for other in others if other.uid != ctx.parent.metadata.uid and not other.only_observes]
 
 
 def owns(other: OtherObject, live: Live) -> bool:
@@ -333,7 +333,7 @@ def owns(other: OtherObject, live: Live) -> bool:
 
     After the loss of a status, the annotation resource-id counts if the operator itself completed the adoption.
     """
-    if other.handed_over:
+    if other.handed_over or other.only_observes:
         return False
     adopted_id = other.annotation(RESOURCE_ID).strip() if other.recorded_value(RESOURCE_PATH) is not None else ""
     tag = other.recorded_value(OWNER_TAG) or owner_tag(other.uid)
