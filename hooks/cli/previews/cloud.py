@@ -205,11 +205,14 @@ async def plan_aruba(
     if may_delete and not settings.confirm_deletion and await is_confirm_deletion_installed(cluster):
         settings = replace(settings, confirm_deletion=True)
     readings = RememberingCloud(cloud.for_tenant)
-    run = partial(simulate_manifests, documents, cluster, readings, settings)
-    for _ in range(1 + MAX_REPEATS):
-        plan = await run(delete=delete, prune=prune, rendered=rendered)
+    run = partial(
+        simulate_manifests, documents, cluster, readings, settings, delete=delete, prune=prune, rendered=rendered
+    )
+    plan = await run()
+    for _ in range(MAX_REPEATS):
         if not await is_overtaken(discover(), cluster, plan.objects, plan.outcomes):
             break
+        plan = await run()
     pending = find_pending_losses(plan.objects, plan.outcomes)
     notes = [*earlier_notes, *plan.notes, *note_pending_losses(pending, plan.outcomes)]
     planned = {(outcome.kind, outcome.path) for outcome in plan.outcomes}

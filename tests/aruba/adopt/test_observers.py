@@ -6,8 +6,10 @@ import asyncio
 
 import pytest
 
+from tests.support import shop
+from tests.support.cloud_commands import run_command
 from tests.support.cloud_plans import exit_codes, plan_report
-from tests.support.console import last_call_number
+from tests.support.console import last_call_number, open_port
 from tests.support.manifests import cloud_object
 from tests.support.shop import apply_and_wait, renamed
 from tests.support.system import System, running_system
@@ -16,6 +18,7 @@ from tests.support.types import Object
 pytestmark = [pytest.mark.quick, pytest.mark.kinds("Subnet", "BlockStorage")]
 GUEST = "guest"
 SHARED = {"name": "shared"}
+OWN_FIELDS = ("passwordFrom", "connectionSecret")
 SPECS = {
     "Project": {},
     "VPC": {"projectReference": SHARED},
@@ -135,3 +138,41 @@ async def test_the_mode_of_a_namespace_finds_resources_only_under_an_adoption_po
         await system.until_reason("Project", "shared", "AlreadyExists")
         await system.annotate("Namespace", "default", adoption_policy="if-unowned")
         await system.until_reason("Project", "shared", "Available")
+
+
+async def test_an_own_subnet_in_an_observed_vpc_is_created_and_deleted() -> None:
+    async with running_system() as system:
+        await until_observed(system)
+        await apply_and_wait(system, cloud_object("Subnet", "ours", SPECS["Subnet"] | {"cidr": "10.9.2.0/24"}, GUEST))
+        await system.delete("Subnet", "ours", GUEST)
+        await delete_guests(system)
+        assert [row["name"] for row in await system.resources()] == ["shared"] * len(SPECS)
+
+
+@pytest.mark.kinds("DBaaSGrant", "SecurityRule")
+async def test_databases_are_found_without_a_password_and_a_group_reports_no_rules() -> None:
+    async with running_system() as system:
+        await apply_and_wait(system, *shop.network(), *shop.database_server())
+        await open_port(system, "their-rule", 22)
+        since = await last_call_number(system)
+        guests = []
+        for item in (*shop.network(), *shop.database_server()):
+            spec = {name: value for name, value in item["spec"].items() if name not in OWN_FIELDS}
+            spec |= {name: {"name": "shop"} for name in spec if name.endswith("Reference")}
+            guests.append(cloud_object(item["kind"], "shop", spec, GUEST, mode="observe"))
+        await apply_and_wait(system, *guests)
+        report = await plan_report(system, *guests)
+        assert (report.lines, exit_codes(report)) == ([], (0, 0))
+        assert await system.writes(since) == []
+
+
+async def test_undelete_does_not_turn_an_observer_into_an_adopter(monkeypatch, tmp_path) -> None:
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
+    async with running_system() as system:
+        await until_observed(system)
+        await system.delete("VPC", "shared", GUEST)
+        await asyncio.sleep(20)
+        assert await run_command(system, f"undelete vpc/shared -n {GUEST}") == 0
+        await asyncio.sleep(20)
+        assert (await system.status("VPC", "shared", GUEST))["origin"] == "Observed"

@@ -53,7 +53,7 @@ def test_manifests_can_come_from_standard_input(monkeypatch: pytest.MonkeyPatch)
 @pytest.mark.parametrize(
     ("text", "expected_text"),
     [
-        (PROJECT.replace("Project", "Vpc"), "did you mean VPC?"),
+        (PROJECT.replace("Project", "Vpc"), "Write the kind as VPC"),
         (PROJECT.replace("Project", "component"), "use core.cs.sap.com/v1alpha1"),
         (PROJECT.replace("shop", "../x"), "is not a valid name"),
         (PROJECT.replace("Project", "Planet"), "arubacloud.com/v1alpha1 Planet is not a kind of this operator"),

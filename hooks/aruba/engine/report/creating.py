@@ -163,8 +163,8 @@ def report_adopted(assessment: Assessment, outcome: Outcome) -> PassReport | Ret
         )
     if assessment.move.continues_replacement:
         return report_intent(assessment, outcome)
-    verb = "Found" if assessment.only_observes else "Adopted"
-    text = f"{verb} {live.id}; comparing it with the spec"
+    action = f"Found {live.id} by its name" if assessment.only_observes else f"Adopted {live.id}"
+    text = f"{action}; comparing it with the spec"
     reason = Reason.SYNCHRONIZING if started else Reason.SYNCHRONIZED
     return PassReport(phase, reason, text, "Adopted", requeue_after=0.05, restart_clock=True)
 

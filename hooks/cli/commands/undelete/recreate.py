@@ -11,6 +11,7 @@ from hooks.aruba.engine.read.resource_status import resource_status
 from hooks.aruba.engine.read.status import CREATED
 from hooks.aruba.model import annotations as names
 from hooks.aruba.model.marks import CONNECTION
+from hooks.aruba.model.observers import OBSERVED
 from hooks.aruba.model.phases import API_VERSION
 from hooks.cli.commands.undelete.pause_deletion import HOLD_ANNOTATIONS, annotations_before_hold
 from hooks.cli.objects.object_client import (
@@ -203,7 +204,8 @@ def _records_for(old: ObjectView, uid: str) -> dict[str, str]:
     if names.CREATED_ID in values or names.create_attempt(old_meta).at:
         values[names.OWNER_TAG] = names.tag_of(old_meta)
     records = {name: f"{value} {uid}" for name, value in values.items()}
-    if old.resource_id and names.CREATED_ID not in values:
+    only_observes = dig(old.raw, "status", "origin") == OBSERVED  # it finds its resource by name again
+    if old.resource_id and names.CREATED_ID not in values and not only_observes:
         records[names.RESOURCE_ID] = old.resource_id
     return records
 

@@ -95,6 +95,7 @@ def awaited_owner(ctx: Context) -> Ancestor | None:
     """Returns the outermost owner that was deleted together with this object, and has not passed its guards yet.
 
     The record of a restore never waits: it has no data, and its owner may be waiting for the volume that it uses.
+    Nothing waits for an observer, because it deletes no children.
     """
     if ctx.as_object.allows_deletion or ctx.kind.overwrites or is_in_cascade(ctx):
         return None
@@ -106,7 +107,7 @@ def awaited_owner(ctx: Context) -> Ancestor | None:
             break  # this owner does not find the object among its descendants
         if has_passed_guards(owner.object):
             break
-        if _is_deleted_together(ctx, owner):
+        if _is_deleted_together(ctx, owner) and not owner.object.only_observes:
             found = owner
         inner = owner.object
     return found

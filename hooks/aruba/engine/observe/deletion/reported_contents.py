@@ -33,6 +33,8 @@ async def observe_contents(ctx: Context, observed: Observation, cloud: CloudPort
     declared, child, live = ctx.kind.reported_contents, ctx.catalog.reported_child(ctx.kind), observed.ready
     if declared is None or child is None or live is None or ctx.goal is not Goal.KEEP or not is_id(live.id):
         return observed
+    if ctx.only_observes:  # the contents are those of the resource's manager
+        return observed
     is_settled = ctx.now >= (ctx.parent.metadata.creationTimestamp or ctx.now) + SETTLING_TIME
     if ctx.settings.lets_children_settle and not (is_settled or ctx.reconcile_requested):
         return observed
