@@ -81,7 +81,7 @@ class ScheduledJobStatus(CommonStatus):
 
     nextExecution: Annotated[str | None, ReadBy(next_run), Column("Next run")] = None
     """Time of the next run."""
-    lastResult: Annotated[str | None, Column("Last result")] = None
+    lastResult: Annotated[str | None, Column("Last result", trailing=True)] = None
     """Result of the last run: Succeeded, Failed, Running, NotRun, or Unknown if the cloud does not tell.
 
     It does not affect Ready.

@@ -73,7 +73,7 @@ class VPNTunnelStatus(RotatingStatus):
 
     publicIP: Annotated[str | None, Of("elasticIPReference", "address"), Column("Public IP")] = None
     """The public address to which the other site connects."""
-    connectionState: Annotated[str | None, Column("Connection")] = None
+    connectionState: Annotated[str | None, Column("Connection", trailing=True)] = None
     """Whether the peer is connected: Up, Down, or Unknown if the cloud does not tell. It does not affect Ready."""
 
 
