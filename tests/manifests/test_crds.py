@@ -84,6 +84,13 @@ def test_numbers_and_times_have_a_format(crd_of):
     assert top_level_schema(crd_of["VPC"], "status")["properties"]["phaseStartTime"]["format"] == "date-time"
 
 
+TRAILING_COLUMNS = {
+    "Project": [("Tenant", ".spec.tenant", 0)],
+    "ScheduledJob": [("Last result", ".status.lastResult", 0)],
+    "VPNTunnel": [("Connection", ".status.connectionState", 0)],
+}
+
+
 @pytest.mark.parametrize("kind", KINDS)
 def test_printer_columns(crd_of, kind):
     columns = crd_of[kind]["spec"]["versions"][0]["additionalPrinterColumns"]
@@ -96,6 +103,6 @@ def test_printer_columns(crd_of, kind):
         ("Resource ID", ".status.resourceID", 1),
         ("Age", ".metadata.creationTimestamp", 0),
         ("Message", ".status.message", 1),
-        *([("Tenant", ".spec.tenant", 0)] if str(kind) == "Project" else []),
+        *TRAILING_COLUMNS.get(str(kind), ()),
     ]
     assert [c["name"] for c in columns if c["type"] == "date"][-1] == "Age"

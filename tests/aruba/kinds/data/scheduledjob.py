@@ -52,6 +52,5 @@ DATA = KindData(  # __init__.py explains the fields and the imported constants
         ("Cron", ".spec.cron", 0),
         ("Enabled", ".spec.enabled", 0),
         ("Next run", ".status.nextExecution", 0),
-        ("Last result", ".status.lastResult", 0),
     ),
 )

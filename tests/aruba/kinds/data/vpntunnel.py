@@ -66,9 +66,5 @@ DATA = KindData(  # __init__.py explains the fields and the imported constants
     put_has_region=True,
     non_default_values={"billingPeriod": {"properties": {"billingPlan": {"billingPeriod": "Month"}}}},
     extra_resources=1,  # the tunnel's own subnet
-    columns=(  # name, JSONPath, priority
-        ("Peer", ".spec.peerAddress", 0),
-        ("Public IP", ".status.publicIP", 0),
-        ("Connection", ".status.connectionState", 0),
-    ),
+    columns=(("Peer", ".spec.peerAddress", 0), ("Public IP", ".status.publicIP", 0)),  # name, JSONPath, priority
 )
