@@ -2,10 +2,11 @@
 
 from typing import NamedTuple
 
+from hooks.aruba.kinds import discover
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.inventory import inventory_of
 from hooks.cli.objects.views import ObjectKey, ObjectView, parse_object
-from hooks.common.kube_types.objects import dig
+from hooks.common.kube_types.objects import dict_at, dig
 from hooks.common.kube_types.results import KubeFailure
 
 
@@ -19,6 +20,12 @@ def _needs_person(obj: ObjectView) -> bool:
     """Whether a Component is suspended, rolled back or waiting for a consent. Its parent can be Ready meanwhile."""
     paths = (("spec", "suspend"), ("status", "operation", "rollback"), ("status", "unconfirmed"))
     return obj.key.is_component and any(dig(obj.raw, *path) for path in paths)
+
+
+def _is_unhealthy(obj: ObjectView) -> bool:
+    """Whether a cloud resource does not do its work although its object is Ready, such as a tunnel that is down."""
+    kind = discover().get(obj.key.kind)
+    return bool(kind and kind.health and kind.health.warn(dict_at(obj.raw, "status")))
 
 
 class Findings(NamedTuple):
@@ -44,7 +51,8 @@ class FailureFinder:
                 if key not in visited and self._reader.objects.supports(key):
                     visited.add(key)
                     if isinstance(found := await self._reader.get_view(key), ObjectView):
-                        (failing if found.failing or _needs_person(found) else todo).append(found)
+                        has_problem = found.failing or _needs_person(found) or _is_unhealthy(found)
+                        (failing if has_problem else todo).append(found)
                     elif found is not None:
                         unread.append(str(key))
         return Findings(sorted(failing, key=lambda obj: obj.key), list(dict.fromkeys(unread)))

@@ -41,10 +41,11 @@ async def test_a_dead_tunnel_stays_ready_and_is_named_by_why_and_plan(capsys) ->
         assert "message" not in await until_verdict(system, TUNNEL, "Up", within=0)
         await system.admin("POST", f"resources/{tunnel}/connection", {"state": "down"})
         assert (await until_verdict(system, TUNNEL, "Down"))["message"].startswith("The tunnel is down")
-        await run_command(system, f"why vpntunnel/{kinds.name(TUNNEL)}")
-        text = capsys.readouterr().out
-        assert "The tunnel is down" in text
-        assert "No action" not in text
+        for subject in (f"vpntunnel/{kinds.name(TUNNEL)}", "project/shop"):
+            await run_command(system, f"why {subject}")
+            text = capsys.readouterr().out
+            assert "The tunnel is down" in text
+            assert "No action" not in text
 
         since = await last_call_number(system)
         report = await plan_report(system, kinds.subject(TUNNEL))
