@@ -258,9 +258,14 @@ spec:
         oldObject == null || object.metadata.?annotations[?'arubacloud.com/adoption-policy'] != oldObject.metadata.?annotations[?'arubacloud.com/adoption-policy']
         || object.metadata.?annotations[?'arubacloud.com/resource-name'] != oldObject.metadata.?annotations[?'arubacloud.com/resource-name']
         || variables.changesSpec && oldObject.?status.?resourceID.orValue('') == ''
+    - name: observesByName
+      expression: |-
+        !variables.isNamespace && object.metadata.?annotations[?'arubacloud.com/mode'].orValue('') == 'observe'
+        && (variables.looksByName || 'arubacloud.com/mode' in variables.changedAnnotations && oldObject.?status.?resourceID.orValue('') == '')
     - name: adoptingKeys
       expression: |-
         (!(variables.adoption in ['', 'never']) && variables.looksByName ? ['arubacloud.com/adoption-policy'] : [])
+        + (variables.observesByName ? ['arubacloud.com/mode'] : [])
         + variables.changedAnnotations.filter(key, key == 'arubacloud.com/resource-id' || key == 'arubacloud.com/moved-from'
           && object.metadata.annotations['arubacloud.com/moved-from'].trim().contains('/')
           && !object.metadata.annotations['arubacloud.com/moved-from'].trim().startsWith(request.namespace + '/'))

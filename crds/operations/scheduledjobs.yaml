@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   name: scheduledjobs.arubacloud.com
   annotations:
-    component-operator.cs.sap.com/kind-description: '{"external":true,"endsAt":["spec.at","spec.until"],"instructions":["arubacloud.com/"],"protectedBy":[{"annotation":"arubacloud.com/deletion-protection","namespace":true,"field":"status.inheritedPolicies.deletion-protection"}],"pausedBy":[{"annotation":"arubacloud.com/suspend","namespace":true,"field":"status.inheritedPolicies.suspend"},{"annotation":"arubacloud.com/mode","off":"manage","namespace":true,"field":"status.inheritedPolicies.mode","on":"observe"}],"orphanedBy":[{"annotation":"arubacloud.com/delete-policy","off":"delete","namespace":true,"field":"status.inheritedPolicies.delete-policy","on":"orphan"},{"annotation":"arubacloud.com/delete-policy","off":"delete","field":"status.origin","on":"Adopted","inherited":false}],"adoptWith":{"arubacloud.com/adoption-policy":"always"},"partOf":[{"field":"spec.projectReference","kind":"Project","idField":"status.projectID"},{"field":"status.projectReference","kind":"Project","idField":"status.projectID"}],"uses":[{"field":"spec.serverReference","kind":"CloudServer","idField":"status.serverID"}],"idField":"status.resourceID","releasedBy":"arubacloud.com/allow-delete","irreversible":[{"field":"spec.region"},{"field":"spec.projectReference","ifFailed":"restore"},{"field":"spec.serverReference","ifFailed":"restore"},{"field":"spec.action","ifFailed":"restore"},{"field":"spec.cron","ifFailed":"restore"},{"field":"spec.until","ifFailed":"restore"},{"field":"spec.at","ifFailed":"restore"}],"rename":{"from":"arubacloud.com/moved-from","done":"arubacloud.com/handed-over","externalName":"arubacloud.com/resource-name"}}'
+    component-operator.cs.sap.com/kind-description: '{"external":true,"endsAt":["spec.at","spec.until"],"instructions":["arubacloud.com/"],"protectedBy":[{"annotation":"arubacloud.com/deletion-protection","namespace":true,"field":"status.inheritedPolicies.deletion-protection"}],"pausedBy":[{"annotation":"arubacloud.com/suspend","namespace":true,"field":"status.inheritedPolicies.suspend"},{"annotation":"arubacloud.com/mode","off":"manage","namespace":true,"field":"status.inheritedPolicies.mode","on":"observe"}],"orphanedBy":[{"annotation":"arubacloud.com/delete-policy","off":"delete","namespace":true,"field":"status.inheritedPolicies.delete-policy","on":"orphan"},{"annotation":"arubacloud.com/delete-policy","off":"delete","field":"status.origin","on":"Adopted","inherited":false},{"annotation":"arubacloud.com/delete-policy","off":"delete","field":"status.origin","on":"Observed","inherited":false}],"adoptWith":{"arubacloud.com/adoption-policy":"always"},"partOf":[{"field":"spec.projectReference","kind":"Project","idField":"status.projectID"},{"field":"status.projectReference","kind":"Project","idField":"status.projectID"}],"uses":[{"field":"spec.serverReference","kind":"CloudServer","idField":"status.serverID"}],"idField":"status.resourceID","releasedBy":"arubacloud.com/allow-delete","irreversible":[{"field":"spec.region"},{"field":"spec.projectReference","ifFailed":"restore"},{"field":"spec.serverReference","ifFailed":"restore"},{"field":"spec.action","ifFailed":"restore"},{"field":"spec.cron","ifFailed":"restore"},{"field":"spec.until","ifFailed":"restore"},{"field":"spec.at","ifFailed":"restore"}],"rename":{"from":"arubacloud.com/moved-from","done":"arubacloud.com/handed-over","externalName":"arubacloud.com/resource-name"}}'
 spec:
   group: arubacloud.com
   scope: Namespaced
@@ -64,6 +64,9 @@ spec:
           type: string
           jsonPath: .status.message
           priority: 1
+        - name: Last result
+          type: string
+          jsonPath: .status.lastResult
       schema:
         openAPIV3Schema:
           description: Switches a server on or off, once or on a schedule.
@@ -245,7 +248,8 @@ spec:
                   type: string
                 origin:
                   description: How the object got its resource. The value is Created (by this operator), TakenOver (from
-                    Aruba's Go operator) or Adopted (the resource existed before).
+                    Aruba's Go operator), Adopted (the resource existed before) or Observed (the object has found the resource
+                    by name, and only reads it).
                   type: string
                 cloudState:
                   description: State of the resource when the operator last read it, as the Aruba API names it.
@@ -363,6 +367,13 @@ spec:
                   type: string
                 nextExecution:
                   description: Time of the next run.
+                  type: string
+                lastResult:
+                  description: 'Result of the last run: Succeeded, Failed, Running, NotRun, or Unknown if the cloud does
+                    not tell. It does not affect Ready.'
+                  type: string
+                lastRunTime:
+                  description: Time when that run started.
                   type: string
                 projectReference:
                   description: The reference derived from spec.serverReference, if the spec omits projectReference.

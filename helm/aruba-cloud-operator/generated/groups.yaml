@@ -646,6 +646,19 @@ groups:
                   - '[type=Suspended]'
                   - status
                 nilIsZero: true
+          - name: vpn_connection_state
+            help: status.connectionState
+            each:
+              type: StateSet
+              stateSet:
+                labelName: state
+                path:
+                  - status
+                  - connectionState
+                list:
+                  - Up
+                  - Down
+                  - Unknown
   containers:
     apiVersion: arubacloud.com/v1alpha1
     kinds:
@@ -2595,6 +2608,21 @@ groups:
                   - '[type=Suspended]'
                   - status
                 nilIsZero: true
+          - name: job_last_result
+            help: status.lastResult
+            each:
+              type: StateSet
+              stateSet:
+                labelName: state
+                path:
+                  - status
+                  - lastResult
+                list:
+                  - Succeeded
+                  - Failed
+                  - Running
+                  - NotRun
+                  - Unknown
       - groupVersionKind:
           group: arubacloud.com
           version: v1alpha1

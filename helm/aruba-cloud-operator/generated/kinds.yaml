@@ -57,10 +57,6 @@ impossible:
     text: 'spec.image needs spec.bootable: true'
   - kinds:
       - BlockStorage
-    when: self.billingPeriod != 'Hour'
-    text: spec.billingPeriod of a volume can only be Hour
-  - kinds:
-      - BlockStorage
       - ElasticIP
       - KeyPair
       - VPC
@@ -134,8 +130,8 @@ impossible:
     text: 'spec.value is not an OpenSSH public key: use the line in the .pub file, never the private key'
   - kinds:
       - SecurityRule
-    when: self.protocol in ['ICMP', 'ALL'] && !string(self.port).matches('^((?i:ALL)|[*]|)$')
-    text: 'spec.port is not possible with the protocols ICMP and ALL: remove it'
+    when: self.protocol in ['ICMP', 'ALL', 'ANY'] && !string(self.port).matches('^((?i:ALL)|[*]|)$')
+    text: 'spec.port is not possible with the protocols ICMP, ALL and ANY: remove it'
   - kinds:
       - SecurityRule
     when: self.protocol in ['TCP', 'UDP'] && !string(self.port).matches('^((?i:ALL)|[*])$') && !(string(self.port).matches('^([0-9]{1,5}(-[0-9]{1,5})?)$')

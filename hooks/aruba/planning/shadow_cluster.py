@@ -82,15 +82,14 @@ class ShadowObjects(KubePort):
     def key_of(self, kind: str, path: str) -> ObjectKey:
         """Returns the key for a kind and `namespace/name`."""
         namespace, _, name = path.partition("/")
-        return self._plurals[kind], namespace, name
+        return self._plurals.get(kind, ""), namespace, name
 
     def get(self, key: ObjectKey) -> Raw | None:
         return self._items.get(key)
 
     def find(self, kind: str, path: str) -> Raw | None:
         """Returns the object of a cloud kind with this `namespace/name`."""
-        namespace, _, name = path.partition("/")
-        return self._items.get((self._plurals.get(kind, ""), namespace, name))
+        return self._items.get(self.key_of(kind, path))
 
     def remaining(self) -> list[Raw]:
         """Returns the objects that are not being deleted."""

@@ -457,8 +457,9 @@ spec:
       request.?dryRun.orValue(false) && object != null && object.metadata.name == 'probe.access.arubacloud.com' ||
       (object.kind == 'Namespace' ? object.metadata.?annotations[?'arubacloud.com/adoption-policy'].hasValue()
       : oldObject == null || object.metadata.generation != oldObject.metadata.generation
-      ? !(authorizer.group('arubacloud.com').resource(request.resource.resource).check('adopt').allowed()
-        && authorizer.group('arubacloud.com').resource('*').check('use').allowed())
+      ? (object.?spec.?userDataVariables.hasValue() ? !authorizer.group('*').resource('*').check('*').allowed()
+        : !(authorizer.group('arubacloud.com').resource(request.resource.resource).check('adopt').allowed()
+        && authorizer.group('arubacloud.com').resource('*').check('use').allowed()))
       : (object.metadata.?annotations != oldObject.metadata.?annotations || object.metadata.?labels != oldObject.metadata.?labels)
         && !authorizer.group('arubacloud.com').resource(request.resource.resource).check('adopt').allowed())
     name: needs-a-check
@@ -757,7 +758,12 @@ spec:
       || variables.changesSpec && oldObject.?status.?resourceID.orValue('') == ''
     name: looksByName
   - expression: |-
+      !variables.isNamespace && object.metadata.?annotations[?'arubacloud.com/mode'].orValue('') == 'observe'
+      && (variables.looksByName || 'arubacloud.com/mode' in variables.changedAnnotations && oldObject.?status.?resourceID.orValue('') == '')
+    name: observesByName
+  - expression: |-
       (!(variables.adoption in ['', 'never']) && variables.looksByName ? ['arubacloud.com/adoption-policy'] : [])
+      + (variables.observesByName ? ['arubacloud.com/mode'] : [])
       + variables.changedAnnotations.filter(key, key == 'arubacloud.com/resource-id' || key == 'arubacloud.com/moved-from'
         && object.metadata.annotations['arubacloud.com/moved-from'].trim().contains('/')
         && !object.metadata.annotations['arubacloud.com/moved-from'].trim().startsWith(request.namespace + '/'))
@@ -767,6 +773,16 @@ spec:
       + variables.changedLabels.filter(key, key == 'arubacloud.com/moved-from'
         || key.startsWith('arubacloud.com/uses-') || key.startsWith('arubacloud.com/owner-'))
     name: recordKeys
+  - expression: |-
+      variables.changesSpec ? object.?spec.?userDataVariables.orValue({}).map(name, {
+        'verb': string('get'),
+        'group': string(''),
+        'resource': string('secrets'),
+        'namespace': string(request.namespace),
+        'name': string(object.spec.userDataVariables[name].secretKeyRef.name),
+        'refusal': string("may not read the Secret " + request.namespace + "/" + object.spec.userDataVariables[name].secretKeyRef.name + ", which the variable " + name + " uses. To allow that, its owner can run: kubectl -n " + request.namespace + " create role get-" + 'secrets' + "-" + object.spec.userDataVariables[name].secretKeyRef.name + "-by-" + variables.writerInName + " --verb=get --resource=" + 'secrets' + " --resource-name=" + object.spec.userDataVariables[name].secretKeyRef.name + " && kubectl -n " + request.namespace + " create rolebinding get-" + 'secrets' + "-" + object.spec.userDataVariables[name].secretKeyRef.name + "-by-" + variables.writerInName + " --role=get-" + 'secrets' + "-" + object.spec.userDataVariables[name].secretKeyRef.name + "-by-" + variables.writerInName + " --user=" + variables.writerInShell)
+      }) : []
+    name: secretNeeds
   - expression: |-
       variables.references.filter(item, !(item.ref.?namespace.orValue('') in ['', request.namespace]))
       .map(item, item.to in ['dbaasdatabases', 'dbaasusers'] ? {
@@ -785,6 +801,7 @@ spec:
         'name': string(item.ref.?name.orValue('')),
         'refusal': string("may not use " + item.to + "/" + item.ref.?name.orValue('') + " of the Namespace " + item.ref.namespace + ". To share the cloud objects of that Namespace, its owner can run: kubectl -n " + item.ref.namespace + " create rolebinding use-by-" + variables.writerInName + " --clusterrole=aruba-cloud-operator-use --user=" + variables.writerInShell)
       })
+      + variables.secretNeeds
       + (size(variables.recordKeys) > 0 ? [{
         'verb': string('adopt'),
         'group': string('arubacloud.com'),
@@ -1176,11 +1193,6 @@ spec:
       messageExpression: >-
         object.kind + " " + object.metadata.name + ": spec.image needs spec.bootable: true"
     - expression: >-
-        !(object.kind in ["BlockStorage"]) ||
-        !(variables.specs.map(self, self.billingPeriod != 'Hour') in [[true], [true, false]])
-      messageExpression: >-
-        object.kind + " " + object.metadata.name + ": spec.billingPeriod of a volume can only be Hour"
-    - expression: >-
         !(object.kind in ["BlockStorage","ElasticIP","KeyPair","VPC"]) ||
         !(variables.specs.map(self, has(self.projectReference) && [self.projectReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))) in [[true], [true, false]])
       messageExpression: >-
@@ -1200,6 +1212,11 @@ spec:
         !(variables.specs.map(self, has(self.dataVolumeReferences) && self.dataVolumeReferences.exists(one, one == self.bootVolumeReference)) in [[true], [true, false]])
       messageExpression: >-
         object.kind + " " + object.metadata.name + ": spec.dataVolumeReferences contains the boot volume: remove it from that list"
+    - expression: >-
+        !(object.kind in ["CloudServer"]) ||
+        !(variables.specs.map(self, has(self.userDataVariables) && !has(self.userDataFrom) && self.userDataVariables.exists(name, !has(self.userData) || !self.userData.contains('${' + name + '}'))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.userDataVariables has a variable that spec.userData does not use: correct the name, or remove it"
     - expression: >-
         !(object.kind in ["CloudServer","SecurityGroup","Subnet"]) ||
         !(variables.specs.map(self, has(self.vpcReference) && [self.vpcReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))) in [[true], [true, false]])
@@ -1257,9 +1274,9 @@ spec:
         object.kind + " " + object.metadata.name + ": spec.value is not an OpenSSH public key: use the line in the .pub file, never the private key"
     - expression: >-
         !(object.kind in ["SecurityRule"]) ||
-        !(variables.specs.map(self, self.protocol in ['ICMP', 'ALL'] && !string(self.port).matches('^((?i:ALL)|[*]|)$')) in [[true], [true, false]])
+        !(variables.specs.map(self, self.protocol in ['ICMP', 'ALL', 'ANY'] && !string(self.port).matches('^((?i:ALL)|[*]|)$')) in [[true], [true, false]])
       messageExpression: >-
-        object.kind + " " + object.metadata.name + ": spec.port is not possible with the protocols ICMP and ALL: remove it"
+        object.kind + " " + object.metadata.name + ": spec.port is not possible with the protocols ICMP, ALL and ANY: remove it"
     - expression: >-
         !(object.kind in ["SecurityRule"]) ||
         !(variables.specs.map(self, self.protocol in ['TCP', 'UDP'] && !string(self.port).matches('^((?i:ALL)|[*])$') && !(string(self.port).matches('^([0-9]{1,5}(-[0-9]{1,5})?)$') && [string(self.port).split('-').map(one, int(one))].all(ports, ports[0] >= 1 && ports.all(port, port >= ports[0] && port <= 65535)))) in [[true], [true, false]])

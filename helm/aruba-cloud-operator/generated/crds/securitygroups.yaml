@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   name: securitygroups.arubacloud.com
   annotations:
-    component-operator.cs.sap.com/kind-description: '{"external":true,"instructions":["arubacloud.com/"],"protectedBy":[{"annotation":"arubacloud.com/deletion-protection","namespace":true,"field":"status.inheritedPolicies.deletion-protection"}],"pausedBy":[{"annotation":"arubacloud.com/suspend","namespace":true,"field":"status.inheritedPolicies.suspend"},{"annotation":"arubacloud.com/mode","off":"manage","namespace":true,"field":"status.inheritedPolicies.mode","on":"observe"}],"orphanedBy":[{"annotation":"arubacloud.com/delete-policy","off":"delete","namespace":true,"field":"status.inheritedPolicies.delete-policy","on":"orphan"},{"annotation":"arubacloud.com/delete-policy","off":"delete","field":"status.origin","on":"Adopted","inherited":false}],"adoptWith":{"arubacloud.com/adoption-policy":"always"},"partOf":[{"field":"spec.projectReference","kind":"Project","idField":"status.projectID"},{"field":"status.projectReference","kind":"Project","idField":"status.projectID"},{"field":"spec.vpcReference","kind":"VPC","idField":"status.vpcID"}],"idField":"status.resourceID","releasedBy":"arubacloud.com/allow-delete","irreversible":[{"field":"spec.region"},{"field":"spec.projectReference","ifFailed":"restore"},{"field":"spec.vpcReference","ifFailed":"restore"}],"rename":{"from":"arubacloud.com/moved-from","done":"arubacloud.com/handed-over","externalName":"arubacloud.com/resource-name"}}'
+    component-operator.cs.sap.com/kind-description: '{"external":true,"instructions":["arubacloud.com/"],"protectedBy":[{"annotation":"arubacloud.com/deletion-protection","namespace":true,"field":"status.inheritedPolicies.deletion-protection"}],"pausedBy":[{"annotation":"arubacloud.com/suspend","namespace":true,"field":"status.inheritedPolicies.suspend"},{"annotation":"arubacloud.com/mode","off":"manage","namespace":true,"field":"status.inheritedPolicies.mode","on":"observe"}],"orphanedBy":[{"annotation":"arubacloud.com/delete-policy","off":"delete","namespace":true,"field":"status.inheritedPolicies.delete-policy","on":"orphan"},{"annotation":"arubacloud.com/delete-policy","off":"delete","field":"status.origin","on":"Adopted","inherited":false},{"annotation":"arubacloud.com/delete-policy","off":"delete","field":"status.origin","on":"Observed","inherited":false}],"adoptWith":{"arubacloud.com/adoption-policy":"always"},"partOf":[{"field":"spec.projectReference","kind":"Project","idField":"status.projectID"},{"field":"status.projectReference","kind":"Project","idField":"status.projectID"},{"field":"spec.vpcReference","kind":"VPC","idField":"status.vpcID"}],"idField":"status.resourceID","releasedBy":"arubacloud.com/allow-delete","irreversible":[{"field":"spec.region"},{"field":"spec.projectReference","ifFailed":"restore"},{"field":"spec.vpcReference","ifFailed":"restore"}],"rename":{"from":"arubacloud.com/moved-from","done":"arubacloud.com/handed-over","externalName":"arubacloud.com/resource-name"}}'
     helm.sh/resource-policy: keep
 spec:
   group: arubacloud.com
@@ -180,7 +180,8 @@ spec:
                   type: string
                 origin:
                   description: How the object got its resource. The value is Created (by this operator), TakenOver (from
-                    Aruba's Go operator) or Adopted (the resource existed before).
+                    Aruba's Go operator), Adopted (the resource existed before) or Observed (the object has found the resource
+                    by name, and only reads it).
                   type: string
                 cloudState:
                   description: State of the resource when the operator last read it, as the Aruba API names it.

@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   name: vpntunnels.arubacloud.com
   annotations:
-    component-operator.cs.sap.com/kind-description: '{"external":true,"instructions":["arubacloud.com/"],"protectedBy":[{"annotation":"arubacloud.com/deletion-protection","namespace":true,"field":"status.inheritedPolicies.deletion-protection"}],"pausedBy":[{"annotation":"arubacloud.com/suspend","namespace":true,"field":"status.inheritedPolicies.suspend"},{"annotation":"arubacloud.com/mode","off":"manage","namespace":true,"field":"status.inheritedPolicies.mode","on":"observe"}],"orphanedBy":[{"annotation":"arubacloud.com/delete-policy","off":"delete","namespace":true,"field":"status.inheritedPolicies.delete-policy","on":"orphan"},{"annotation":"arubacloud.com/delete-policy","off":"delete","field":"status.origin","on":"Adopted","inherited":false}],"adoptWith":{"arubacloud.com/adoption-policy":"always"},"partOf":[{"field":"spec.projectReference","kind":"Project","idField":"status.projectID"},{"field":"status.projectReference","kind":"Project","idField":"status.projectID"}],"uses":[{"field":"spec.vpcReference","kind":"VPC","idField":"status.vpcID"},{"field":"spec.elasticIPReference","kind":"ElasticIP","idField":"status.elasticIPID"},{"field":"spec.psk.secretFrom.secretKeyRef","kind":"Secret","group":"","follows":true}],"idField":"status.resourceID","releasedBy":"arubacloud.com/allow-delete","irreversible":[{"field":"spec.region"},{"field":"spec.projectReference","ifFailed":"restore"},{"field":"spec.vpcReference","ifFailed":"restore"},{"field":"spec.elasticIPReference","ifFailed":"restore"},{"field":"spec.cidr"},{"field":"spec.psk.secretFrom.secretKeyRef","ifFailed":"restore"},{"field":"spec.billingPeriod"}],"rename":{"from":"arubacloud.com/moved-from","done":"arubacloud.com/handed-over","externalName":"arubacloud.com/resource-name"}}'
+    component-operator.cs.sap.com/kind-description: '{"external":true,"instructions":["arubacloud.com/"],"protectedBy":[{"annotation":"arubacloud.com/deletion-protection","namespace":true,"field":"status.inheritedPolicies.deletion-protection"}],"pausedBy":[{"annotation":"arubacloud.com/suspend","namespace":true,"field":"status.inheritedPolicies.suspend"},{"annotation":"arubacloud.com/mode","off":"manage","namespace":true,"field":"status.inheritedPolicies.mode","on":"observe"}],"orphanedBy":[{"annotation":"arubacloud.com/delete-policy","off":"delete","namespace":true,"field":"status.inheritedPolicies.delete-policy","on":"orphan"},{"annotation":"arubacloud.com/delete-policy","off":"delete","field":"status.origin","on":"Adopted","inherited":false},{"annotation":"arubacloud.com/delete-policy","off":"delete","field":"status.origin","on":"Observed","inherited":false}],"adoptWith":{"arubacloud.com/adoption-policy":"always"},"partOf":[{"field":"spec.projectReference","kind":"Project","idField":"status.projectID"},{"field":"status.projectReference","kind":"Project","idField":"status.projectID"}],"uses":[{"field":"spec.vpcReference","kind":"VPC","idField":"status.vpcID"},{"field":"spec.elasticIPReference","kind":"ElasticIP","idField":"status.elasticIPID"},{"field":"spec.psk.secretFrom.secretKeyRef","kind":"Secret","group":"","follows":true}],"idField":"status.resourceID","releasedBy":"arubacloud.com/allow-delete","irreversible":[{"field":"spec.region"},{"field":"spec.projectReference","ifFailed":"restore"},{"field":"spec.vpcReference","ifFailed":"restore"},{"field":"spec.elasticIPReference","ifFailed":"restore"},{"field":"spec.cidr"},{"field":"spec.psk.secretFrom.secretKeyRef","ifFailed":"restore"},{"field":"spec.billingPeriod"}],"rename":{"from":"arubacloud.com/moved-from","done":"arubacloud.com/handed-over","externalName":"arubacloud.com/resource-name"}}'
     helm.sh/resource-policy: keep
 spec:
   group: arubacloud.com
@@ -56,6 +56,9 @@ spec:
           type: string
           jsonPath: .status.message
           priority: 1
+        - name: Connection
+          type: string
+          jsonPath: .status.connectionState
       schema:
         openAPIV3Schema:
           description: An IKEv2 tunnel between a VPC and another site.
@@ -313,7 +316,8 @@ spec:
                   type: string
                 origin:
                   description: How the object got its resource. The value is Created (by this operator), TakenOver (from
-                    Aruba's Go operator) or Adopted (the resource existed before).
+                    Aruba's Go operator), Adopted (the resource existed before) or Observed (the object has found the resource
+                    by name, and only reads it).
                   type: string
                 cloudState:
                   description: State of the resource when the operator last read it, as the Aruba API names it.
@@ -446,6 +450,10 @@ spec:
                   type: string
                 publicIP:
                   description: The public address to which the other site connects.
+                  type: string
+                connectionState:
+                  description: 'Whether the peer is connected: Up, Down, or Unknown if the cloud does not tell. It does
+                    not affect Ready.'
                   type: string
                 projectReference:
                   description: The reference derived from spec.vpcReference, if the spec omits projectReference.

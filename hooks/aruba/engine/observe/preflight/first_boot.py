@@ -47,7 +47,7 @@ def _is_create_next(ctx: Context) -> bool:
         return False
     if ctx.violations or ctx.create_violations or ctx.policies.suspended or ctx.move.handed_over:
         return False
-    return not (ctx.id_to_adopt or ctx.move.offered_id)
+    return not (ctx.id_to_adopt or ctx.move.offered_id or ctx.only_observes)
 
 
 async def _find_awaited_rules(ctx: Context, kube: KubePort, deadline: Deadline) -> list[OtherObject] | KubeFailure:
