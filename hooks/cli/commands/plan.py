@@ -28,8 +28,8 @@ from hooks.cli.previews.checkout import CheckoutRoots, Documents, read_checkout
 from hooks.cli.previews.cloud import check_rendered, log, plan_files, read_settings
 from hooks.cli.previews.manifests import CannotPlan
 from hooks.cli.previews.output import PlanReport, exit_code, render
-from hooks.cli.previews.secrets import is_cloud_secret
 from hooks.cli.previews.rendered import NOTHING_RENDERED, RenderedObjects, is_cloud_object
+from hooks.cli.previews.secrets import is_cloud_secret
 from hooks.common.clock import SystemClock
 from hooks.common.http import InvalidURL
 from hooks.common.parsing.documents import read_objects
