@@ -127,7 +127,7 @@ class Judge:
             if key.namespace == self._namespace and started < needed:
                 yield f"the template of {key} has changed, but {started} of {needed} Pods have restarted"
         if step.action is Action.REMOVE:
-            keeps_passwords = any(key.kind == "Secret" and expected.is_kept(item) for key, item in ours.objects.items())
+            keeps_passwords = _needs_old_passwords(ours.objects)
             for key in sorted(ours.records):
                 if not (keeps_passwords and key.name.startswith("component-release-")):
                     yield f"the removal leaves {key}"
@@ -200,6 +200,13 @@ class Judge:
 
 def _unless_faults(faults: list[str], step: Step, verdict: Verdict, reasons: list[str]) -> Result:
     return Result(step, Verdict.WORSE if faults else verdict, [*faults, *reasons])
+
+
+def _needs_old_passwords(remaining: Snapshot) -> bool:
+    """The next Component of the same name must generate the passwords that kept Secrets and volumes contain."""
+    has_secret = any(key.kind == "Secret" and expected.is_kept(item) for key, item in remaining.items())
+    has_volume = any(key.kind == "PersistentVolumeClaim" for key in remaining)
+    return has_secret or has_volume
 
 
 def _lasting(objects: Snapshot) -> Snapshot:

@@ -182,6 +182,13 @@ def test_a_removal_must_delete_the_release_secret() -> None:
     assert_worse(new_judge().judge(REMOVE, removed, removed._replace(records={RELEASE})), f"leaves {RELEASE}")
 
 
+def test_only_the_release_secret_may_remain_with_a_volume() -> None:
+    removed = observed(application(2, "c"), single(CLAIM))
+    assert new_judge().judge(REMOVE, removed, removed._replace(records={RELEASE})).verdict is Verdict.EQUAL
+    history = RELEASE._replace(name="component-history-first-1")
+    assert_worse(new_judge().judge(REMOVE, removed, removed._replace(records={history})), f"leaves {history}")
+
+
 def test_a_removal_must_delete_the_objects_if_helm_fails() -> None:
     kept = observed(application(2, "c"), application(2, "c"))
     assert_worse(new_judge().judge(REMOVE, failed_helm(), kept), "Deployment web exists only")
