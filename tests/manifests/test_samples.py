@@ -25,6 +25,7 @@ def test_the_samples_are_valid_and_the_full_one_has_every_field(crd_of, kind):
     # Fields that cannot be combined with another field of the samples.
     excluded = {"userDataFrom", "snapshotReference", "backupReference"}  # the samples have userData and image
     excluded |= {field.supplies.field for field in CATALOG[kind].references if field.supplies}  # set by a reference
+    excluded |= {"userDataVariables", "userDataRevision"}  # they concern Secrets, which the samples lack
     excluded |= {"at", "powerState"}  # the sample ScheduledJob has `cron`, and switches the server's power
     advice = f"Add the new field to `full_sample` in hooks/aruba/kinds/{kind.lower()}.py, and run make generate"
     assert set(full_spec) == set(spec["properties"]) - (excluded - set(spec.get("required", ()))), advice

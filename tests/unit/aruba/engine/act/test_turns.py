@@ -6,9 +6,9 @@ from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.observe.replacement.turns import await_turn, has_rival_claims
 from hooks.aruba.model.annotations import RESIZING
 from hooks.common.kube_types.results import Stale
-from tests.unit.aruba.engine.act.test_server_replacement import NEW_FLAVOR, RECORD, EditedServer
 from tests.unit.aruba.engine.builders import DEADLINE
 from tests.unit.aruba.engine.deletions import KUBE_DOWN, obj, with_spec
+from tests.unit.aruba.engine.edited_server import NEW_FLAVOR, RECORD, EditedServer
 
 CLAIM = {"resizing": "{{}} {name}-uid"}
 READY = {"projectID": "project-id", "cloudState": "Active"}
