@@ -32,7 +32,8 @@ IMMUTABLE_FIELDS = [
     for kind in kinds.WITH_ID
     for field in kinds.KINDS[kind].fields
     if field.name not in kinds.KINDS[kind].mutable
-    and field.name not in (IGNORED_FIELD, "connectionSecret.name", "resizePolicy", "rebuildPolicy", "userDataRevision")
+    and field.name not in (IGNORED_FIELD, "connectionSecret.name", "resizePolicy", "rebuildPolicy")
+    and field.name not in ("userDataRevision", "maxUnavailableServers")
     and not field.name.startswith("dhcp.")  # they must fit the range, and have tests of their own
     and field.name not in supplied_fields(kind)
     and not (field.supplies or field.confidential or field.variables or field.seed or field.on_delete)
