@@ -22,6 +22,7 @@ from tests.support.component.rollbacks import claim
 from tests.support.component.running import running_components
 from tests.support.component.user import blueprint, component, config_map, operator_annotations
 from tests.support.faults import inject, matching, respond_with
+from tests.support.fleet import fleet, node_names
 from tests.support.manifests import cloud_object, ref
 from tests.support.stacks import stack_of
 from tests.support.system import KUBE, running_system
@@ -99,6 +100,18 @@ async def test_going_back_and_an_unknown_build_are_refused_while_a_volume_waits(
         assert "kubectl aruba confirm blockstorage/invoices" in str(finding)
         assert await refused_objects(check_nothing_waits(api_of(system), ARUBA)) == ["BlockStorage default/invoices"]
         await check_nothing_waits(api_of(system), COMPONENT)
+
+
+@pytest.mark.quick
+async def test_going_back_is_refused_while_a_server_waits_for_its_turn():
+    async with running_system() as system:
+        await system.apply_until_active(*fleet(2, resizePolicy="Replace"))
+        for name in node_names(2):
+            await system.patch("CloudServer", name, {"spec": {"flavorName": "CSO2A4"}})
+        await system.until_reason("CloudServer", "node-1", "Resizing")
+        current = crds(discover())
+        (finding,) = [item async for item in check_downgrade(api_of(system), current, current)]
+        assert str(finding).startswith("fail  CloudServer default/node-2 waits for its turn")
 
 
 async def test_going_back_names_a_deletion_that_only_a_dropped_setting_holds_back():

@@ -3,6 +3,7 @@
 from collections.abc import AsyncIterator, Iterator, Sequence
 from typing import Any
 
+from hooks.aruba.engine.read.resize import WAITING_FOR_TURN
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
 from hooks.cli.connection.cluster import ApiClient, meta, path_name
@@ -11,6 +12,7 @@ from hooks.cli.inspection.protections import find_unpruned_data
 from hooks.cli.objects.consents import is_waiting
 from hooks.cli.objects.views import ObjectKey, parse_object
 from hooks.common.advice.remedies import CONFIRM
+from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
@@ -49,6 +51,9 @@ def _check_object(item: Raw, crd: Raw, old: Raw | None, catalog: Catalog) -> Ite
     key = ObjectKey(crd["spec"]["names"]["kind"], meta(item)["namespace"], meta(item)["name"], crd["spec"]["group"])
     if (key.is_component or catalog.get(key.kind)) and is_waiting(parse_object(catalog, key, item)):
         yield fail(f"{key} waits for a confirmation, which the older version may skip", key.advise(CONFIRM))
+    elif condition_of(item.get("status"), "Ready").get("reason") == WAITING_FOR_TURN:
+        fix = "wait until the servers of its Project are replaced, or revert the edit"
+        yield fail(f"{key} waits for its turn, but the older version replaces all servers at once", fix)
     elif key.is_component and (pending := list_first(list(map(str, find_unpruned_data(item))))):
         fix = "wait until the Component has pruned them or handed them over, or restore their manifests"
         yield fail(f"{key} still keeps removed objects, which the older version may delete at once: {pending}", fix)
