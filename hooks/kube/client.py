@@ -184,6 +184,9 @@ class KubeClient:
         found = await self._get("/api/v1", ("secrets", namespace, name), deadline)
         return secret_value_of(found, key, secret_types) if isinstance(found, dict) else found
 
+    async def create_secret(self, secret: Raw, deadline: Deadline) -> Raw | Stale | KubeFailure:
+        return await self.secrets.create(secret, deadline)
+
     async def cluster_id(self, deadline: Deadline) -> str | KubeFailure:
         """Returns the UID of the Namespace kube-system, the usual ID of a cluster; empty if it may not be read."""
         if self._cluster_id is None:

@@ -37,8 +37,8 @@ CloudServer:
     digests: {appliedSpec: c0dc3a71566e, builtFrom.userDataFrom.secretKeyRef: 69162ec167f6}
   - spec: {flavorName: CSO2A4, vpcReference: {name: a}, subnetReferences: [{name: a}], securityGroupReferences: [
         {name: a}], bootVolumeReference: {name: a}, userData: '${A}', userDataRevision: '2',
-      userDataVariables: {A: {secretKeyRef: {name: login, key: a}, encoding: base64}}}
-    digests: {appliedSpec: c0dc3a71566e, builtFrom.userData: 8c6a481f90c4, builtFrom.userDataVariables: be584140396f,
+      userDataVariables: {A: {secretKeyRef: {name: login, key: a}, encoding: base64}, B: {elasticIPReference: {name: a}}}}
+    digests: {appliedSpec: c0dc3a71566e, builtFrom.userData: 8c6a481f90c4, builtFrom.userDataVariables: 6afcf267e36a,
       builtFrom.userDataRevision: cc11310c456c}
 
 ContainerRegistry:

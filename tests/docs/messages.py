@@ -10,6 +10,7 @@ import asyncio
 import re
 from collections.abc import Iterable
 from concurrent.futures import ProcessPoolExecutor
+from multiprocessing import get_context
 from pathlib import Path
 
 from hooks.component.model.status import Reason
@@ -137,7 +138,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description="Writes the reference page of reasons and messages.")
     parser.add_argument("--write", action="store_true", required=True, help="write docs/reference/messages.md")
     parser.parse_args()
-    with ProcessPoolExecutor() as pool:
+    with ProcessPoolExecutor(mp_context=get_context("spawn")) as pool:
         reports = list(pool.map(_report_at, range(len(SITUATIONS))))
     PAGE.write_text(page(reports[: len(CLOUD_SITUATIONS)], reports[len(CLOUD_SITUATIONS) :]), encoding="utf-8")
     derived.write_files()

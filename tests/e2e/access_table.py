@@ -159,6 +159,8 @@ def _variable_rows() -> Iterator[Row]:
     yield Row("a variable", server, refusal)
     yield Row("adopter: a variable", server, refusal)
     yield Row("an edit beside a variable", server, refusal, {"spec": {"userData": "print ${HOST}"}})
+    address = {"userDataVariables": {"HOST": {"elasticIPReference": {"name": "ours"}}}}
+    yield Row("a variable with an address", cloud("CloudServer", plain | address), "")
     yield Row("a label beside a variable", server, "", {"metadata": {"labels": {"team": "home"}}})
 
 

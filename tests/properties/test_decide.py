@@ -40,7 +40,7 @@ def by_step() -> SituationsByStep:
 def test_every_situation_has_a_step_and_every_step_a_situation(by_step: SituationsByStep) -> None:
     situation_count = 4 * 2 * 3 * 12 * 5 * 4 * 6 * 7 * 2 * 2 * 2  # the number of values of each input
     assert sum(map(len, by_step.values())) == situation_count
-    replacement_steps = {Step.DELETE_REPLACED, Step.RESIZE, Step.END_RESIZE}
+    replacement_steps = {Step.DELETE_REPLACED, Step.RESIZE, Step.AWAIT_TURN, Step.END_RESIZE}
     # These are not chosen by `decide`.
     chosen_elsewhere = {Step.DRY_RUN, Step.SUSPEND, Step.HAND_OVER, Step.HAND_BACK, Step.DELETE_LEFTOVERS}
     assert set(by_step) == set(Step) - chosen_elsewhere - replacement_steps

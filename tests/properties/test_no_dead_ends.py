@@ -39,8 +39,9 @@ def test_every_state_has_a_way_to_active_and_a_way_to_deletion(stride: int, subt
     # No kind of the search has a password. tests/aruba/databases/test_passwords.py shows the way out.
     # The search has one object, so no reference loses its resource. See tests/aruba/drift/test_lost_parents.py.
     tested_elsewhere = {"SecretUnavailable", "ResourceMissing"}
-    # No server of the search has a resizePolicy. tests/properties/campaign/resize.py checks that a resize ends.
+    # No server of the search has variables. tests/aruba/create/test_user_data_variables.py shows the end of the wait.
     # No Component prunes the object. tests/aruba/delete/test_reverted_prunes.py shows both ways out of a pause.
-    assert reasons_in_source() - {reason for _, reason in reached} == tested_elsewhere | {"Resizing", "DeletionPaused"}
+    unreached = reasons_in_source() - {reason for _, reason in reached}
+    assert unreached == tested_elsewhere | {"WaitingForSecret", "DeletionPaused"}
     assert pairs_in_source() - reached == {("Active", reason) for reason in tested_elsewhere}
     assert {reason for _, reason in reached} <= reasons_in_source()  # those in the operator's source code

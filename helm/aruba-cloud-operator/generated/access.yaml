@@ -274,7 +274,8 @@ items:
               || key.startsWith('arubacloud.com/uses-') || key.startsWith('arubacloud.com/owner-'))
         - name: secretNeeds
           expression: |-
-            variables.changesSpec ? object.?spec.?userDataVariables.orValue({}).map(name, {
+            variables.changesSpec ? object.?spec.?userDataVariables.orValue({}).filter(name, has(object.spec.userDataVariables[name].secretKeyRef))
+            .map(name, {
               'verb': string('get'),
               'group': string(''),
               'resource': string('secrets'),

@@ -36,7 +36,7 @@ from hooks.aruba.model.marks import (
 )
 from hooks.aruba.model.resize import Rebuild, Resize, ResizeRecord
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref, Schema, SecretKey
-from hooks.aruba.model.variables import MAX_VARIABLES, Variable, describe_unused
+from hooks.aruba.model.variables import MAX_VARIABLES, Variable, describe_leftovers, describe_unused
 from hooks.common.text import one_line
 
 POWER_STATES = {"active": "On", "running": "On", "stopped": "Off", "poweredoff": "Off", "shutdown": "Off"}
@@ -139,9 +139,9 @@ class CloudServerSpec(InVpcSpec):
     userDataVariables: Annotated[dict[str, Variable] | None, Variables("userData"), Field(max_length=MAX_VARIABLES)] = (
         None
     )
-    """Values from Secrets, by name. Each replaces ${NAME} in the user data, and a new server waits for them."""
+    """Values of Secrets or ElasticIPs, by name. Each replaces ${NAME} in the user data. A new server waits for them."""
     userDataRevision: Annotated[str | None, Ignored("it only asks for a rebuild"), Field(max_length=253)] = None
-    """Any text. Change it to rebuild the server with the current values of the Secrets that its user data uses."""
+    """Any text. Set or change it to rebuild the server with the current values of its Secrets and variables."""
 
 
 class CloudServerStatus(CommonStatus):
@@ -160,7 +160,7 @@ class CloudServerStatus(CommonStatus):
     builtFrom: list[str] | None = None
     """The boot volume, key pair and digest of the user data with which the server was created."""
     userDataChanged: bool | None = None
-    """True if a Secret that the user data uses has changed since the server was created."""
+    """True if a Secret or an address that the user data uses has changed since the server was created."""
     managedTags: list[str] | None = None
     """The tags that come from the spec. The operator removes no other tags."""
 
@@ -250,6 +250,8 @@ CLOUD_SERVER = Kind(
     ),
     reference_checks=(ReferenceCheck("bootVolumeReference", boot_volume_must_be_bootable),),
     refusals=(Refusal(r"\bFlavorId:", flavor_advice),),
+    likely_mistakes={"userData": describe_leftovers},
+    free_when={"userDataRevision": "!has(self.spec.userDataRevision)"},
     recreate=False,
     stateless=True,
     resize=Resize(

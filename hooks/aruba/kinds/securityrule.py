@@ -14,7 +14,7 @@ from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, P
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.marks import At, Column, Inherited, Supplies, To
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref, Schema
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, raw_at
 
 PORTLESS = frozenset({"ANY", "ICMP"})
 PORTS = re.compile(r"(\d{1,5})(?:-(\d{1,5}))?")
@@ -241,7 +241,7 @@ SECURITY_RULE = Kind(
     ),
     checks=(Check(("protocol", "port"), port_fits), Check(("target.type", "target.value"), target_fits)),
     impossible=IMPOSSIBLE,
-    likely_mistakes={"target.value": describe_host_bits},
+    likely_mistakes={"target.value": lambda spec: describe_host_bits(raw_at(spec, "target.value"))},
     warning_if_kept="The rule still allows its traffic: to stop that, delete it in the cloud",
     pointers=(
         Pointer(

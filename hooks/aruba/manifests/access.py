@@ -127,7 +127,8 @@ def _secret_needs() -> str:
         f"may not read the Secret <{need.namespace}>/<{need.name}>, which the variable <name> uses. To allow that, its "
         f"owner can run: {need.command_for_object()}"
     )
-    return f"variables.changesSpec ? {_VARIABLES}.orValue({{}}).map(name, {need.refused_with(refusal)}) : []"
+    from_secrets = f"{_VARIABLES}.orValue({{}}).filter(name, has(object.spec.userDataVariables[name].secretKeyRef))"
+    return f"variables.changesSpec ? {from_secrets}\n.map(name, {need.refused_with(refusal)}) : []"
 
 
 def _adoption_variables() -> dict[str, str]:

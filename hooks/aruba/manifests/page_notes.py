@@ -121,7 +121,8 @@ data never appears in a status, a log, an Event or the output of `plan`. If it c
 [pass it from a Secret](../../cloud/servers.md#pass-user-data-from-a-secret-to-cloud-init).
 """,
     "spec.userDataVariables": """
-Each entry has `secretKeyRef` with `name` and `key`, and optionally `encoding: base64`. Its value
+Each entry has either `secretKeyRef` with `name` and `key`, or `elasticIPReference` with `name`. It may also have
+`encoding: base64`. Its value
 [replaces `${NAME}`](../../cloud/servers.md#put-values-from-secrets-into-user-data), and `$${NAME}` gives the text
 `${NAME}`. A server can have 16 variables, and its user data must use each of them.
 

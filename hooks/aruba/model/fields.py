@@ -198,8 +198,8 @@ def plain(value: Any) -> Any:
     """Returns the value of a field as JSON has it."""
     if isinstance(value, (tuple, list)):
         return [plain(item) for item in value]
-    if isinstance(value, dict):
-        return {name: plain(item) for name, item in value.items()}
+    if isinstance(value, dict):  # without unset fields, so that a field that a release adds changes no digest
+        return without_none({name: plain(item) for name, item in value.items()})
     return value.model_dump() if isinstance(value, BaseModel) else value
 
 

@@ -394,8 +394,8 @@ class Kind:
     """Receives the spec, and says that this resource's creation is no long job, so `max_job_duration` is not added."""
     warning_if_kept: str = ""
     """Why it matters that the resource outlives its object. The Event of the release is then a Warning."""
-    likely_mistakes: Mapping[str, Callable[[Any], str | None]] = field(default_factory=dict)
-    """By field: returns a warning of `check` and `plan` about a value that is allowed, but probably not meant."""
+    likely_mistakes: Mapping[str, Callable[[Raw], str | None]] = field(default_factory=dict)
+    """By field: receives the spec, and returns a warning of `check` and `plan` about a value that is probably wrong."""
     initial_content: tuple[str, ...] = ()
     """The fields that say which data a new resource starts with."""
     edit_advice: Mapping[str, str] = field(default_factory=dict)

@@ -30,7 +30,10 @@ def _followed_keys(kind: Kind, spec: Raw) -> Iterator[SecretKey]:
 
 
 def written_keys(kind: Kind, spec: Raw) -> Mapping[str, set[str]]:
-    """Returns the keys that the operator writes for an object, by the name of their Secret."""
+    """Returns the keys that the operator writes for an object, by the name of their Secret.
+
+    A Secret with a generated password has no key until a pass creates it, which happens only for a new resource.
+    """
     if kind.output is not None and (name := raw_at(spec, "connectionSecret.name")):
         return {str(name): kind.output.keys}
-    return followed_keys(kind, spec) if is_generated(kind, spec) else {}
+    return {name: set() for name in followed_keys(kind, spec)} if is_generated(kind, spec) else {}

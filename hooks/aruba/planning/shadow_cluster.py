@@ -159,7 +159,7 @@ class ShadowObjects(KubePort):
         return secrets
 
     def written_secrets(self, keys: Iterable[ObjectKey] | None = None) -> dict[SecretName, set[str]]:
-        """Returns the Secrets that the operator writes for these objects, or for all, each with its possible keys."""
+        """Returns the Secrets that the operator writes for these objects, or for all, each with its expected keys."""
         secrets: dict[SecretName, set[str]] = {}
         for key in self._items if keys is None else keys:
             item = self._items[key]
@@ -358,6 +358,10 @@ class ShadowObjects(KubePort):
         if secret is not None:
             return secret_value_of(secret, key, secret_types)
         return SecretValue(b"unknown", "") if key in self._expected_keys.get((namespace, name), {key}) else None
+
+    async def create_secret(self, secret: Raw, deadline: Deadline) -> Raw | Stale | KubeFailure:
+        self.expect_secret((secret["metadata"]["namespace"], secret["metadata"]["name"]), set(secret["data"]))
+        return secret
 
     async def cluster_id(self, deadline: Deadline) -> str | KubeFailure:
         return ""

@@ -166,6 +166,7 @@ class PlanSimulation:
         self._clock = clock
         self._settings = settings
         self._ports = Ports(resources, objects, clock)
+        self._replaced: set[ObjectKey] = set()
         self._last_replaced: dict[str, str] = {}
         """By the ID of the project: the server whose replacement has ended last."""
         self.planned: list[PlannedAction] = []
@@ -247,6 +248,7 @@ class PlanSimulation:
         self.planned.append(
             PlannedAction(str(kind), path, call, PlanVerb.DESTROY, tuple(changes), remark, warnings=tuple(warnings))
         )
+        self._replaced.add(key)
         self._release_used(kind, item["status"])
 
     def _release_used(self, kind: Kind, status: Raw) -> None:
@@ -288,7 +290,7 @@ class PlanSimulation:
                 self._release_used(kind, item.get("status") or {})
             elif self._resources.last_change is not None:
                 self._record_change(key, call, self._resources.last_change, events)
-            elif status.get("resize"):  # the deletion of the old server shows the changed fields
+            elif key in self._replaced:  # the deletion of the old server shows the changed fields
                 self.planned.append(action(call, PlanVerb.ADD, remark="the new server"))
             else:
                 values = tuple(created_values(raise_to_minimums(kind, item.get("spec") or {}, status)))

@@ -1,11 +1,12 @@
 """Finds the Secrets that the objects of a plan follow, as they would be after applying the files."""
 
 from base64 import b64decode, b64encode
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 
 from hooks.aruba.engine.read.user_data import VARIABLE_TYPES
 from hooks.aruba.planning import PlannedAction
 from hooks.aruba.planning.shadow_cluster import ObjectKey, SecretName, ShadowObjects, applied_secret
+from hooks.aruba.planning.simulation import PlanVerb
 from hooks.cli.connection.cluster import ApiClient
 from hooks.cli.previews.manifests import CannotPlan
 from hooks.common.kube_types.objects import Raw, dig
@@ -57,10 +58,16 @@ async def load_secrets(
     return [f"the plan {reason} {list_first(names)}" for reason, names in unknown.items()]
 
 
-def note_changed_variables(planned: Iterable[PlannedAction], objects: ShadowObjects) -> Iterator[str]:
-    """Names the servers that get a new password through a connection Secret, which the simulation does not write."""
+def note_changed_variables(planned: Sequence[PlannedAction], objects: ShadowObjects) -> Iterator[str]:
+    """Names the servers that get a new password through a connection Secret, which the simulation does not write.
+
+    A restored user is sent its password again, which probably is the same one.
+    """
+    restored = {(action.kind, action.path) for action in planned if action.verb is PlanVerb.ADOPT}
     rotations = (action for action in planned if action.call is not None and action.call.rotates)
-    rotated = [objects.key_of(action.kind, action.path) for action in rotations]
+    rotated = [
+        objects.key_of(action.kind, action.path) for action in rotations if (action.kind, action.path) not in restored
+    ]
     if not rotated:
         return
     followed = objects.followed_secrets()

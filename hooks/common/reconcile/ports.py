@@ -70,6 +70,9 @@ class KubePort(Protocol):
     ) -> SecretValue | KubeFailure | None:
         """Reads one value of a Secret, with UID and version; None unless it has this key and one of the types."""
 
+    async def create_secret(self, secret: Raw, deadline: Deadline) -> Raw | Stale | KubeFailure:
+        """Creates a Secret. Returns `Stale` if its name is taken."""
+
     async def cluster_id(self, deadline: Deadline) -> str | KubeFailure:
         """Returns an ID of the cluster; empty if it has none. Only the first call needs a request."""
 

@@ -779,7 +779,8 @@ spec:
         || key.startsWith('arubacloud.com/uses-') || key.startsWith('arubacloud.com/owner-'))
     name: recordKeys
   - expression: |-
-      variables.changesSpec ? object.?spec.?userDataVariables.orValue({}).map(name, {
+      variables.changesSpec ? object.?spec.?userDataVariables.orValue({}).filter(name, has(object.spec.userDataVariables[name].secretKeyRef))
+      .map(name, {
         'verb': string('get'),
         'group': string(''),
         'resource': string('secrets'),

@@ -7,6 +7,7 @@ import asyncio
 import pytest
 
 from hooks.aruba.model.marks import CONNECTION, PASSWORD
+from tests.aruba.adopt.lost_cluster import lose_cluster
 from tests.support import kinds
 from tests.support.checks import whole_message
 from tests.support.cloud_plans import plan_report
@@ -14,6 +15,7 @@ from tests.support.connection_secrets import assert_not_reported
 from tests.support.databases import DBAAS_CHILD_KINDS, database, dbaas_user, grant, password_in_cloud
 from tests.support.fleet import fleet, node, running_servers, secret, store_secret, variable
 from tests.support.resizing import SERVER_CREATES, boot_volume, built_from, servers, until_server_has_reason
+from tests.support.second_cluster import second_cluster
 from tests.support.shop import apply_and_wait, renamed, until_all_ready
 from tests.support.system import System, running_system
 
@@ -22,7 +24,7 @@ SCRIPT = "#!/bin/sh\nlogin ${TOKEN} ${HOME} $TOKEN\n"
 WITH_TOKEN = {"userData": SCRIPT, "userDataVariables": {"TOKEN": variable("login", "token")}}
 FROM_SECRET = {"userDataFrom": {"secretKeyRef": {"name": "init", "key": "text"}}}
 DEBUG_LOGGING = {"ARUBA_LOG_LEVEL": "debug"}
-CHANGED = "user data has changed in a Secret"
+CHANGED = "user data has changed in Secret"
 
 
 def booted_with(system: System) -> str:
@@ -113,7 +115,7 @@ async def test_the_plan_of_a_resize_says_that_the_new_server_gets_the_changed_te
         await apply_and_wait(system, *fleet(1, **WITH_TOKEN))
         await store_secret(system, secret("login", token="second"))
         plan = await plan_report(system, node("node-1", flavorName="CSO2A4", resizePolicy="Replace", **WITH_TOKEN))
-        assert "    the new server gets the user data that has changed in its Secrets" in plan.lines
+        assert "    the new server gets the user data that has changed since the old one was created" in plan.lines
 
 
 @pytest.mark.quick
@@ -125,6 +127,36 @@ async def test_a_short_value_is_hidden_if_the_cloud_quotes_it():
         await system.apply(*fleet(1, **WITH_TOKEN))
         await until_node(system, "ValidationFailed")
         await assert_not_reported(system, "canary")
+
+
+@pytest.mark.quick
+async def test_a_variable_gets_the_address_of_an_elastic_ip_that_is_applied_later():
+    async with running_system() as system:
+        spec = {"userData": "https://${IP}", "userDataVariables": {"IP": {"elasticIPReference": {"name": "shop"}}}}
+        assert (await plan_report(system, *fleet(1, **spec), kinds.subject("ElasticIP"))).succeeds
+        await system.apply(*fleet(1, **spec))
+        await until_node(system, "WaitingForSecret", "ElasticIP default/shop, which does not exist")
+        await system.apply(kinds.subject("ElasticIP"))
+        await until_node(system)
+        assert booted_with(system) == f"https://{(await system.status('ElasticIP', 'shop'))['address']}"
+        await system.delete_and_wait("ElasticIP", "shop")
+        await system.apply_until_active(renamed(kinds.subject("ElasticIP"), "gets-the-free-address"))
+        await system.apply(kinds.subject("ElasticIP"))
+        await until_node(system, text="user data has changed in ElasticIP shop")
+
+
+@pytest.mark.quick
+async def test_the_commit_with_a_revision_can_be_reverted_without_another_rebuild():
+    async with running_system() as system:
+        await apply_and_wait(system, *fleet(1, rebuildPolicy="Replace", userDataRevision="2"))
+        first_id = (await until_node(system))["resourceID"]
+        for removed in ({"userDataRevision": None}, {"rebuildPolicy": None}):
+            await system.patch(*NODE, {"spec": removed})
+            assert (await until_node(system))["resourceID"] == first_id
+        await system.patch(*NODE, {"spec": {"rebuildPolicy": "Replace", "userDataRevision": "2"}})
+        second_id = (await until_node(system))["resourceID"]
+        await system.patch(*NODE, {"spec": {"rebuildPolicy": None, "userDataRevision": None}})
+        assert first_id != second_id == (await until_node(system))["resourceID"]
 
 
 def server_with_database() -> list[dict]:
@@ -165,3 +197,20 @@ async def test_the_plan_knows_the_keys_of_a_connection_secret_that_is_not_writte
         [problem] = (await plan_report(system, *items)).data["problems"]
         assert f"the type {CONNECTION}" in problem["message"]
         assert "'hots'" in problem["message"]
+
+
+@pytest.mark.kinds("CloudServer", *DBAAS_CHILD_KINDS)
+async def test_the_plan_of_a_restore_needs_the_generated_secret_and_advises_no_rebuild():
+    async with running_system() as system:
+        await apply_and_wait(system, *server_with_database())
+        password = await password_in_cloud(system)
+        await lose_cluster(system)
+        async with second_cluster(system) as second:
+            await second.annotate("Namespace", "default", adoption_policy="restore")
+            [problem] = (await plan_report(second, *server_with_database())).data["problems"]
+            assert problem["kind"] == "DBaaSUser"
+            assert "restore the Secret from your backup" in problem["message"]
+            await store_secret(second, secret("generated", PASSWORD, password=password))
+            plan = await plan_report(second, *server_with_database())
+            assert plan.succeeds
+            assert "userDataRevision" not in str(plan.lines)

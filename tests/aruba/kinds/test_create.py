@@ -67,7 +67,7 @@ async def test_an_object_waits_for_its_references(kind: str) -> None:
         await assert_no_rejected_writes(system)
 
 
-async def test_a_failed_data_volume_is_not_the_reason_of_a_wait_for_a_subnet() -> None:
+async def test_a_waiting_server_names_its_failed_data_volume_beside_its_missing_subnet() -> None:
     async with running_system() as system:
         await kinds.create_prerequisites(system, "CloudServer")
         # The volume fails because its tag is too short.
@@ -77,7 +77,8 @@ async def test_a_failed_data_volume_is_not_the_reason_of_a_wait_for_a_subnet() -
         await system.apply(kinds.subject("CloudServer", **spec))
         await asyncio.sleep(10)
         ready = condition(await kinds.live_subject(system, "CloudServer"), "Ready")
-        assert (ready["reason"], "BlockStorage" in ready["message"]) == ("WaitingForReferences", False)
+        assert ready["reason"] == "DependencyFailed"
+        assert "Subnet default/missing does not exist; BlockStorage default/data has failed" in ready["message"]
 
 
 @pytest.mark.quick

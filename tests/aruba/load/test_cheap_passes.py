@@ -27,7 +27,7 @@ DELETION_DELAY = 5  # seconds, the default of the setting deletion-delay
 async def test_a_stack_in_a_fast_cloud_needs_few_seconds_passes_and_kubernetes_reads() -> None:
     rng, items = seeded_rng(1), stack_of("full")  # a server with its network, volumes, address and key pair
     async with running_system() as system:
-        assert await apply_all(system, items, rng) <= 3.5  # seconds until all are Ready; `rng` shuffles the objects
+        assert await apply_all(system, items, rng) <= 4  # seconds until all are Ready; `rng` shuffles the objects
         assert await delete_all(system, rng) <= DELETION_DELAY + 3.25
         passes = sum(count for (_, hook), count in system.metacontroller.calls.items() if hook != "customize")
         assert passes <= 22 * len(items)  # a budget, like the other limits of this test

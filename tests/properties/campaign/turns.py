@@ -23,6 +23,7 @@ from tests.support.resizing import OLD_FLAVOR, built_from
 from tests.support.types import Object
 
 FLAVORS = (OLD_FLAVOR, "CSO2A4", "CSO4A8")
+RULE_CREATES = {"method": "POST", "path": "securityRules$"}
 SPEC = {
     "resizePolicy": "Replace",
     "rebuildPolicy": "Replace",
@@ -92,6 +93,8 @@ async def _scenario(harness: ArubaHarness) -> None:
     user = harness.user = FleetUser(harness, [kinds.subject("SecurityRule"), *fleet(count, limit, **SPEC)])
     harness.replicas.add()
     await store_secret(system, secret("login", token="first"))
+    if rng.random() < 0.5:
+        await system.inject_faults({"match": RULE_CREATES, "then": {"status": 409}, "times": rng.randint(1, 3)})
     await user.apply_all(max_pause=0.05)
     await harness.expect(user.all_active, "not all Active before the edits")
     problems += await _booted_before_the_rule(harness)

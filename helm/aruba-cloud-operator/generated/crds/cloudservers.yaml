@@ -253,14 +253,25 @@ spec:
                   required:
                     - secretKeyRef
                 userDataVariables:
-                  description: Values from Secrets, by name. Each replaces ${NAME} in the user data, and a new server waits
-                    for them.
+                  description: Values of Secrets or ElasticIPs, by name. Each replaces ${NAME} in the user data. A new server
+                    waits for them.
                   type: object
                   maxProperties: 16
                   additionalProperties:
                     description: The source of a variable's value.
                     type: object
                     properties:
+                      elasticIPReference:
+                        description: An ElasticIP in this Namespace, whose address is the value.
+                        type: object
+                        properties:
+                          name:
+                            description: Name of the object.
+                            type: string
+                            minLength: 1
+                            maxLength: 253
+                        required:
+                          - name
                       secretKeyRef:
                         description: Name and key of a Secret in this Namespace, with the type arubacloud.com/connection,
                           password or user-data.
@@ -285,12 +296,13 @@ spec:
                         type: string
                         enum:
                           - base64
-                    required:
-                      - secretKeyRef
+                    x-kubernetes-validations:
+                      - message: set either secretKeyRef or elasticIPReference
+                        rule: has(self.secretKeyRef) != has(self.elasticIPReference)
                   nullable: true
                 userDataRevision:
-                  description: Any text. Change it to rebuild the server with the current values of the Secrets that its
-                    user data uses.
+                  description: Any text. Set or change it to rebuild the server with the current values of its Secrets and
+                    variables.
                   type: string
                   maxLength: 253
               required:
@@ -551,7 +563,7 @@ spec:
                   items:
                     type: string
                 userDataChanged:
-                  description: True if a Secret that the user data uses has changed since the server was created.
+                  description: True if a Secret or an address that the user data uses has changed since the server was created.
                   type: boolean
                 managedTags:
                   description: The tags that come from the spec. The operator removes no other tags.
@@ -723,6 +735,7 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.userDataRevision) && has(oldSelf.spec) && has(oldSelf.spec.userDataRevision) && self.spec.userDataRevision == oldSelf.spec.userDataRevision)
                 || (!(has(self.spec) && has(self.spec.userDataRevision)) && !(has(oldSelf.spec) && has(oldSelf.spec.userDataRevision)))
+                || !has(self.spec.userDataRevision)
                 || (has(oldSelf.status.differingFields) && 'userDataRevision' in oldSelf.status.differingFields)
                 || (has(self.spec) && has(self.spec.rebuildPolicy) && self.spec.rebuildPolicy == 'Replace' && has(oldSelf.status.builtFrom))
                 || has(oldSelf.status.resize)

@@ -19,7 +19,6 @@ from hooks.aruba.engine.read.user_data import UserData, read_user_data
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.fields import value_at
 from hooks.aruba.model.marks import PASSWORD
-from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.schema import SecretKey
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
@@ -65,18 +64,14 @@ def _unavailable(secret: SecretRead) -> Failure:
     return failure._replace(reason="SecretUnavailable", remedies=secret.advice)
 
 
-async def store_generated_password(ctx: Context, ports: Ports, deadline: Deadline) -> Failure | KubeFailure | None:
+async def store_generated_password(ctx: Context, kube: KubePort, deadline: Deadline) -> Failure | KubeFailure | None:
     """Creates the Secret of a new resource, if the spec asks for that and the Secret is missing.
 
     The request then reads the password from the Secret, so the cloud gets only a stored value, even if two replicas
     compete. The Secret has no owner, because a rename, `undelete` and a restore give the object another UID.
     """
     key_ref = rotated_key(ctx.kind, ctx.parent.spec)
-    if (
-        key_ref is None
-        or ports.outputs is None
-        or not (ctx.secret.is_missing and is_generated(ctx.kind, ctx.parent.spec))
-    ):
+    if key_ref is None or not (ctx.secret.is_missing and is_generated(ctx.kind, ctx.parent.spec)):
         return None
     field, key = key_ref
     namespace = ctx.parent.metadata.namespace or ""
@@ -87,7 +82,7 @@ async def store_generated_password(ctx: Context, ports: Ports, deadline: Deadlin
         "type": PASSWORD,
         "data": {key.key: b64encode(_random_password().encode()).decode()},
     }
-    created = await ports.outputs.secrets.create(secret, deadline)
+    created = await kube.create_secret(secret, deadline)
     if not isinstance(created, KubeFailure):
         return None
     # The response is not quoted, because an admission webhook may repeat the Secret in it.

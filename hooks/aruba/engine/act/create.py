@@ -94,7 +94,7 @@ async def create(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
     ids = assessment.references.parent_ids(kind)
     assert ids is not None, "decide creates only if every reference is Active"
     path, meta = kind.collection.at(ids), assessment.parent.metadata
-    not_stored = await confidential.store_generated_password(assessment, ports, deadline)
+    not_stored = await confidential.store_generated_password(assessment, ports.kube, deadline)
     values = not_stored or await confidential.read_values(assessment, ports.kube, deadline)
     if not isinstance(values, confidential.ConfidentialValues):
         return values

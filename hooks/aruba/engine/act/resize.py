@@ -105,7 +105,7 @@ def _build_record(assessment: Assessment, live: Live, endangered: list[OtherObje
     if live.name and live.name != assessment.name:
         losses.append(f"its name in the cloud changes from {one_line(live.name, 64)} to {assessment.name}")
     if has_user_data_changed(assessment, assessment.diff):
-        losses.append("the new server gets the user data that has changed in its Secrets")
+        losses.append("the new server gets the user data that has changed since the old one was created")
     losses += map(rename_guard.describe_protection, endangered)
     rebuilt = {*request.rebuilt, *(earlier.rebuiltFields or ())} if earlier else request.rebuilt
     return OpenResize(

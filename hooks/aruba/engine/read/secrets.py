@@ -18,6 +18,10 @@ from hooks.common.reconcile.ports import KubePort
 from hooks.common.webhook_api.requests import Parent
 
 CHART_ADVICE = "ask an administrator to add it to the chart's rbac.userDataSecrets"
+_RESTORE_GENERATED = (
+    "The operator generates a password only for a new user, so restore the Secret from your backup. A Secret with "
+    "another value changes the password, which its clients then need too"
+)
 _SERVICE_ACCOUNT = re.compile(r"system:serviceaccount:([a-z0-9-]+:[a-z0-9.-]+)")
 
 
@@ -56,13 +60,7 @@ async def read_key(
     prefix = describe_key(field_name, key, namespace)
     found = await kube.secret_value(namespace, key.name, key.key, types, deadline)
     if found is None:
-        text = f"{prefix}, but no such Secret has the type {' or '.join(types)} and the key {key.key!r}"
-        if CONNECTION in types:
-            step = "If no object writes this Secret as its connectionSecret, create the Secret or correct the reference"
-            return SecretRead(error=text, advice=(remedies.advise_step(step),), is_missing=True)
-        retype = remedies.RETYPE_SECRET.advise(_secret_subject(namespace, key), patch=f'{{"type":"{types[0]}"}}')
-        advice = (remedies.advise_step("Create the Secret, or add the key"), retype)
-        return SecretRead(error=text, advice=advice, is_missing=True)
+        return _describe_missing(prefix, key, types, namespace)
     if isinstance(found, KubeFailure):
         if not found.permanent:
             return SecretRead(error=f"{prefix}, which cannot be read: {found.text}", failure=found)
@@ -75,6 +73,15 @@ async def read_key(
     version = found.version and f"{found.version}/{key.key}"
     confirmation = short_digest(found.annotations.get(remedies.CONFIRMED, ""))
     return SecretRead(found.value, Fingerprint(version, confirmation=confirmation))
+
+
+def _describe_missing(prefix: str, key: SecretKey, types: tuple[str, ...], namespace: str) -> SecretRead:
+    text = f"{prefix}, but no such Secret has the type {' or '.join(types)} and the key {key.key!r}"
+    step = "Create the Secret, or add the key"
+    if CONNECTION in types:
+        step = "Unless an object is about to write it, check the Secret's name, key and type. Opaque is not accepted"
+    retype = remedies.RETYPE_SECRET.advise(_secret_subject(namespace, key), patch=f'{{"type":"{types[-1]}"}}')
+    return SecretRead(error=text, advice=(remedies.advise_step(step), retype), is_missing=True)
 
 
 def _validate_value(mark: Confidential, value: bytes) -> str:
@@ -128,6 +135,8 @@ async def read_rotated_secret(kind: Kind, parent: Parent, kube: KubePort, deadli
     if key_ref is None or parent.metadata.deleting:
         return SecretRead()
     secret = await read_secret(*key_ref, parent.metadata.namespace or "", kube, deadline)
+    if secret.is_missing and is_generated(kind, parent.spec):
+        return secret._replace(advice=(remedies.advise_step(_RESTORE_GENERATED),))
     status, fingerprint = parent.status or {}, secret.fingerprint
     if fingerprint.version not in ("", status.get("pendingSecret")) and read_status(parent).resource_id:
         digest = Fingerprint.from_status(status).digest_of(secret.value, fingerprint.version)

@@ -1,10 +1,10 @@
-"""Builds the user data of a server from its spec and its Secrets, and computes the digest of the result."""
+"""Builds the user data of a server from its spec and its inputs, and computes the digest of the result."""
 
 from functools import lru_cache
 from hashlib import sha256
 from typing import NamedTuple
 
-from hooks.aruba.engine.read.fingerprint import scrypt_digest, short_digest
+from hooks.aruba.engine.read.fingerprint import Fingerprint, scrypt_digest, short_digest
 from hooks.aruba.engine.read.secrets import SecretRead, describe_key, read_key, read_secret
 from hooks.aruba.model.fields import FieldSpec, value_at
 from hooks.aruba.model.kind import Kind
@@ -12,6 +12,8 @@ from hooks.aruba.model.marks import CONNECTION, PASSWORD, USER_DATA
 from hooks.aruba.model.schema import BaseSpec, SecretKey
 from hooks.aruba.model.variables import PLAIN_RULE, Variable, describe_unused, substitute
 from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import dig
+from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 
 VARIABLE_TYPES = (CONNECTION, PASSWORD, USER_DATA)
@@ -23,7 +25,7 @@ class UserData(NamedTuple):
     values: tuple[bytes, ...] = ()
     """The values of the variables, as the text has them."""
     is_known: bool = False
-    """Whether the text depends on Secrets, and has their real values. A plan may have only placeholders."""
+    """Whether the text depends on other objects, and has their real values. A plan may have only placeholders."""
 
     def digest(self, salt: str) -> str:
         """Returns the salt and a slow hash, because the text may contain passwords. Empty unless `is_known`."""
@@ -45,7 +47,14 @@ def secret_keys(kind: Kind, spec: BaseSpec) -> list[SecretKey]:
         return []
     sources = (value_at(spec, field.name) for field in _source_fields(kind))
     keys = [source for source in sources if isinstance(source, SecretKey)]
-    return keys + [variable.secretKeyRef for variable in _variables(kind, spec).values()]
+    return keys + [variable.secretKeyRef for variable in _variables(kind, spec).values() if variable.secretKeyRef]
+
+
+def describe_inputs(kind: Kind, spec: BaseSpec) -> list[str]:
+    """Names the objects that the user data uses."""
+    references = (variable.elasticIPReference for variable in _variables(kind, spec).values())
+    addresses = {f"ElasticIP {reference.name}" for reference in references if reference}
+    return sorted({f"Secret {key.name}" for key in secret_keys(kind, spec)} | addresses)
 
 
 async def read_user_data(
@@ -64,8 +73,9 @@ async def read_user_data(
     if template.fingerprint.version and (unused := describe_unused(field_name, template.value, variables)):
         return SecretRead(error=unused)
     by_name = {name: read.value for name, read in zip(variables, values, strict=True)}
-    real_reads = [read for read in (template, *values) if read.fingerprint.version]
-    is_known = 0 < len(real_reads) == len(secret_keys(kind, spec))
+    is_inline = not any(isinstance(value_at(spec, field.name), SecretKey) for field in _source_fields(kind))
+    inputs = values if is_inline else [template, *values]
+    is_known = bool(inputs) and all(read.fingerprint.version for read in inputs)
     return UserData(substitute(template.value, by_name), tuple(by_name.values()), is_known)
 
 
@@ -91,6 +101,8 @@ async def _read_variable(
     field_name: str, variable: Variable, namespace: str, kube: KubePort, deadline: Deadline
 ) -> SecretRead:
     key = variable.secretKeyRef
+    if key is None:
+        return await _read_address(field_name, variable, namespace, kube, deadline)
     read = await read_key(field_name, key, VARIABLE_TYPES, namespace, kube, deadline)
     if read.error:
         return read
@@ -104,3 +116,22 @@ async def _read_variable(
         error=f"{cause} could add syntax to the user data. A plain value may contain only {PLAIN_RULE}. "
         "Give the variable encoding: base64, and decode it in the user data"
     )
+
+
+async def _read_address(
+    field_name: str, variable: Variable, namespace: str, kube: KubePort, deadline: Deadline
+) -> SecretRead:
+    """Reads the address like the key of a Secret. The server need not use it, so this is no reference of the kind."""
+    assert variable.elasticIPReference is not None, "a variable has one source"
+    name = variable.elasticIPReference.name
+    found = await kube.get_shared("elasticips", namespace, name, deadline)
+    if isinstance(found, KubeFailure):
+        return SecretRead(error=f"spec.{field_name} cannot be read: {found.text}", failure=found)
+    address = str(dig(found, "status", "address") or "")
+    value = variable.encode(address.encode()) if address else None
+    if value is None:
+        cause = "does not exist: create it, or correct the name" if found is None else "has no address yet"
+        return SecretRead(
+            error=f"spec.{field_name} names the ElasticIP {namespace}/{name}, which {cause}", is_missing=True
+        )
+    return SecretRead(value, Fingerprint(version=address))

@@ -71,7 +71,10 @@ def describe_step(assessment: Assessment) -> str:
     if step is Step.CREATE:
         path = assessment.kind.collection.at(assessment.references.parent_ids(assessment.kind) or {})
         call = requests.create_request(assessment.kind, assessment.parent.metadata, assessment.references, path)
-        return f"Would send {call.target} to create {assessment.name!r}"
+        not_found = (
+            f"The cloud has no {assessment.kind} named {assessment.name!r}. " if assessment.only_observes else ""
+        )
+        return f"{not_found}Would send {call.target} to create {assessment.name!r}"
     if step is Step.UPDATE and live is not None:
         change = assessment.diff.changes[0]
         fields = ", ".join(f"spec.{name}" for name in change.fields)

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.observe.differences.user_data import has_user_data_changed
-from hooks.aruba.engine.read.user_data import secret_keys
+from hooks.aruba.engine.read.user_data import describe_inputs
 from hooks.aruba.model import remedies
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
@@ -18,8 +18,9 @@ def user_data_notes(assessment: Assessment) -> Iterator[Message]:
     if error := assessment.diff.user_data_error:
         yield Message(f"the server keeps the user data that it booted with, but cannot be replaced, because {error}")
     elif spec is not None and has_user_data_changed(assessment, assessment.diff):
-        names = list_first(sorted({key.name for key in secret_keys(assessment.kind, spec)}))
-        cause = f"the user data has changed in a Secret ({names}), and the server keeps the text that it booted with"
+        inputs = describe_inputs(assessment.kind, spec)
+        source = inputs[0] if len(inputs) == 1 else f"at least one of {list_first(inputs)}"
+        cause = f"the user data has changed in {source}, and the server keeps the text that it booted with"
         # The ID differs from each earlier value, and is the same in every pass.
         edit = {"rebuildPolicy": "Replace", "userDataRevision": assessment.previous.resource_id}
         patch = json.dumps({"spec": edit}, separators=(",", ":"))

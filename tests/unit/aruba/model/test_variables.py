@@ -5,7 +5,7 @@ import subprocess
 import pytest
 import yaml
 
-from hooks.aruba.model.variables import Variable, describe_unused, substitute
+from hooks.aruba.model.variables import Variable, describe_leftovers, describe_unused, substitute
 
 PLAIN = Variable.model_validate({"secretKeyRef": {"name": "a", "key": "b"}})
 IN_BASE64 = PLAIN.model_copy(update={"encoding": "base64"})
@@ -49,3 +49,27 @@ def test_only_listed_names_are_replaced_once():
 @pytest.mark.parametrize("template", [b"", b"$A", b"${a}", b"$${A}", b"${A:-x}"])
 def test_a_variable_that_would_not_be_replaced_is_named(template):
     assert "has no ${A}" in describe_unused("variables", template, ["A"])
+
+
+@pytest.mark.parametrize(
+    ("text", "named"),
+    [
+        ("k3s --tls-san=${node_public_ip} ${listed}", "has ${node_public_ip},"),
+        ("cd $${HOME}", "has $${HOME},"),
+        ("%{~ if tls }", "has %{~ if,"),
+        ("cd ${HOME}; echo ${listed} $${listed}; curl -w '%{http_code}'", None),
+        ("dir=/srv; for file in a b; do cp ${file} ${dir}; done", None),
+        ("  # Terraform replaces ${name}", None),
+    ],
+)
+def test_what_is_left_of_a_terraform_template_is_named(text, named):
+    warning = describe_leftovers({"userData": text, "userDataVariables": {"listed": {}}})
+    assert warning.startswith(named) if named else warning is None
+
+
+@pytest.mark.parametrize(
+    "sources", [{}, {"secretKeyRef": {"name": "a", "key": "b"}, "elasticIPReference": {"name": "a"}}]
+)
+def test_a_variable_has_exactly_one_source(sources):
+    with pytest.raises(ValueError, match="set either"):
+        Variable.model_validate(sources)

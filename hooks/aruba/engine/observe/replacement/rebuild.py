@@ -17,6 +17,7 @@ from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model.annotations import REQUESTED, recorded_value
 from hooks.aruba.model.fields import FieldSpec, plain, value_at
 from hooks.aruba.model.live import Live
+from hooks.aruba.model.states import StateClass, classify_state
 
 
 class BuildValue(NamedTuple):
@@ -78,10 +79,13 @@ def edited_fields(ctx: Context, live: Live) -> tuple[str, ...]:
 def _is_edit(ctx: Context, field: FieldSpec, built: BuildValue, wanted: BuildValue, live: Live) -> bool:
     """A reference is not edited if its object was renamed or has a new resource, or if the spec follows the cloud.
 
-    Without the consent, a removed reference only means that the spec no longer says which resource it is.
+    Without the consent, a removed reference only means that the spec no longer says which resource it is. A
+    removed revision asks for nothing, so that its commit can be reverted, but the revert does replace a failed server.
     """
     if wanted.name == built.name:
         return False
+    if field.ignored and wanted == OMITTED:
+        return classify_state(ctx.kind.states, live.state) is StateClass.FAILED
     if field.to is None:
         return True
     if wanted == OMITTED:
