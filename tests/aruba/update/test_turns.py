@@ -151,3 +151,13 @@ async def test_the_plan_of_one_server_includes_the_replacement_that_it_waits_for
         plan = await plan_report(system, node("node-1", **RESIZE))
         assert "    this begins after CloudServer default/node-2 is replaced and Ready" in plan.lines
         assert plan.succeeds
+
+
+async def test_a_server_is_replaced_after_kubectl_replace_although_lists_omit_its_owner_tag():
+    async with running_system() as system:
+        await system.set_quirks(listsOmitTags=True)
+        await apply_and_wait(system, *fleet(1))
+        await system.replace(node("node-1"))
+        await asyncio.sleep(400)  # until a listing has replaced the cached resource
+        await system.replace(node("node-1", **RESIZE))
+        await until_all_have(system, NEW_FLAVOR, ["node-1"])

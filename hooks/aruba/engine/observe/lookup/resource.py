@@ -229,7 +229,8 @@ def _may_be_incomplete(ctx: Context, reading: Reading) -> bool:
         return True
     if ctx.goal is not Goal.KEEP:
         return False
-    if not (live.tags or ctx.tags_hidden) and (ctx.origin is Origin.CREATED or ctx.parent.spec.get("tags")):
+    expects_tags = ctx.origin in (Origin.CREATED, Origin.UNPROVEN) or ctx.parent.spec.get("tags")
+    if expects_tags and not (live.tags or ctx.tags_hidden):
         return True
     changed = ctx.previous.phase != Phase.ACTIVE and state_of(ctx, live) is StateClass.READY
     return changed and bool(ctx.kind.attachments) and all(field.read(live) is None for field in ctx.kind.attachments)
