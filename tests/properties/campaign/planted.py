@@ -108,6 +108,6 @@ TURN_FAULTS = {
         "aruba.engine.observe.replacement.turns:_list_siblings", always([]), seed=1, finding="^down at the same time"
     ),
     "a server does not wait for its rules": PlantedFault(
-        "aruba.engine.observe.preflight.first_boot:_find_awaited_rules", always([]), seed=1, finding="^booted before"
+        "aruba.engine.observe.preflight.first_boot:_find_awaited_rules", always([]), seed=2, finding="^booted before"
     ),
 }
