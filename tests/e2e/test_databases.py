@@ -28,10 +28,10 @@ async def install_with_network(env: InstallEnvironment) -> None:
     await env.sh("kubectl wait --for=condition=Ready -f website/ --timeout=5m")
 
 
-async def is_password_in_sync(env: InstallEnvironment) -> bool:
+async def is_password_in_sync(env: InstallEnvironment, stack: str) -> bool:
     (user,) = (row for row in await env.cloud_resources() if row["kind"] == "DBaaSUser")
     in_cloud = (await env.simulator_client.get(f"resources/{user['id']}/password")).json()["password"]
-    in_secrets = [await env.secret_value("default", name, "password") for name in ("shop-password", "shop-database")]
+    in_secrets = [await env.secret_value("default", f"{stack}-{end}", "password") for end in ("password", "database")]
     return in_cloud == in_secrets[0] == in_secrets[1]
 
 
@@ -67,11 +67,11 @@ async def test_a_database_works_until_its_group_is_disabled(tmp_path: Path) -> N
         sections = ["1. Create a password", "2. Create the database", "Check the result"]
         printed += await follow_page(env, DATABASE_GUIDE, sections)
         assert warnings_in(printed) == []
-        assert await is_password_in_sync(env)
+        assert await is_password_in_sync(env, "shop")
         assert "ok    the group databases is enabled" in await env.sh("aruba-hooks doctor")
         await follow_page(env, DATABASE_GUIDE, ["Change the password"])
         await env.sh("kubectl annotate dbaasuser shop arubacloud.com/reconcile-at=now")  # saves the wait for a poll
-        await env.until(lambda: is_password_in_sync(env))
+        await env.until(lambda: is_password_in_sync(env, "shop"))
         rename = """kubectl patch dbaasgrant shop --type=merge -p '{"spec":{"connectionSecret":{"name":"renamed"}}}'"""
         await env.sh(f"{rename} && kubectl wait --for=delete secret/shop-database --timeout=60s")
         assert "kindGroups lacks databases, but the cluster has objects" in await env.sh(DISABLE_DATABASES, fails=True)
@@ -83,6 +83,19 @@ async def test_a_database_works_until_its_group_is_disabled(tmp_path: Path) -> N
         assert "dbaas" not in await env.sh("kubectl get compositecontrollers -o name")
         await env.sh(f"{KUBECTL_AS_OPERATOR} get dbaases")  # still allowed
         assert "Forbidden" in await env.sh(f"{KUBECTL_AS_OPERATOR} get secret renamed", fails=True)
+
+
+async def test_one_apply_builds_a_web_server_with_a_generated_password(tmp_path: Path) -> None:
+    page = "docs/cloud/web-with-database.md"
+    async with install_environment(tmp_path) as env:
+        await follow_page(env, HELM_GUIDE, INSTALL_SECTION, edit=lambda _, text: env.with_simulator_url(text))
+        await follow_page(env, INSTALL_GUIDE, [MORE_KINDS_SECTION])
+        printed = await follow_page(env, page, ["1. Write the manifest", "2. Apply it", "Check the result"])
+        assert warnings_in(printed) == []
+        assert await is_password_in_sync(env, "blog")
+        assert "Forbidden" in await env.sh(f"{KUBECTL_AS_OPERATOR} delete secret blog-password", fails=True)
+        await follow_page(env, page, ["Clean up"])
+        assert await env.cloud_resources() == []
 
 
 PEERING_SECTIONS = [
