@@ -31,6 +31,8 @@ ALONG_WITH: dict[tuple[str, str], Object] = {
         "template.kind": "DBaaSBackup",
         "template.spec.volumeReference": None,
     },
+    ("CloudServer", "userDataVariables.entry"): {"userDataVariables.entry.secretKeyRef": NAMED | {"key": "text"}},
+    ("CloudServer", "userDataVariables.entry.elasticIPReference"): {"userDataVariables.entry.secretKeyRef": None},
     **{("Component", f"sourceRef.{source}"): {"sourceRef.blueprint": None} for source in SOURCES},
     ("ScheduledJob", "cron"): {"at": None, "cron": "0 3 * * *", "until": "2031-01-01T00:00:00Z"},
     ("ScheduledJob", "until"): {"at": None, "cron": "0 3 * * *", "until": "2031-01-01T00:00:00Z"},

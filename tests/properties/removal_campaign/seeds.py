@@ -166,10 +166,12 @@ class Team:
     def _compare(self, plan: Object, before: dict[str, Object], is_foreseeable: bool) -> Iterator[str]:
         """Yields the differences.
 
-        A planned deletion may wait for a new manifest that does not become ready, which no plan can know.
+        A planned deletion may wait for a new manifest that does not become ready, which no plan can know. The same holds
+        for a child whose plan is unknown, because somebody else may yet create its input.
         """
         checker = self._checker
         changes = [change for component in plan["components"] for change in component["changes"]]
+        is_fully_planned = not any(component["unknown"] for component in plan["components"])
         for key, old in before.items():
             own = [change for change in changes if f"{change['kind']}/{change['name']}" == key]
             actions = {change["action"] for change in own if "waits until" not in str(change["remarks"])}
@@ -179,7 +181,7 @@ class Team:
                 if "delete" not in actions and not is_unforeseeable and owner_of(old) != NOBODY:
                     yield f"{key} was deleted, but the plan says {said}"
             elif "delete" in actions:
-                if is_foreseeable:
+                if is_foreseeable and is_fully_planned:
                     yield f"{key} was not deleted, but the plan says {said}"
             elif is_foreseeable:
                 owner = owner_of(checker.live[key])

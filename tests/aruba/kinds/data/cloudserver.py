@@ -38,6 +38,8 @@ DATA = KindData(  # __init__.py explains the fields and the imported constants
         "bootVolumeReference": ImmutableValues(rejected_by_rule(ref("plain"), "BootVolumeMustBeBootable"), SECOND),
         "userData": ImmutableValues(),
         "userDataFrom.secretKeyRef": ImmutableValues(),
+        "userDataVariables": ImmutableValues(),
+        "userDataRevision": ImmutableValues(),
     },
     edits={
         "tags": (),  # a server keeps tags from the console, so tests/aruba/update/test_server_tags.py has its tests
