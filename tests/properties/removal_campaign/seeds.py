@@ -166,8 +166,8 @@ class Team:
     def _compare(self, plan: Object, before: dict[str, Object], is_foreseeable: bool) -> Iterator[str]:
         """Yields the differences.
 
-        A planned deletion may wait for a new manifest that does not become ready, which no plan can know. The same holds
-        for a child whose plan is unknown, because somebody else may yet create its input.
+        A planned deletion may wait for a new manifest that does not become ready, which no plan can know. The same
+        holds for a child whose plan is unknown, because somebody else may yet create its input.
         """
         checker = self._checker
         changes = [change for component in plan["components"] for change in component["changes"]]
