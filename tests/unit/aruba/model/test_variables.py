@@ -13,7 +13,8 @@ IN_BASE64 = PLAIN.model_copy(update={"encoding": "base64"})
 
 def accepted_values():
     characters = [bytes([code]) for code in range(256)]
-    candidates = [word for one in characters for word in (one + b"x", b"x" + one + b"x", b"x" + one, b"x:" + one)]
+    positions = (b"%sx", b"x%sx", b"x%s", b"x:%s")
+    candidates = [position % character for character in characters for position in positions]
     return [word.decode() for word in candidates if PLAIN.encode(word) is not None]
 
 
