@@ -133,7 +133,6 @@ nav:
       - operate/performance.md
       - Reference:
           - reference/installation.md
-          - reference/upgrade-notes.md
           - reference/notifications.md
           - reference/security.md
           - Aruba Cloud operator:

@@ -43,6 +43,22 @@ def test_a_broken_link_is_found() -> None:
     assert broken_links(text, page) == ["none.md", "SECURITY.md#none", "#none"]
 
 
+def links_in_source(text: str) -> list[str]:
+    """Returns the pages that a file names, also where a message adds an anchor to a constant."""
+    for name, page in re.findall(r'^(\w+) = "(docs/\S+)"$', text, re.MULTILINE):
+        text = text.replace(f"{{{name}}}", page)
+    return re.findall(r"\bdocs/[\w/-]+\.md(?:#[\w-]+)?", text)
+
+
+def test_messages_alerts_and_comments_link_to_pages_and_headings() -> None:
+    folders = ("hooks", "helm", "examples", "metacontroller", "component-operator", "Containerfile", "Makefile")
+    search = ["git", "grep", "-l", "docs/", "--", *folders]
+    names = subprocess.run(search, cwd=ROOT, capture_output=True, text=True, check=True).stdout.splitlines()
+    links = {link for name in names for link in links_in_source((ROOT / name).read_text())}
+    assert "docs/operate/teams.md#keep-administrators-components-apart" in links
+    assert broken_links(" ".join(f"[a]({link})" for link in sorted(links)), ROOT / "README.md") == []
+
+
 def test_anchors_are_those_of_github() -> None:
     assert anchors("# A `kind`: what's new?\n## Size\n## Size\n") == {"a-kind-whats-new", "size", "size-1"}
 

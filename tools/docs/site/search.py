@@ -22,7 +22,7 @@ _FOR_CONTRIBUTORS = (
     "repository/RELEASING.md",
     "repository/TESTING.md",
 )
-_REPETITIONS = ("it/", "repository/CHANGELOG.md", "reference/upgrade-notes.md")
+_REPETITIONS = ("it/", "repository/CHANGELOG.md")
 """These pages mention what another page explains."""
 
 
