@@ -48,8 +48,7 @@ markdown_extensions:
 nav:
   - Start:
       - Home: README.md
-      - Overview: repository/README.md
-      - Local mode: start/local-mode.md
+      - start/get-started.md
       - A shop with dev and prod: start/shop.md
       - start/limits.md
       - start/faq.md
@@ -58,7 +57,6 @@ nav:
       - repository/SECURITY.md
       - contents.md
   - Cloud resources:
-      - Tutorial: cloud/tutorial.md
       - How it works: cloud/how-it-works.md
       - cloud/servers.md
       - cloud/networks.md
@@ -81,7 +79,6 @@ nav:
           - reference/phases.md
           - reference/go-operator-differences.md
   - Applications:
-      - Tutorial: apps/tutorial.md
       - How it works: apps/how-it-works.md
       - apps/sources.md
       - apps/charts.md
@@ -164,6 +161,4 @@ nav:
       - Background: [background/*]
   - Italiano:
       - Panoramica: it/README.md
-      - it/local-mode.md
-      - it/web-server.md
-      - it/how-it-works.md
+      - it/get-started.md

@@ -10,8 +10,8 @@ DOCUMENTED_STEP = Step(section="", text="kubectl get", output="NAME READY AGE\nw
 
 
 def test_a_text_block_belongs_to_the_command_before_it():
-    outputs = [step.output for step in steps("docs/apps/tutorial.md") if step.section == "3. Upgrade it"]
-    assert "2/2" in outputs[0]
+    outputs = [step.output for step in steps("docs/start/get-started.md") if step.section == "5. Make a change"]
+    assert "2/2" in outputs[1]
 
 
 def test_spacing_ages_and_omitted_text_may_differ():

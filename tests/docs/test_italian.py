@@ -7,13 +7,11 @@ import re
 import pytest
 
 from tests.docs.markdown import BLOCK, prose  # a code block, and a page without its code blocks
-from tools.docs.derived import DOCS, generate_files, to_italian
+from tools.docs.derived import DOCS, generate_files
 
 ENGLISH_ORIGINALS = {  # for each page in docs/it, the path of its original relative to docs
     "README.md": "../README.md",
-    "local-mode.md": "start/local-mode.md",
-    "web-server.md": "cloud/tutorial.md",
-    "how-it-works.md": "cloud/how-it-works.md",
+    "get-started.md": "start/get-started.md",
 }
 
 
@@ -35,8 +33,3 @@ def test_pictures_and_derived_pages_are_up_to_date():
     assert [name for name, text in generate_files().items() if (DOCS / name).read_text() != text] == [], (
         "run `make generate`"
     )
-
-
-def test_a_phrase_that_is_missing_from_italian_yaml_raises_an_error():
-    with pytest.raises(LookupError, match=r"italian\.yaml"):
-        to_italian("Something new")

@@ -23,7 +23,7 @@ def words(text: str) -> set[str]:
 
 
 def test_guides_rank_above_the_reference_and_the_reference_above_other_pages():
-    pages = "operate/install.md", "reference/commands.md", "it/local-mode.md", "repository/TESTING.md"
+    pages = "operate/install.md", "reference/commands.md", "it/get-started.md", "repository/TESTING.md"
     guide, reference, *others = (search_settings(page)["boost"] for page in pages)
     assert guide > reference > max(others)
 

@@ -9,11 +9,10 @@ from hooks.cli.commands.local.stack import serve_app, start_task
 from hooks.common.clock import SystemClock
 from hooks.fakes.source_controller import SourceController
 from tests.e2e.flux.definitions import flux_definitions
-from tests.e2e.helm_installation import INSTALL_GUIDE
 from tests.e2e.install_command import API_KEY_FLAGS, write_settings_file
 from tests.e2e.install_environment import FAST_METACONTROLLER_FLAGS, InstallEnvironment
 from tests.e2e.pages import follow_page
-from tests.support.pages import REPO_ROOT, steps
+from tests.support.pages import GET_STARTED, REPO_ROOT, steps
 
 PAGE = "docs/start/shop.md"
 
@@ -34,8 +33,8 @@ async def install(env: InstallEnvironment, stack: AsyncExitStack) -> None:
         return ""
 
     async def install_operators(command: str) -> str:
-        """Also does what the installation guide says, in the same run, which saves a second start of all Pods."""
-        (first,) = (step.text for step in steps(INSTALL_GUIDE) if step.section == "2. Install")
+        """Also does what "Get started" says, in the same run, which saves a second start of all Pods."""
+        (first,) = (step.text for step in steps(GET_STARTED, "6./Install the operators"))
         server = f"--set 'component.options.artifactServers={{{flux_urls[0]}}}'"
         options = command.removeprefix("aruba-hooks install")
         return await env.sh(f"{first} {options} {server} --values settings.yaml {API_KEY_FLAGS}")

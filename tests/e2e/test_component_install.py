@@ -10,7 +10,7 @@ import pytest
 
 from hooks.component.names import ACCOUNT, KEY_SECRET, NAMESPACE
 from tests.e2e.component_installation import WITH_HELM, _adapt_to_cluster, prepare_installation
-from tests.e2e.helm_installation import HELM_GUIDE, INSTALL_GUIDE, UNINSTALL_GUIDE, upgrade_with_helm
+from tests.e2e.helm_installation import HELM_GUIDE, UNINSTALL_GUIDE, upgrade_with_helm
 from tests.e2e.install_environment import InstallEnvironment, install_environment, install_metacontroller
 from tests.e2e.pages import follow_page, skip_command
 from tests.e2e.released_code import count_passes, prepare_released_code, running_versions, until_only_checkout_runs
@@ -33,6 +33,29 @@ FORBIDDEN_REQUESTS = (
     "-A impersonate groups",
     "-A create namespaces",
 )
+FIRST_COMPONENT = """
+apiVersion: v1
+kind: Namespace
+metadata: {name: shop}
+---
+apiVersion: core.cs.sap.com/v1alpha1
+kind: Blueprint
+metadata: {name: shop, namespace: shop}
+spec:
+  files:
+    password.yaml: |
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: database}
+      stringData: {password: "{{ randAlphaNum 24 }}"}
+---
+apiVersion: core.cs.sap.com/v1alpha1
+kind: Component
+metadata: {name: shop, namespace: shop}
+spec:
+  sourceRef:
+    blueprint: {name: shop}
+"""
 
 
 async def test_the_guides_install_restrict_upgrade_and_uninstall(tmp_path: Path) -> None:
@@ -79,7 +102,9 @@ async def test_the_guides_install_restrict_upgrade_and_uninstall(tmp_path: Path)
 
 async def _deploy_first_component(env: InstallEnvironment) -> None:
     await follow_page(env, HELM_GUIDE, ["Install with Helm/3. Prepare a Namespace for Components"])
-    await follow_page(env, INSTALL_GUIDE, ["Deploy a first Component"])
+    env.write("shop.yaml", FIRST_COMPONENT)
+    await env.sh("kubectl apply -f shop.yaml")
+    await env.sh("kubectl -n shop wait --for=condition=Ready component/shop --timeout=120s")
 
 
 async def _check_restricted_operator(env: InstallEnvironment) -> None:

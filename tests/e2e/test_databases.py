@@ -22,9 +22,10 @@ MORE_KINDS_SECTION = "Enable more kinds"
 
 
 async def install_with_network(env: InstallEnvironment) -> None:
-    """Installs the operator, and creates the project and the network of the tutorial."""
+    """Installs the operator, and creates the project and the network of "Get started"."""
     await follow_page(env, HELM_GUIDE, INSTALL_SECTION, edit=lambda _, text: env.with_simulator_url(text))
-    await follow_page(env, "docs/cloud/tutorial.md", ["2. Create the project and its network"])
+    await follow_page(env, "docs/start/get-started.md", ["4./Describe the network"])
+    await env.sh("kubectl apply -f website/")
     await env.sh("kubectl wait --for=condition=Ready -f website/ --timeout=5m")
 
 

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.e2e.helm_installation import INSTALL_GUIDE, NEW_TAG, UPGRADE_GUIDE, run_with_new_tag
+from tests.e2e.helm_installation import NEW_TAG, UPGRADE_GUIDE, run_with_new_tag
 from tests.e2e.install_command import API_KEY_FLAGS, INSTALL, write_settings_file
 from tests.e2e.install_environment import (
     FAST_METACONTROLLER_FLAGS,
@@ -24,7 +24,7 @@ from tests.supply.wheel import build_wheel, install
 from tests.support.component.user import blueprint, component, config_map
 from tests.support.manifests import cloud_object
 from tests.support.ordinary_user import as_ordinary_user
-from tests.support.pages import check_output, steps
+from tests.support.pages import GET_STARTED, check_output, steps
 from tests.support.releases import BEFORE_INSTALL_COMMAND, extract_release
 
 pytestmark = pytest.mark.real_time
@@ -124,7 +124,7 @@ async def test_install_can_be_repeated_and_a_reinstallation_keeps_everything(tmp
         assert "refuses the API key" in await env.sh(INSTALL.replace("file client-secret", "file wrong"), fails=True)
         assert "-system" not in (await env.sh("kubectl get namespaces -o name")).replace("kube-system", "")
 
-        (command,) = (step for step in steps(INSTALL_GUIDE) if step.section == "2. Install")
+        (command,) = steps(GET_STARTED, "6./Install the operators")
         databases = "--databases-in shop --databases-in default"  # lets the operator read Secrets there
         output = await env.sh(f"{command.text} {databases} --values settings.yaml {API_KEY_FLAGS}")
         check_output(command, output)  # the output has each line that the guide shows

@@ -85,7 +85,7 @@ def test_a_planted_secret_is_found(text, shape):
     assert all(finding.line in {4, 5} for finding in found)  # the planted text starts in line 4
 
 
-@pytest.mark.parametrize("name", ["README.md", "docs/start/local-mode.md", "hooks/cli/commands/demo/__init__.py"])
+@pytest.mark.parametrize("name", ["README.md", "docs/start/get-started.md", "hooks/cli/commands/demo/__init__.py"])
 def test_a_planted_secret_is_found_in_a_real_file(name):
     text = (ROOT / name).read_text("utf-8")
     assert list(scan(name, text)) == []

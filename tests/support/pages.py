@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 REPO_ROOT = Path(__file__).parents[2]
+GET_STARTED = "docs/start/get-started.md"
 _BLOCK = re.compile(r"^```(\w+)\n(.*?)^```", re.DOTALL | re.MULTILINE)
 _VARIABLE = re.compile(  # what differs from run to run
     r"\d{4}-\d\d-\d\dT[\d:]+Z"  # a time

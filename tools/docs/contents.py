@@ -10,6 +10,7 @@ from typing import Any
 import yaml
 
 from tools.docs.site.navigation import expand_nav
+from tools.docs.site.sources import HOME
 
 PATH = "contents.md"
 _OUTSIDE = "repository/"
@@ -48,7 +49,7 @@ def _list_items(entry: Any, docs: Path, pages: dict[str, str], indent: str) -> I
             indent += "    "
         yield from _list_items(content, docs, pages, indent)
     elif entry != PATH:
-        path = f"../{entry.removeprefix(_OUTSIDE)}" if entry.startswith(_OUTSIDE) else entry
+        path = f"../{entry.removeprefix(_OUTSIDE)}" if entry.startswith((_OUTSIDE, HOME)) else entry
         text = pages.get(path) or (docs / path).read_text("utf-8")
         heading = re.search(r"^# (.+)", text, re.MULTILINE)
         item = f"{indent}- [{heading[1] if heading else path}]({path})"

@@ -5,10 +5,7 @@
 
 from __future__ import annotations
 
-from functools import cache
 from pathlib import Path
-
-import yaml
 
 from tools.docs import commands, component_spec, contents, flux_fields, kept_fields
 from tools.docs.pictures import architecture, cascade, component, draw_pictures, life
@@ -16,26 +13,14 @@ from tools.docs.pictures import architecture, cascade, component, draw_pictures,
 DOCS = Path(__file__).parents[2] / "docs"
 
 
-@cache
-def _load_translations() -> dict[str, str]:
-    return dict(yaml.safe_load(Path(__file__).with_name("italian.yaml").read_text("utf-8")))
-
-
-def to_italian(phrase: str) -> str:
-    if phrase not in _load_translations():
-        raise LookupError(f"{phrase!r} has no translation. Add it to tools/docs/italian.yaml and run `make generate`")
-    return _load_translations()[phrase]
-
-
 def generate_files() -> dict[str, str]:
     """Returns the contents by their paths below docs/."""
-    italian = draw_pictures(architecture, cascade, translate=to_italian)
     pictures = draw_pictures(architecture, cascade, component, life)
     pages = {flux_fields.PATH: flux_fields.flux_fields_page(), kept_fields.PATH: kept_fields.kept_fields_page()}
     pages |= commands.command_pages(DOCS)
     pages[component_spec.PATH] = component_spec.spec_page(DOCS)
     pages[contents.PATH] = contents.contents_page(DOCS, pages)
-    return pictures | {f"it/{name}": text for name, text in italian.items()} | pages
+    return pictures | pages
 
 
 def write_files() -> None:

@@ -15,12 +15,11 @@ WIDTH = 520
 
 
 class SvgCanvas:
-    def __init__(self, translate: Callable[[str], str]) -> None:
-        self._translate = translate
+    def __init__(self) -> None:
         self._parts: list[str] = []
 
     def draw_box(self, x: int, y: int, name: str, colour: str, caption: str = "", width: int = 170) -> None:
-        """Draws a box whose upper edge has its middle at this point. The name is not translated."""
+        """Draws a box whose upper edge has its middle at this point."""
         self._parts += [
             (
                 f'<rect x="{x - width // 2}" y="{y}" width="{width}" height="{54 if caption else 34}" rx="7" '
@@ -32,7 +31,7 @@ class SvgCanvas:
             self.draw_text(x, y + 43, caption, "middle")
 
     def draw_text(self, x: int, y: int, text: str, anchor: str = "start") -> None:
-        self._parts.append(f'<text x="{x}" y="{y}" text-anchor="{anchor}">{escape(self._translate(text))}</text>')
+        self._parts.append(f'<text x="{x}" y="{y}" text-anchor="{anchor}">{escape(text)}</text>')
 
     def draw_arrow(self, path: str) -> None:
         self._parts.append(f'<path d="{path}" fill="none" stroke="#46526a" stroke-width="1.5" marker-end="url(#a)"/>')
@@ -138,5 +137,5 @@ def _walk_kinds(catalog: Catalog, kind: Kind, depth: int) -> Iterator[tuple[int,
         yield from _walk_kinds(catalog, child, depth + 1)
 
 
-def draw_pictures(*pictures: Callable[[SvgCanvas], str], translate: Callable[[str], str] = str) -> dict[str, str]:
-    return {f"pictures/{draw.__name__}.svg": draw(SvgCanvas(translate)) for draw in pictures}
+def draw_pictures(*pictures: Callable[[SvgCanvas], str]) -> dict[str, str]:
+    return {f"pictures/{draw.__name__}.svg": draw(SvgCanvas()) for draw in pictures}

@@ -43,7 +43,7 @@ _EXAMPLES = {
     "CloudServer": PageExample(
         "shop-web1",
         "This starts a server with 2 CPUs and 4 GB of memory from the volume `shop-web1-boot`. For a public address,"
-        " add an [ElasticIP](elasticip.md), as in [the tutorial](../../cloud/tutorial.md).",
+        " add an [ElasticIP](elasticip.md), as in [Get started](../../start/get-started.md#4-create-a-server).",
     ),
     "BlockStorage": PageExample(
         "shop-web1-data",

@@ -16,8 +16,8 @@ from tests.support.system import running_system
 
 
 def tutorial_manifests() -> str:
-    text = (REPO_ROOT / "docs/cloud/tutorial.md").read_text()
-    blocks = re.findall(r"^(apiVersion:.*?)^(?:```|YAML)$", text, re.DOTALL | re.MULTILINE)
+    text = (REPO_ROOT / "docs/start/get-started.md").read_text()
+    blocks = re.findall(r"^(apiVersion: arubacloud.*?)^(?:```|YAML)$", text, re.DOTALL | re.MULTILINE)
     return "---\n".join(blocks).replace("$(cat website-key.pub)", kinds.subject("KeyPair")["spec"]["value"])
 
 

@@ -19,12 +19,14 @@ DATA = ("BlockStorage", "ElasticIP", "DBaaS", "DBaaSDatabase", "DBaaSBackup")
 NAMESPACE = "shop-dev"
 SHOP = REPO_ROOT / "examples/shop"
 CHART = {str(path.relative_to(SHOP / "chart")): path.read_text() for path in sorted(SHOP.glob("chart/**/*.*"))}
-_FILE = re.compile(r"^(?:# (\S+\.yaml)|cat > (\S+\.yaml) <<YAML)\n(.*?)^(?:```|YAML)$", re.DOTALL | re.MULTILINE)
+_FILE = re.compile(
+    r"^(?:# (?!myapp/)(\S+\.yaml)|cat > (\S+\.yaml) <<YAML)\n(.*?)^(?:```|YAML)$", re.DOTALL | re.MULTILINE
+)
 
 
 def tutorial_files():
     """Returns the manifests of the tutorial and of the database guide, by their file."""
-    text = "".join((REPO_ROOT / f"docs/cloud/{page}.md").read_text() for page in ("tutorial", "database"))
+    text = "".join((REPO_ROOT / f"docs/{page}.md").read_text() for page in ("start/get-started", "cloud/database"))
     text = text.replace("$(cat website-key.pub)", kinds.subject("KeyPair")["spec"]["value"])
     return {named or written: list(yaml.safe_load_all(content)) for named, written, content in _FILE.findall(text)}
 

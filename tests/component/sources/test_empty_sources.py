@@ -74,7 +74,7 @@ async def test_a_chart_with_only_crds_left_needs_a_confirmation(user) -> None:
 
 
 async def test_a_path_without_manifests_needs_a_confirmation(user) -> None:
-    files = {"app/a.yaml": config_map("data"), "docs/README.md": "Hello"}
+    files = {"app/a.yaml": config_map("data"), "docs/contents.md": "Hello"}
     await user.install_files(files, path="app")
     await user.deploy_files(files, path="docs")
     await user.until_status("Error", 'path "docs" of the source has no manifest')

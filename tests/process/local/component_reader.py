@@ -15,7 +15,6 @@ _REMOVE = "kubectl component remove guides --delete-data"
 _APPLY = "kubectl component deploy guides source --delete-data"
 _DEPLOY = f"""if [ -n "$(find source -type f)" ]; then {_APPLY}; else {_REMOVE}; fi"""
 _REPLACED_COMMANDS = {
-    "kubectl delete projects.arubacloud.com website": f"rm -r source/*; {_REMOVE}",  # tutorial.md
     "kubectl delete dbaasbackups.arubacloud.com shop-year-end": "kubectl delete -f database-backup.yaml",  # database.md
     "kubectl delete blockstorages.arubacloud.com web-boot\n": "",  # rename.md
 }
@@ -45,8 +44,7 @@ class ComponentReader(GuideReader):
         for printed, instead in _REPLACED_COMMANDS.items():
             text = text.replace(printed, instead)
         text = _WITH_FILES.sub(_edit_source, text)
-        expected = step.output.replace("11 of 11 Ready", "12 of 12 Ready")  # `tree` counts the Component too
-        output = super().follow(step._replace(text=text, output=expected))
+        output = super().follow(step._replace(text=text))
         if any(self._source.rglob("*.yaml")):
             before = self._desired_state()
             self.run("kubectl component reconcile guides")

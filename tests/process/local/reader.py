@@ -15,7 +15,7 @@ from typing import Any
 
 from hooks.common.http import AsyncClient
 from tests.support.foreign_project import ForeignProject
-from tests.support.pages import Step, check_output, steps
+from tests.support.pages import GET_STARTED, Step, check_output, steps
 
 STATE_FOLDER = ".local/state/aruba-hooks/local"
 NOT_INHERITED = ("XDG_STATE_HOME", "MAKEFLAGS", "OPERATOR")
@@ -40,7 +40,7 @@ class GuideReader:
 
     def start_local_mode(self) -> None:
         """Starts local mode and prepares the second terminal, as the manual says."""
-        start, source = (step for step in steps("docs/start/local-mode.md") if step.section.startswith(("2.", "3.")))
+        start, source = steps(GET_STARTED, "2. Start local mode")
         self.start(start.text)
         self.export(source.text)
 

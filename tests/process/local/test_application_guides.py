@@ -1,4 +1,4 @@
-"""Follows the tutorial and the guides about applications in local mode, and compares the output that they show."""
+"""Follows the guides about applications in local mode, and compares the output that they show."""
 
 from __future__ import annotations
 
@@ -8,12 +8,12 @@ import pyrage
 import pytest
 
 from tests.process.local import cloudnative_pg
+from tests.process.local.get_started import deploy_application, write_chart
 from tests.process.local.reader import GuideReader
 from tests.support.pages import steps
 
 pytestmark = pytest.mark.real_time
 
-TUTORIAL = "docs/apps/tutorial.md"
 GET_IMAGE = "kubectl get deployment myapp -o jsonpath='{.spec.template.spec.containers[0].image}'"
 LIST_ALL_OBJECTS = (
     "kubectl get aruba,components,blueprints,blueprintversions,deployments,services,pvc,secrets --all-namespaces"
@@ -28,19 +28,13 @@ tar czf podinfo-6.9.2.tgz podinfo
 """Replaces the download of a published chart."""
 
 
-@pytest.mark.core
-def test_the_tutorial_can_be_followed(reader: GuideReader) -> None:
-    reader.follow_page("docs/start/local-mode.md", "Check")  # only the sections whose titles begin with this text
-    reader.follow_page(TUTORIAL, "1.", "2.")
+def test_a_change_is_previewed(reader: GuideReader) -> None:
+    deploy_application(reader)
     assert "settings" not in reader.follow_page("docs/operate/pipelines.md", "Preview a change")
-    reader.follow_page(TUTORIAL, "3.", "4.", "5.")
-    assert reader.run(LIST_ALL_OBJECTS) == ""
-    reader.interrupt()  # Ctrl-C stops local mode
-    reader.run("! kubectl get components --request-timeout=5s 2>/dev/null")
 
 
 def test_the_guides_about_changes_can_be_followed(reader: GuideReader) -> None:
-    reader.follow_page(TUTORIAL, "1.", "2.")
+    deploy_application(reader)
     reader.follow_page("docs/apps/drift.md")
     reader.follow_page("docs/apps/upgrades.md")
     assert reader.run(GET_IMAGE) == "nginx:1.29"
@@ -53,7 +47,7 @@ def test_commands_get_the_settings_with_which_local_mode_was_started(new_reader:
 
 
 def test_the_guides_about_deploying_can_be_followed(reader: GuideReader) -> None:
-    reader.follow_page(TUTORIAL, "1.")
+    write_chart(reader)
     reader.run(FAKE_CHART_DOWNLOAD)
     for step in steps("docs/apps/charts.md"):
         reader.follow(step if step.file else step._replace(text=f"chart=podinfo-6.9.2.tgz\n{step.text}"))

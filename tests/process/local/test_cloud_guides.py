@@ -1,4 +1,4 @@
-"""Follows the tutorial and the guides about cloud resources in local mode, and compares the output that they show.
+"""Follows the guides about cloud resources in local mode, and compares the output that they show.
 
 Each guide is followed twice: with kubectl alone, and with its objects inside a Component.
 """
@@ -12,27 +12,20 @@ from pathlib import Path
 import pytest
 
 from tests.process.local.component_reader import ComponentReader
+from tests.process.local.get_started import create_network, create_server
 from tests.process.local.reader import GuideReader
 from tests.support.foreign_project import make_foreign_project
 from tests.support.pages import REPO_ROOT, Step, steps, warnings_in
-from tests.support.plausible_quirks import plausible_quirks
 from tests.support.skips import needs_linux
 
 pytestmark = pytest.mark.real_time
 
-TUTORIAL = "docs/cloud/tutorial.md"
 SERVERS = "docs/cloud/servers.md"
 NETWORKS = "docs/cloud/networks.md"
 BACKUPS = "docs/cloud/backups.md"
 DELETION = "docs/cloud/deletion.md"
 IMPORT = "docs/cloud/import.md"
 GET_RESOURCE_IDS = "kubectl get aruba -A -o jsonpath='{.items[*].status.resourceID}'"
-STUB_COMMANDS = """
-curl() { echo curl "$@"; }
-ssh() { echo ssh "$@"; }
-type ssh-keygen >/dev/null || ssh-keygen() { grep -o 'ssh-ed.*' docs/reference/samples/keypairs* >website-key.pub; }
-"""
-"""Replaces the commands that need a real server, and ssh-keygen if it is not installed."""
 TOO_SHORT_NAME = '{"apiVersion": "arubacloud.com/v1alpha1", "kind": "Project", "metadata": {"name": "db"}, "spec": {}}'
 
 
@@ -42,15 +35,6 @@ def with_kubectl_and_in_component() -> pytest.MarkDecorator:
     return pytest.mark.parametrize("reader_type", [pytest.param(GuideReader, id="kubectl"), in_component])
 
 
-def follow_tutorial(reader: GuideReader, *sections: str) -> str:
-    """Follows the sections whose titles start with these texts. Sections 1 to 4 end with a running server."""
-    return "".join(
-        reader.follow(step if step.file else step._replace(text=STUB_COMMANDS + step.text))
-        for step in steps(TUTORIAL)
-        if step.section.startswith(sections)
-    )
-
-
 def apply_diffs(page: str, title: str, file: Path) -> None:
     """Makes the edits that the section with this title shows in `diff` blocks."""
     section = (REPO_ROOT / page).read_text().split(f"\n## {title}\n")[1].partition("\n## ")[0]
@@ -58,16 +42,6 @@ def apply_diffs(page: str, title: str, file: Path) -> None:
         old, new = ("".join(line[1:] for line in block.splitlines(keepends=True) if line[0] != sign) for sign in "+-")
         assert old in file.read_text()
         file.write_text(file.read_text().replace(old, new))
-
-
-@with_kubectl_and_in_component()
-def test_the_tutorial_can_be_followed(reader: GuideReader) -> None:
-    printed = follow_tutorial(reader, "")  # "" matches every section
-    assert warnings_in(printed) == []
-    assert re.search(r"deploy@\d+\.\d+\.\d+\.\d+", printed)
-    assert reader.resource_ids() == set()
-    reader.interrupt()  # Ctrl-C in the first terminal
-    reader.run("! kubectl get projects --request-timeout=5s 2>/dev/null")
 
 
 def test_one_apply_gives_a_web_server_the_generated_password_of_its_database(reader: GuideReader) -> None:
@@ -86,12 +60,6 @@ def test_the_readme_shows_real_output(reader: GuideReader) -> None:
     reader.follow_page("README.md")
 
 
-def test_the_tutorial_works_with_all_plausible_quirks(reader: GuideReader) -> None:
-    reader.simulator("POST", "quirks", plausible_quirks(lag=2.0))  # the cloud lags by 2 s
-    follow_tutorial(reader, "")
-    assert reader.resource_ids() == set()
-
-
 def test_the_samples_become_ready_and_an_invalid_name_warns(reader: GuideReader) -> None:
     reader.follow_page("docs/reference/manifests.md", "Samples")  # only this section
     warned = reader.run(f"! kubectl apply --dry-run=server --warnings-as-errors -f - 2>&1 <<<'{TOO_SHORT_NAME}'")
@@ -100,7 +68,7 @@ def test_the_samples_become_ready_and_an_invalid_name_warns(reader: GuideReader)
 
 @with_kubectl_and_in_component()
 def test_the_guides_that_change_the_server_can_be_followed(reader: GuideReader, checkout: Path) -> None:
-    follow_tutorial(reader, "1.", "2.", "3.", "4.")
+    create_server(reader)
     apply_diffs(SERVERS, "Resize a server", checkout / "website/server.yaml")
     reader.follow_page(SERVERS, "Resize a server")
     before = reader.resource_ids()
@@ -112,7 +80,7 @@ def test_the_guides_that_change_the_server_can_be_followed(reader: GuideReader, 
 
 @with_kubectl_and_in_component()
 def test_a_server_is_rebooted_by_its_power_state(reader: GuideReader) -> None:
-    follow_tutorial(reader, "1.", "2.", "3.", "4.")
+    create_server(reader)
     before = reader.resource_ids()
     reader.follow_page(SERVERS, "Reboot a server")
     actions = [call["path"].rpartition("/")[2] for call in reader.simulator("GET", "calls") if "/power" in call["path"]]
@@ -124,7 +92,7 @@ def test_a_server_is_rebooted_by_its_power_state(reader: GuideReader) -> None:
 
 @with_kubectl_and_in_component()
 def test_a_data_volume_is_attached_and_detached(reader: GuideReader) -> None:
-    follow_tutorial(reader, "1.", "2.", "3.", "4.")
+    create_server(reader)
     before = reader.resource_ids()
     get_attached = "kubectl get cloudserver web-1 -o jsonpath='{.status.dataVolumeIDs[*]}'"
 
@@ -141,7 +109,7 @@ def test_a_data_volume_is_attached_and_detached(reader: GuideReader) -> None:
 
 
 def test_one_database_of_a_protected_server_is_deleted_after_a_confirmation(reader: GuideReader) -> None:
-    follow_tutorial(reader, "1.", "2.")
+    create_network(reader)
     reader.follow_page("docs/cloud/database.md", "1.", "2.")
     reader.run("kubectl annotate dbaas shop arubacloud.com/deletion-protection=true")
     before = reader.resource_ids()
@@ -156,7 +124,7 @@ def test_one_database_of_a_protected_server_is_deleted_after_a_confirmation(read
 
 @with_kubectl_and_in_component()
 def test_the_guide_to_a_rebuild_can_be_followed(reader: GuideReader, checkout: Path) -> None:
-    follow_tutorial(reader, "1.", "2.", "3.", "4.")
+    create_server(reader)
     before = reader.resource_ids()
     apply_diffs(SERVERS, "Rebuild a server", checkout / "website/server.yaml")
     assert warnings_in(reader.follow_page(SERVERS, "Rebuild a server")) == []
@@ -181,7 +149,7 @@ def test_the_guide_to_a_rebuild_can_be_followed(reader: GuideReader, checkout: P
 @with_kubectl_and_in_component()
 @pytest.mark.sample(1)
 def test_the_guides_that_add_resources_also_remove_them(reader: GuideReader, guides: list[tuple[str, str]]) -> None:
-    follow_tutorial(reader, "1.", "2.", "3.", "4.")
+    create_server(reader)
     before = reader.resource_ids()
     for page, section in guides:
         assert warnings_in(reader.follow_page(page, section)) == []
@@ -189,8 +157,7 @@ def test_the_guides_that_add_resources_also_remove_them(reader: GuideReader, gui
 
 
 def test_a_volume_is_deleted_kept_and_protected(reader: GuideReader, checkout: Path) -> None:
-    follow_tutorial(reader, "1.", "2.")
-    reader.run("kubectl wait --for=condition=Ready -f website/ --timeout=1m")
+    create_network(reader)
     before = reader.resource_ids()
     reader.follow_page(DELETION, "Delete a resource")
     assert reader.resource_ids() == before
@@ -210,8 +177,7 @@ def test_a_volume_is_deleted_kept_and_protected(reader: GuideReader, checkout: P
 
 
 def test_drift_can_be_tried_in_local_mode(reader: GuideReader) -> None:
-    follow_tutorial(reader, "1.", "2.", "3.")
-    reader.run("kubectl wait --for=condition=Ready -f website/ --timeout=1m")
+    create_server(reader)
     before = reader.resource_ids()
     reader.follow_page("docs/cloud/how-it-works.md")
     assert len(reader.resource_ids() - before) == 1, "the added rule is kept"
@@ -219,7 +185,7 @@ def test_drift_can_be_tried_in_local_mode(reader: GuideReader) -> None:
 
 @with_kubectl_and_in_component()
 def test_the_guide_to_backups_can_be_followed(reader: GuideReader) -> None:
-    follow_tutorial(reader, "1.", "2.", "3.", "4.")
+    create_server(reader)
     reader.follow_page("docs/cloud/database.md", "1.", "2.")
     before = reader.resource_ids()
     printed = reader.follow_page(BACKUPS, "Back up on a schedule/1.", "Back up on a schedule/2.", "Restore after")

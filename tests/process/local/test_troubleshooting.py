@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import pytest
 
+from tests.process.local.get_started import create_server, write_chart
 from tests.process.local.reader import GuideReader
 from tests.support.pages import steps
 from tests.support.waiting import until_blocking
@@ -38,7 +39,7 @@ def until_kubectl_shows(reader: GuideReader, name: str, text: str) -> None:
 
 
 def test_the_troubleshooting_sections_about_cloud_objects_work_as_printed(reader: GuideReader) -> None:
-    reader.follow_page("docs/cloud/tutorial.md", "1.", "2.", "3.", "4.")  # the beginnings of section titles
+    create_server(reader)
     reader.run(SUBNET_WITH_TYPO)
     reader.follow_page(PAGE, "An object is not Ready")
     follow_entry(reader, "Credentials are refused", "kubectl")  # the other commands need Vault
@@ -58,7 +59,7 @@ def test_the_troubleshooting_sections_about_cloud_objects_work_as_printed(reader
 
 
 def test_the_troubleshooting_sections_about_components_work_as_printed(reader: GuideReader) -> None:
-    reader.follow_page("docs/apps/tutorial.md", "1.")
+    write_chart(reader)
     reader.run(f"{DEPLOY}\nkubectl set image deployment/myapp web=nginx:hotfix")
     follow_entry(reader, "Somebody edited a live object", "myapp")
     assert reader.run(GET_IMAGE) == "nginx:1.28"

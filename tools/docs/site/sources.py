@@ -9,6 +9,8 @@ import os
 import re
 from pathlib import Path
 
+HOME = "README.md"
+"""The README of the repository is the home page of the site."""
 _CODE_OR_LINK = re.compile(r"(`+).*?\1|\]\((?P<target>[^)\s#:]+)(?P<anchor>#[^)\s]*)?\)", re.DOTALL)
 _FIRST_COMMENT = re.compile(r"\A<!--.*?-->\s*", re.DOTALL)
 
@@ -27,6 +29,8 @@ def collect_pages(root: Path) -> dict[str, str]:
 
 
 def _page_name(root: Path, path: Path) -> str:
+    if path == root / HOME:
+        return HOME
     in_docs = path.is_relative_to(root / "docs")
     name = str(path.relative_to(root / "docs") if in_docs else "repository" / path.relative_to(root))
     if path.is_dir():
