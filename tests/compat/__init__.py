@@ -1,4 +1,4 @@
-"""Checks that the checkout keeps what the latest release has promised (docs/architecture.md#what-stays-compatible).
+"""Checks that the checkout keeps what the latest release has promised (docs/operate/upgrade.md#what-stays-compatible).
 
 `trees.py` reads and runs either version, and `upgrade.py` lets them take turns on one cluster. The functions in
 `breaks.py` and `schema_breaks.py` compare the results, and return one line for each break. An addition is no break.

@@ -1,4 +1,4 @@
-"""Every citation leads to a heading of a background page or a list of cases, or to a row of a promise table.
+"""Every citation leads to a heading of a background page, a protocol or a list of cases, or to a row of a promise.
 
 Code, tests and pages cite facts in short forms: `api §8.5`, `mc §3.5`, `protocol §7.2`, `inventory §4.1`, `go §2.1`.
 Tests write the name of the file instead: `aruba-api.md §8.5`.
@@ -20,8 +20,8 @@ BACKGROUND = ROOT / "docs" / "background"
 PAGES = {
     "api": ("aruba-api.md",),
     "mc": ("metacontroller.md",),
-    "protocol": ("create-protocol.md",),
-    "inventory": ("component-inventory.md",),
+    "protocol": ("../../hooks/aruba/engine/__init__.py",),
+    "inventory": ("../../hooks/component/engine/__init__.py",),
     "go": ("go-operator.md", "../../tests/aruba/go_operator/scenarios.md"),
     "cases": ("../../tests/aruba/field-cases.md",),
     "CS": ("../../tests/component/scenarios.md",),

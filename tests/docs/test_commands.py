@@ -7,6 +7,7 @@ from pathlib import Path
 
 from hooks.cli.usage import COMMANDS, add_usage
 from tests.support.pages import REPO_ROOT
+from tools.docs.commands import PROGRAMS
 
 ROOT = Path(__file__).parents[2]
 COMMAND_LINE = re.compile(
@@ -34,6 +35,18 @@ def test_the_commands_and_options_in_the_manual_exist():
     pages = [ROOT / "README.md", *(ROOT / "docs").rglob("*.md")]
     mistakes = [f"{page.name}: {found}" for page in pages for found in find_mistakes(page.read_text(encoding="utf-8"))]
     assert mistakes == []
+
+
+def test_the_manual_has_one_name_for_each_command():
+    named = re.compile(r"(kubectl aruba|kubectl component|aruba-hooks) ([a-z][a-z-]*)")
+    pages = [ROOT / "README.md", *(ROOT / "docs").rglob("*.md")]
+    others = [
+        f"{page.name}: {program} {command}"
+        for page in pages
+        for program, command in named.findall(page.read_text(encoding="utf-8"))
+        if program != PROGRAMS.get(command, program)
+    ]
+    assert others == []
 
 
 def test_an_unknown_command_or_option_is_found():

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from tests.docs.markdown import anchors, prose
+from tools.docs.site.sources import is_for_contributors
 
 ROOT = Path(__file__).parents[2]
 LINK = re.compile(r"\]\(([^)\s]+)\)")
@@ -66,4 +67,7 @@ def test_anchors_are_those_of_github() -> None:
 def test_the_list_of_all_pages_is_complete() -> None:
     docs = ROOT / "docs"
     listed = set(re.findall(r"\]\((.+?)\)", (docs / "contents.md").read_text()))
-    assert {page.relative_to(docs).as_posix() for page in docs.rglob("*.md")} - listed == {"contents.md"}
+    for_users = {
+        name.removeprefix("docs/") for name in pages() if name.startswith("docs/") and not is_for_contributors(name)
+    }
+    assert for_users - listed == {"contents.md"}

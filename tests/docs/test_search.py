@@ -23,16 +23,13 @@ def words(text: str) -> set[str]:
 
 
 def test_guides_rank_above_the_reference_and_the_reference_above_other_pages():
-    pages = "operate/install.md", "reference/commands.md", "it/get-started.md", "repository/TESTING.md"
+    pages = "operate/install.md", "reference/commands.md", "it/get-started.md", "repository/CHANGELOG.md"
     guide, reference, *others = (search_settings(page)["boost"] for page in pages)
     assert guide > reference > max(others)
 
 
-def test_only_the_lists_of_tests_and_of_pages_are_left_out():
-    pages = collect_pages(REPO_ROOT)
-    test_lists = {page for page in pages if page.startswith("repository/tests/")}
-    assert "repository/tests/aruba/field-cases.md" in test_lists
-    assert {page for page in pages if search_settings(page).get("exclude")} == test_lists | {"contents.md"}
+def test_only_the_list_of_pages_is_left_out():
+    assert {page for page in collect_pages(REPO_ROOT) if search_settings(page).get("exclude")} == {"contents.md"}
 
 
 def completed(tmp_path, *sections: tuple[str, str, str]) -> list[dict]:

@@ -33,6 +33,13 @@ def test_linked_files_and_folders_become_pages(tmp_path):
     assert pages == {}
 
 
+def test_pages_for_contributors_are_named_but_left_out(tmp_path):
+    (tmp_path / "docs/background").mkdir(parents=True)
+    (tmp_path / "docs/background/api.md").write_text("# API")
+    (tmp_path / "docs/a.md").write_text("See [the `tags[]`](background/api.md#api).")
+    assert collect_pages(tmp_path) == {"a.md": "See the `tags[]` (`docs/background/api.md` in the repository)."}
+
+
 def test_a_page_may_link_to_other_hosts_but_not_load_from_them():
     html = '<a href="https://a.example"><img alt="" src="https://b.example"><link href="//c.example"><img src="d.svg">'
     assert find_external_urls(html) == ["https://b.example", "//c.example"]

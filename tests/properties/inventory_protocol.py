@@ -1,4 +1,4 @@
-"""An exhaustive search of docs/background/component-inventory.md with the real `plan_waves`, for one Component.
+"""An exhaustive search of inventory §1 with the real `plan_waves`, for one Component.
 
 The manifests contain the object `a`, then `b` instead, then `a` again. The Component can be deleted at any time, and
 somebody can delete one of its objects or give it to another owner. Each hook call reads the Component and the live

@@ -1,4 +1,4 @@
-"""An exhaustive search of "Identity by name" in docs/background/create-protocol.md, with the whole engine.
+"""An exhaustive search of "Identity by name" in the protocol of `hooks.aruba.engine`, with the whole engine.
 
 Objects are applied, settle, and are deleted, in a cloud in memory. A *point* is each request to the cloud, each write
 to Kubernetes and each reply. The search runs this lifecycle with every choice of up to `depth` disturbances at any of

@@ -1,4 +1,4 @@
-"""`plan_waves` keeps the promise of docs/background/component-inventory.md for random manifests and live objects.
+"""`plan_waves` keeps the promise of inventory §1 for random manifests and live objects.
 
 A *dependent* is an object that a Component applies, and the *inventory* in its status has a *record* for each.
 Dependents are applied in *waves*, by their apply-order. One with a purge-order is deleted again after it has completed.

@@ -12,11 +12,14 @@ from hooks.cli.usage.options import add_output, add_scope, add_settings, add_tim
 INDEX = "reference/commands.md"
 COMMON = "reference/commands/common-options.md"
 END = "<!-- Generated-above -->\n"
-_PROGRAMS = {
+PROGRAMS = {
     **dict.fromkeys(("deploy", "remove", "history", "notes", "rollback", "test", "render"), "kubectl component"),
-    **dict.fromkeys(("completion", *HIDDEN_COMMANDS), "aruba-hooks"),
+    **dict.fromkeys(COMMAND_GROUPS["try it on this machine"], "aruba-hooks"),
+    **dict.fromkeys(("install", "uninstall", "manifests", "doctor", "probe", "completion"), "aruba-hooks"),
+    **dict.fromkeys(HIDDEN_COMMANDS, "aruba-hooks"),
+    "download": "kubectl aruba",
 }
-"""The name that suits a command best, unless it is `kubectl aruba`."""
+"""The name under which the manual shows a command. The other commands take the plugin of their object's operator."""
 _WIDTH, _COLUMN = 92, 28
 
 
@@ -25,7 +28,7 @@ def command_pages(docs: Path) -> dict[str, str]:
     heads = {
         INDEX: _index(),
         COMMON: _common_options(),
-        **{f"reference/commands/{name}.md": _help(name) for name in COMMANDS},
+        **{f"reference/commands/{name}.md": _help(name) for name in COMMANDS if name not in HIDDEN_COMMANDS},
     }
     return {path: f"{head}\n{END}{_written_part(docs / path)}" for path, head in heads.items()}
 
@@ -38,10 +41,9 @@ def _written_part(page: Path) -> str:
 
 
 def _index() -> str:
-    groups = {**COMMAND_GROUPS, "not listed in the help": HIDDEN_COMMANDS}
     lines = (
         f"- **{title.capitalize()}:** {', '.join(f'[`{name}`](commands/{name}.md)' for name in names)}\n"
-        for title, names in groups.items()
+        for title, names in COMMAND_GROUPS.items()
     )
     return (
         "# Commands\n\n`kubectl aruba`, `kubectl component` and `aruba-hooks` run the same commands, with\n"
@@ -61,7 +63,7 @@ def _common_options() -> str:
 
 
 def _help(name: str) -> str:
-    program, summary = f"{_PROGRAMS.get(name, 'kubectl aruba')} {name}", COMMANDS[name]
+    program, summary = f"{PROGRAMS.get(name, 'kubectl aruba')} {name}", COMMANDS[name]
     usage_of(name).add_arguments(parser := ArgumentParser(add_help=False))
     shared = {(action.dest, action.help) for action in _common_actions()}
     own = [action for action in _shown(parser) if (action.dest, action.help) not in shared]

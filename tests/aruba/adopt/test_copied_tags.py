@@ -1,4 +1,4 @@
-"""The operator does not take resources that somebody copied or retagged in the console (create-protocol.md §3).
+"""The operator does not take resources that somebody copied or retagged in the console (protocol §3).
 
 The owner tag can be copied and computed, so it does not make a resource the object's.
 """

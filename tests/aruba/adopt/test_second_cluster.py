@@ -1,4 +1,4 @@
-"""Only one cluster manages a resource after a restore or a copy of its objects (create-protocol.md §10).
+"""Only one cluster manages a resource after a restore or a copy of its objects (protocol §10).
 
 Each test has two clusters with one cloud account. `ManagedElsewhere` means that the other one manages the object.
 """

@@ -72,7 +72,7 @@ async def test_one_resource_is_created_if_metacontroller_drops_the_response_with
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(1)
 async def test_a_second_call_during_the_post_gets_a_429(kind: str) -> None:
-    """A 200 without the resource ID could overwrite the status that the first call returns (create-protocol.md §6)."""
+    """A 200 without the resource ID could overwrite the status that the first call returns (protocol §6)."""
     async with manual_calls(kind) as caller:
         await caller.sync_until_create_pending("none")  # "none": no POST was sent yet; the next call sends it
         await inject_create_fault(caller.system, kind, {"delay": 15})

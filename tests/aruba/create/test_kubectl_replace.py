@@ -1,7 +1,7 @@
 """`kubectl replace` during a create must not lose or duplicate a resource.
 
 It removes the operator's annotations and labels and Metacontroller's finalizer, possibly while a POST is in progress. A
-missing create-pending annotation then does not mean that no POST was sent (create-protocol.md §6).
+missing create-pending annotation then does not mean that no POST was sent (protocol §6).
 """
 
 from __future__ import annotations

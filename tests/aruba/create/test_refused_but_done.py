@@ -1,4 +1,4 @@
-"""The API refuses a create request that it carried out, or its response names another resource (create-protocol.md §5).
+"""The API refuses a create request that it carried out, or its response names another resource (protocol §5).
 
 A refusal does not prove that nothing was created. The operator searches for the resource before it sends another
 request, and before it releases a deleted object.

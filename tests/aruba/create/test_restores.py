@@ -1,4 +1,4 @@
-"""A VolumeRestore overwrites a volume only with the volume's consent, and at most once (create-protocol.md §18).
+"""A VolumeRestore overwrites a volume only with the volume's consent, and at most once (protocol §18).
 
 The consent is the annotation allow-restore on the volume. The cloud keeps a record of each restore for some time.
 If a request's result is unclear, the reason is `CreateOutcomeUnknown` while the operator looks for the record, and

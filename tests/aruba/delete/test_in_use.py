@@ -1,4 +1,4 @@
-"""Tests that what a server uses is kept until the server detaches it or is deleted (create-protocol.md §9.1)."""
+"""Tests that what a server uses is kept until the server detaches it or is deleted (protocol §9.1)."""
 
 from __future__ import annotations
 

@@ -137,7 +137,7 @@ class ErrorResponseHarness(ObjectPerResponse):
 async def test_every_error_response_to_a_create_is_shown_and_retried(kind: str) -> None:
     """All requests are retried, an invalid one at once after an edit. No error blocks the deletion.
 
-    If the result is unknown, the operator searches for the resource before it retries (create-protocol.md §6).
+    If the result is unknown, the operator searches for the resource before it retries (protocol §6).
     """
     async with running_system() as system:
         harness = ErrorResponseHarness(system, kind, "creating", ON_CREATE)

@@ -144,7 +144,7 @@ async def test_a_create_that_is_rejected_without_field_errors_is_retried(kind: s
 @pytest.mark.not_for_restore_kinds
 @pytest.mark.go_scenario(6)
 async def test_a_create_that_gets_a_503_is_retried_after_a_search(kind: str) -> None:
-    """The resource may exist, so the operator searches for it before it sends another POST (create-protocol.md §6)."""
+    """The resource may exist, so the operator searches for it before it sends another POST (protocol §6)."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
         body = {"title": "Service Unavailable", "status": 503, "detail": "try later"}

@@ -123,7 +123,7 @@ async def check_correction(kind: str, field: str) -> None:
 
 
 async def test_a_projects_tenant_cannot_be_corrected() -> None:
-    """Unlike all other immutable fields, it is fixed even before a resource exists (create-protocol.md §14)."""
+    """Unlike all other immutable fields, it is fixed even before a resource exists (protocol §14)."""
     async with running_system() as system:
         await system.inject_faults({"match": match_create("Project"), "then": field_error("name")})
         await system.apply(kinds.subject("Project"))

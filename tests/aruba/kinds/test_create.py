@@ -1,4 +1,4 @@
-"""Every kind: create, delete, missing references, boolean API options and a crash (create-protocol.md §15.2)."""
+"""Every kind: create, delete, missing references, boolean API options and a crash (protocol §15.2)."""
 
 from __future__ import annotations
 

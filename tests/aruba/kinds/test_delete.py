@@ -1,4 +1,4 @@
-"""Every kind: the resource was deleted in the cloud, and a deletion that must wait (create-protocol.md §15.2)."""
+"""Every kind: the resource was deleted in the cloud, and a deletion that must wait (protocol §15.2)."""
 
 from __future__ import annotations
 

@@ -130,7 +130,7 @@ def keeps_ids(response: HookResponse, before: Object) -> bool:
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(12)
 async def test_calls_with_an_outdated_object_after_a_create_keep_the_id(kind: str) -> None:
-    """There is no second POST. No response is a 200 with a status without the ID (create-protocol.md §6)."""
+    """There is no second POST. No response is a 200 with a status without the ID (protocol §6)."""
     async with manual_calls(kind) as caller:
         await caller.sync_until_create_pending("none")  # "none": no POST was sent yet; the next call sends it
         before = await caller.live_object()
@@ -176,7 +176,7 @@ def expected_summary(kind: str, state: str | None) -> Summary:
 @pytest.mark.field_case(33)
 @pytest.mark.sample(1)
 async def test_each_state_of_an_active_resource_gives_the_right_phase_and_conditions(kind: str) -> None:
-    """An unknown state sets Ready to Unknown (create-protocol.md §12.1). Nothing is sent for any state."""
+    """An unknown state sets Ready to Unknown (protocol §12.1). Nothing is sent for any state."""
     async with manual_calls(kind, settled=True) as caller:
         parent = await caller.live_object()
         resource = caller.system.simulator.world.store.find(parent["status"]["resourceID"])

@@ -209,7 +209,7 @@ async def test_a_project_needs_a_tenant_in_vault_mode() -> None:
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.field_case(81)
 async def test_a_404_for_another_tenant_does_not_prove_a_deletion(kind: str) -> None:
-    """The recorded tenant is lost, and the one in the spec cannot see the resource (create-protocol.md §11).
+    """The recorded tenant is lost, and the one in the spec cannot see the resource (protocol §11).
 
     The deletion uses the Project's tenant or waits. It must not leave the resource behind.
     """

@@ -1,4 +1,4 @@
-"""Watches every write to the Kubernetes API, and checks the promise of docs/background/component-inventory.md.
+"""Watches every write to the Kubernetes API, and checks the promise of inventory §1.
 
 Each object with a Component's owner label must be in the stored inventory, unless it was left behind on purpose.
 A *record* is an entry of the inventory. A *container* is a Namespace or CRD, whose deletion deletes other objects too.

@@ -12,10 +12,13 @@ from mkdocs.structure.pages import Page
 from tools.docs.site.markup import indent_lists, label_cells, mark_copyable_commands
 from tools.docs.site.navigation import expand_nav
 from tools.docs.site.search import complete_index, search_settings
-from tools.docs.site.sources import collect_pages, find_external_urls
+from tools.docs.site.sources import collect_pages, find_external_urls, is_for_contributors
 
 
 def on_files(files: Files, config: MkDocsConfig) -> Files:
+    for file in files.documentation_pages():
+        if is_for_contributors(f"docs/{file.src_uri}"):
+            files.remove(file)
     existing = {file.src_uri: file for file in files.documentation_pages()}
     config.nav = expand_nav(config.nav or [], existing)
     for name, text in collect_pages(Path(config.docs_dir).resolve().parent).items():

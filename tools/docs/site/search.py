@@ -8,20 +8,11 @@ from pathlib import Path
 
 import yaml
 
-_LISTS = ("repository/tests/", "contents.md")
+_LISTS = ("contents.md",)
 """These pages name every subject without explaining it, so they would match most queries."""
 _GUIDES = ("start/", "cloud/", "apps/", "operate/", "troubleshooting.md", "incident.md")
 _LONG_TABLES = ("repository/helm/", "reference/messages.md")
 """Their many names, such as `DependencyInUse`, begin with common words. A whole name still finds its entry."""
-_FOR_CONTRIBUTORS = (
-    "architecture.md",
-    "background/",
-    "contributing/",
-    "repository/benchmarks/",
-    "repository/CONTRIBUTING.md",
-    "repository/RELEASING.md",
-    "repository/TESTING.md",
-)
 _REPETITIONS = ("it/", "repository/CHANGELOG.md")
 """These pages mention what another page explains."""
 
@@ -34,7 +25,7 @@ def search_settings(page: str) -> dict[str, float]:
         return {"boost": 2}
     if page.startswith(_LONG_TABLES):
         return {"boost": 0.5}
-    if page.startswith(_FOR_CONTRIBUTORS + _REPETITIONS):
+    if page.startswith(_REPETITIONS):
         return {"boost": 0.1}
     return {"boost": 1}
 

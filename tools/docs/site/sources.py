@@ -1,6 +1,7 @@
 """Collects the pages of the site: those in docs/, and one for each other file or folder that they link to.
 
-Links are written for readers of the repository. This module rewrites them for the site.
+Links are written for readers of the repository. This module rewrites them for the site. The site is for users, so a
+link to a page for contributors becomes the path of that page.
 """
 
 from __future__ import annotations
@@ -11,14 +12,32 @@ from pathlib import Path
 
 HOME = "README.md"
 """The README of the repository is the home page of the site."""
-_CODE_OR_LINK = re.compile(r"(`+).*?\1|\]\((?P<target>[^)\s#:]+)(?P<anchor>#[^)\s]*)?\)", re.DOTALL)
+_FOR_CONTRIBUTORS = (
+    "docs/architecture.md",
+    "docs/background/",
+    "docs/contributing/",
+    "CONTRIBUTING.md",
+    "RELEASING.md",
+    "TESTING.md",
+    "benchmarks/",
+    "comparisons/",
+    "tests/",
+)
+_CODE_OR_LINK = re.compile(
+    r"(`+).*?\1|\[(?P<text>(?:`[^`]*`|[^][`])*)\]\((?P<target>[^)\s#:]+)(?P<anchor>#[^)\s]*)?\)", re.DOTALL
+)
 _FIRST_COMMENT = re.compile(r"\A<!--.*?-->\s*", re.DOTALL)
+
+
+def is_for_contributors(path: str) -> bool:
+    """Whether the site leaves out the file with this path in the repository."""
+    return path.startswith(_FOR_CONTRIBUTORS)
 
 
 def collect_pages(root: Path) -> dict[str, str]:
     """Returns the Markdown of all pages by their names in the site."""
     pages: dict[str, str] = {}
-    queue = list((root / "docs").rglob("*.md"))
+    queue = [path for path in (root / "docs").rglob("*.md") if not is_for_contributors(str(path.relative_to(root)))]
     while queue:
         path = queue.pop()
         name = _page_name(root, path)
@@ -59,9 +78,11 @@ def _rewrite_links(root: Path, path: Path) -> tuple[str, list[Path]]:
         target = ((path if path.is_dir() else path.parent) / match["target"]).resolve()
         if not (target.exists() and target.is_relative_to(root)):
             return match[0]
+        if is_for_contributors(in_repository := str(target.relative_to(root))):
+            return f"{match['text']} (`{in_repository}` in the repository)"
         targets.append(target / "README.md" if (target / "README.md").exists() else target)
         relative = os.path.relpath(_page_name(root, targets[-1]), Path(_page_name(root, path)).parent)
-        return f"]({relative}{match['anchor'] or ''})"
+        return f"[{match['text']}]({relative}{match['anchor'] or ''})"
 
     return _CODE_OR_LINK.sub(rewrite, _to_markdown(root, path)), targets
 

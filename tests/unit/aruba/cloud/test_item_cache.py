@@ -1,4 +1,4 @@
-"""Reads of single resources: how many requests they need, and when they prove absence (create-protocol.md §7, §8).
+"""Reads of single resources: how many requests they need, and when they prove absence (protocol §7, §8).
 
 `get` accepts a read that started at or after `since`. With `proof`, it reads by ID, as a listing may miss a resource.
 """

@@ -1,4 +1,4 @@
-"""Listings: all pages, shared between callers, and complete only if that is proven (create-protocol.md §7, §8).
+"""Listings: all pages, shared between callers, and complete only if that is proven (protocol §7, §8).
 
 In `harness.list`, `since` is the earliest start of a listing that the caller accepts, and `seconds` is its timeout.
 With `proof=True`, the caller needs a listing that can prove that a resource is absent.

@@ -2,7 +2,7 @@
 
 `plan_waves` is called again after its steps were executed, until nothing is left to do or something must be waited for.
 The rules protect two promises: no object exists that the stored inventory does not name, and no foreign object is
-deleted (docs/background/component-inventory.md).
+deleted (inventory §1).
 """
 
 from __future__ import annotations

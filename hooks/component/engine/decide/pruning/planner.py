@@ -1,4 +1,4 @@
-"""Plans the steps that carry out the verdicts about unneeded objects (docs/background/component-inventory.md)."""
+"""Plans the steps that carry out the verdicts about unneeded objects (inventory §1)."""
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from datetime import datetime, timedelta

@@ -1,4 +1,4 @@
-"""Desired and actual values are converted to one form, and missing values are not compared (create-protocol.md §14)."""
+"""Desired and actual values are converted to one form, and missing values are not compared (protocol §14)."""
 
 from __future__ import annotations
 
