@@ -106,7 +106,7 @@ class ChartSource(ManifestSource):
 
 
 class KustomizationSource(ManifestSource):
-    """The overlays, as docs/operate/install-with-helm.md uses them."""
+    """The overlays, as docs/operate/install.md uses them."""
 
     def __init__(self, kube: AsyncClient, tool: Tool, operator: str) -> None:
         super().__init__(kube, tool, operator)

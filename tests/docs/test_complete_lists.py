@@ -91,7 +91,7 @@ def test_every_annotation_is_in_a_table() -> None:
 
 
 def test_each_group_lists_its_kinds() -> None:
-    rows = re.findall(r"\n\| `(\w+)` \| (.*) \|", read_section("reference/installation.md", "Groups of kinds"))
+    rows = re.findall(r"\n\| `(\w+)` \| (.*) \|", read_section("operate/install.md", "Enable more kinds"))
     documented = {(group, kind) for group, kinds in rows for kind in kinds.split(", ")}
     assert documented == {(kind.group, str(kind)) for kind in CATALOG if kind.group} | {(SCHEDULE_GROUP, SCHEDULE.kind)}
 
@@ -104,8 +104,8 @@ def test_the_guide_names_the_kinds_with_data() -> None:
 def test_every_admission_policy_has_a_row() -> None:
     values = yaml.safe_load((REPO_ROOT / "helm/aruba-cloud-operator/values.yaml").read_text())
     always_on = {cloud_access.ACCESS_POLICY, cloud_access.TENANTS_POLICY, component_access.ACCESS_POLICY}
-    assert first_cells(read_section("reference/installation.md", "Access policies")) == always_on
-    assert first_cells(read_section("reference/installation.md", "Admission policies")) == {*values["admission"]}
+    assert first_cells(read_section("operate/install.md", "Access policies")) == always_on
+    assert first_cells(read_section("operate/install.md", "Admission policies")) == {*values["admission"]}
 
 
 def test_the_page_on_teams_names_every_strict_value() -> None:

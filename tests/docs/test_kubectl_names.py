@@ -28,7 +28,6 @@ FLAGS_WITH_VALUE = frozenset(
 )
 INSTALLATION_PAGES = (
     "docs/operate/install.md",
-    "docs/operate/install-with-helm.md",
     "docs/cloud/from-go-operator.md",
 )
 """Pages for clusters that may hold other groups with the same names. Here, reading commands name the group too."""

@@ -98,7 +98,7 @@ def test_punctuation_stop_words_and_endings_do_not_count(text, same_as):
         ("dependsOn", "apps/order.md"),
         ("health checks", "apps/order.md"),
         ("suspend reconciliation", "apps/drift.md"),
-        ("dry run", "operate/pipelines.md"),
+        ("dry run", "operate/gitops.md"),
         ("migrate from Flux", "apps/from-flux.md"),
         ("multi-tenancy", "operate/teams.md"),
     ],

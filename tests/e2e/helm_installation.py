@@ -8,9 +8,7 @@ from functools import partial
 from tests.e2e.install_environment import InstallEnvironment, replace_metacontroller_chart
 from tests.e2e.pages import follow_page, skip_command
 
-HELM_GUIDE = "docs/operate/install-with-helm.md"
 INSTALL_GUIDE = "docs/operate/install.md"
-INSTALL_REFERENCE = "docs/reference/installation.md"
 UPGRADE_GUIDE = "docs/operate/upgrade.md"
 NEW_TAG = "build-2"
 UNINSTALL_GUIDE = "docs/operate/uninstall.md"
@@ -44,13 +42,13 @@ async def install_with_helm(env: InstallEnvironment, skip: Collection[str] = ())
     Commands that contain one of the texts in `skip` are left out.
     """
     instead = {"oci://": partial(replace_metacontroller_chart, env)}
-    await follow_page(env, INSTALL_REFERENCE, ["Use your own Metacontroller"], instead)
+    await follow_page(env, INSTALL_GUIDE, ["Use your own Metacontroller"], instead)
 
     def edit_values(_name: str, text: str) -> str:
         return env.with_simulator_url(text.replace(BUNDLED_METACONTROLLER, ""))
 
-    sections = [*INSTALL_SECTION, "Install with Helm/Check the Helm installation"]
-    return await follow_page(env, HELM_GUIDE, sections, dict.fromkeys(skip, skip_command), edit_values)
+    sections = [*INSTALL_SECTION, "Check the installation"]
+    return await follow_page(env, INSTALL_GUIDE, sections, dict.fromkeys(skip, skip_command), edit_values)
 
 
 async def upgrade_with_helm(env: InstallEnvironment, skipped: str = "component-operator") -> None:

@@ -10,7 +10,7 @@ import pytest
 
 from hooks.component.names import ACCOUNT, KEY_SECRET, NAMESPACE
 from tests.e2e.component_installation import WITH_HELM, _adapt_to_cluster, prepare_installation
-from tests.e2e.helm_installation import HELM_GUIDE, UNINSTALL_GUIDE, upgrade_with_helm
+from tests.e2e.helm_installation import INSTALL_GUIDE, UNINSTALL_GUIDE, upgrade_with_helm
 from tests.e2e.install_environment import InstallEnvironment, install_environment, install_metacontroller
 from tests.e2e.pages import follow_page, skip_command
 from tests.e2e.released_code import count_passes, prepare_released_code, running_versions, until_only_checkout_runs
@@ -62,7 +62,7 @@ async def test_the_guides_install_restrict_upgrade_and_uninstall(tmp_path: Path)
     """One cluster for the whole page, because each way to uninstall must leave it fit for the next installation."""
     async with install_environment(tmp_path) as env:
         await install_metacontroller(env)
-        await follow_page(env, HELM_GUIDE, WITH_HELM, edit=_adapt_to_cluster)
+        await follow_page(env, INSTALL_GUIDE, WITH_HELM, edit=_adapt_to_cluster)
         await _deploy_first_component(env)
         await follow_page(env, "docs/reference/security.md", ["Run the Component operator without cluster-admin"])
         await env.sh(f"kubectl -n {NAMESPACE} rollout status deployment/{ACCOUNT}")  # named as its ServiceAccount
@@ -79,14 +79,14 @@ async def test_the_guides_install_restrict_upgrade_and_uninstall(tmp_path: Path)
         assert await env.sh(GET_PASSWORD) == password
 
         await env.sh("kubectl -n shop delete secret database")
-        await follow_page(env, HELM_GUIDE, WITH_KUSTOMIZE, edit=_adapt_to_cluster)
+        await follow_page(env, INSTALL_GUIDE, WITH_KUSTOMIZE, edit=_adapt_to_cluster)
         # Metacontroller's calls failed until the Pod was ready. A new label ends its backoff.
         wake_and_read = (
             f"kubectl -n shop label component shop --overwrite wake=$RANDOM > /dev/null; sleep 1; {GET_PASSWORD}"
         )
         assert await env.until(lambda: env.sh(wake_and_read)) == password, "the key for passwords must be kept"
         await env.sh("kubectl delete -f shop.yaml")
-        await follow_page(env, HELM_GUIDE, REMOVE_KUSTOMIZED, {"delete -k aruba": skip_command})
+        await follow_page(env, INSTALL_GUIDE, REMOVE_KUSTOMIZED, {"delete -k aruba": skip_command})
         assert await env.sh(GET_PASSWORD) == ""
 
         install = f"helm install {RELEASE} ./helm/component-operator --values component-values.yaml --wait"
@@ -101,7 +101,7 @@ async def test_the_guides_install_restrict_upgrade_and_uninstall(tmp_path: Path)
 
 
 async def _deploy_first_component(env: InstallEnvironment) -> None:
-    await follow_page(env, HELM_GUIDE, ["Install with Helm/3. Prepare a Namespace for Components"])
+    await follow_page(env, INSTALL_GUIDE, ["Install with Helm/3. Prepare a Namespace for Components"])
     env.write("shop.yaml", FIRST_COMPONENT)
     await env.sh("kubectl apply -f shop.yaml")
     await env.sh("kubectl -n shop wait --for=condition=Ready component/shop --timeout=120s")

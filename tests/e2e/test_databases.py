@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.e2e.database_group import DISABLE_DATABASES, KUBECTL_AS_OPERATOR, UPGRADE
-from tests.e2e.helm_installation import HELM_GUIDE, INSTALL_GUIDE, INSTALL_SECTION
+from tests.e2e.helm_installation import INSTALL_GUIDE, INSTALL_SECTION
 from tests.e2e.install_environment import InstallEnvironment, install_environment
 from tests.e2e.pages import follow_page
 from tests.manifests.chart.rendering import MINIMAL_VALUES
@@ -23,7 +23,7 @@ MORE_KINDS_SECTION = "Enable more kinds"
 
 async def install_with_network(env: InstallEnvironment) -> None:
     """Installs the operator, and creates the project and the network of "Get started"."""
-    await follow_page(env, HELM_GUIDE, INSTALL_SECTION, edit=lambda _, text: env.with_simulator_url(text))
+    await follow_page(env, INSTALL_GUIDE, INSTALL_SECTION, edit=lambda _, text: env.with_simulator_url(text))
     await follow_page(env, "docs/start/get-started.md", ["4./Describe the network"])
     await env.sh("kubectl apply -f website/")
     await env.sh("kubectl wait --for=condition=Ready -f website/ --timeout=5m")
@@ -89,7 +89,7 @@ async def test_a_database_works_until_its_group_is_disabled(tmp_path: Path) -> N
 async def test_one_apply_builds_a_web_server_with_a_generated_password(tmp_path: Path) -> None:
     page = "docs/cloud/web-with-database.md"
     async with install_environment(tmp_path) as env:
-        await follow_page(env, HELM_GUIDE, INSTALL_SECTION, edit=lambda _, text: env.with_simulator_url(text))
+        await follow_page(env, INSTALL_GUIDE, INSTALL_SECTION, edit=lambda _, text: env.with_simulator_url(text))
         await follow_page(env, INSTALL_GUIDE, [MORE_KINDS_SECTION])
         printed = await follow_page(env, page, ["1. Write the manifest", "2. Apply it", "Check the result"])
         assert warnings_in(printed) == []

@@ -16,7 +16,7 @@ from tests.support.stacks import stack_of
 
 pytestmark = pytest.mark.real_time
 
-GUIDE = "docs/operate/restore-cloud.md"
+GUIDE = "docs/operate/restore.md"
 RESTORE = "Restore a snapshot of etcd"
 RULE = ("SecurityRule", "ingress-shop")
 NEW_TAGS = {"spec": {"tags": ["after-the-snapshot"]}}

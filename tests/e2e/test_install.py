@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.e2e.helm_installation import (
-    HELM_GUIDE,
+    INSTALL_GUIDE,
     INSTALL_SECTION,
     TREE_KINDS,
     UNINSTALL_GUIDE,
@@ -30,13 +30,11 @@ HELM_INSTALL = "helm install aruba ./helm/aruba-cloud-operator --namespace aruba
 
 async def test_one_helm_install_leads_from_an_empty_cluster_to_a_vpc(tmp_path: Path) -> None:
     async with install_environment(tmp_path) as env:
-        await follow_page(env, HELM_GUIDE, INSTALL_SECTION, edit=lambda _name, text: env.with_simulator_url(text))
+        await follow_page(env, INSTALL_GUIDE, INSTALL_SECTION, edit=lambda _name, text: env.with_simulator_url(text))
         await create_project_tree(env)
         assert await env.sh("kubectl get vpc shop -o jsonpath={.status.phase}") == "Active"
         await env.sh("kubectl -n aruba-system rollout status statefulset/metacontroller")
-        assert "Metacontroller is running" in await follow_page(
-            env, HELM_GUIDE, ["Install with Helm/Check the Helm installation"]
-        )
+        assert "Metacontroller is running" in await follow_page(env, INSTALL_GUIDE, ["Check the installation"])
         await follow_page(
             env, "docs/operate/monitor.md", ["Set up metrics and alerts/2. Export the state of cloud objects"]
         )

@@ -16,8 +16,7 @@ from tests.e2e.programs import binary
 from tests.support.pages import REPO_ROOT
 from tests.support.schema_cases import ACCEPTED, REFUSED, samples
 
-GUIDE = (REPO_ROOT / "docs/operate/pipelines.md").read_text()
-EDITOR_GUIDE = (REPO_ROOT / "docs/operate/editors.md").read_text()
+GUIDE = (REPO_ROOT / "docs/operate/gitops.md").read_text()
 MANIFESTS = """\
 apiVersion: v1
 kind: ConfigMap
@@ -77,7 +76,7 @@ def test_kubeconform_reads_the_objects_that_check_prints(repository, capsys):
 
 @pytest.fixture
 def editor(repository):
-    settings = json.loads(re.search(r"```json\n(.*?)```", EDITOR_GUIDE, re.DOTALL)[1])
+    settings = json.loads(re.search(r"```json\n(.*?)```", GUIDE, re.DOTALL)[1])
     with open_editor(repository, {"schemas": settings["yaml.schemas"]}) as editor:
         yield editor
 
@@ -102,7 +101,7 @@ def test_an_editor_completes_and_describes_the_fields_of_the_kind(editor):
 
 
 def test_a_comment_selects_the_schema_without_any_setting(repository):
-    comment = re.search(r"# yaml-language-server: .*\n", EDITOR_GUIDE)[0]
+    comment = re.search(r"# yaml-language-server: .*\n", GUIDE)[0]
     text = MANIFESTS.partition("---\n")[2].replace("valuesFiles", "valueFiles")
     with open_editor(repository, {}) as editor:
         ((_, message),) = editor.open("envs/prod/shop.yaml", comment + text)

@@ -1,4 +1,4 @@
-"""Follows the installation with Kustomize in docs/operate/install-with-helm.md on a real cluster, and removes it."""
+"""Follows the installation with Kustomize in docs/operate/install.md on a real cluster, and removes it."""
 
 from __future__ import annotations
 
@@ -10,8 +10,7 @@ import yaml
 
 from hooks.aruba.model.groups import GROUPS  # the optional groups of kinds, such as `databases`
 from tests.e2e.helm_installation import (
-    HELM_GUIDE,
-    INSTALL_REFERENCE,
+    INSTALL_GUIDE,
     INSTALL_SECTION,
     PROJECT_TREE,
     create_project_tree,
@@ -29,7 +28,7 @@ pytestmark = pytest.mark.real_time
 SECTIONS = [
     "Install with Kustomize/1. Apply Metacontroller",
     "Install with Kustomize/2. Apply the Aruba operator",
-    "Install with Kustomize/Check the Kustomize installation",
+    "Check the installation",
 ]
 REMOVAL = ["Install with Kustomize/Remove the Kustomize installation"]
 
@@ -43,12 +42,12 @@ async def test_the_guide_installs_upgrades_and_uninstalls_without_helm(tmp_path:
         _leave_observe_mode(env)
         await _add_groups(env)
         # Installs only the operator again. `edit` keeps the changed files, which the page would overwrite.
-        await follow_page(env, HELM_GUIDE, SECTIONS[1:2], edit=lambda name, _: (env.folder / name).read_text())
+        await follow_page(env, INSTALL_GUIDE, SECTIONS[1:2], edit=lambda name, _: (env.folder / name).read_text())
         assert (await env.sh("aruba-hooks doctor")).count("ok    the group") == len(GROUPS)
         await create_project_tree(env)
         await _rotate_token(env)
         before, calls = await read_uids(env), await env.cloud_writes()
-        await follow_page(env, HELM_GUIDE, REMOVAL, {"delete -k component": skip_command})  # replaces that command
+        await follow_page(env, INSTALL_GUIDE, REMOVAL, {"delete -k component": skip_command})  # replaces that command
         assert (await read_uids(env), await env.cloud_writes()) == (before, calls)
         await env.sh("kubectl -n aruba-system get secret aruba-operator-secret aruba-hook-token")
         await env.sh("kubectl delete project shop --wait=false && kubectl apply -k aruba")
@@ -66,12 +65,14 @@ async def _install(env: InstallEnvironment) -> None:
     env.write("tree.yaml", PROJECT_TREE)  # a Project with a VPC and an ElasticIP
     await follow_page(
         env,
-        HELM_GUIDE,
+        INSTALL_GUIDE,
         INSTALL_SECTION,
         {"helm install": skip_command, "rollout status": skip_command},
     )
     instead = {"kubectl apply -k engine": install_metacontroller_offline}
-    printed = await follow_page(env, HELM_GUIDE, SECTIONS, instead, lambda name, text: _with_simulator(env, name, text))
+    printed = await follow_page(
+        env, INSTALL_GUIDE, SECTIONS, instead, lambda name, text: _with_simulator(env, name, text)
+    )
     assert "fail" not in printed.partition("aruba-hooks doctor")[2]
 
 
@@ -107,7 +108,7 @@ async def _rotate_token(env: InstallEnvironment) -> None:
     """Rotates the webhook token, and checks that the webhooks accept the new token and reject the old one."""
     old = await read_hook_token(env)
     section = "Rotating the token with kustomize"
-    without_helm = (step.text for step in steps(INSTALL_REFERENCE) if step.section == section)
+    without_helm = (step.text for step in steps(INSTALL_GUIDE) if step.section == section)
     for step in steps("docs/operate/rotate.md"):
         if step.section == "The webhook token":
             await env.sh(re.sub("helm upgrade.*", lambda _: next(without_helm), step.text))

@@ -15,11 +15,6 @@ MODULES_BY_PAGE = {
         "test_install_command",
         "test_component_install",
         "test_databases",
-    ),
-    "docs/operate/install-with-helm.md": (
-        "test_install",
-        "helm_installation",
-        "test_component_install",
         "component_installation",
         "test_kustomize",
     ),
@@ -28,8 +23,12 @@ MODULES_BY_PAGE = {
     "docs/cloud/from-go-operator.md": ("test_migrate",),
 }
 """For each page, the modules of tests/e2e that run its commands."""
-NOT_RUN = {"1. Build the images"}
-"""This section pushes to the reader's registry. test_release builds and pushes the same images with `make release`."""
+NOT_RUN = {
+    "1. Build the images",  # pushes to the reader's registry. test_release builds and pushes the same images
+    "Run behind a proxy, or trust a custom CA",  # tests/manifests renders its values
+    "OpenShift",  # tests/process/local runs its commands
+    "Take over existing CRDs",  # test_migrate runs the same command from the migration guide
+}
 
 
 @pytest.mark.parametrize("page", MODULES_BY_PAGE)

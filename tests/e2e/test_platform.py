@@ -58,9 +58,10 @@ kubectl delete secrets --all
 
 
 async def test_the_samples_of_all_kinds_survive_a_restore(empty_cluster: ControlPlane, tmp_path: Path) -> None:
-    """Runs the commands of docs/operate/restore-cloud.md."""
+    """Runs the commands of docs/operate/restore.md."""
     kubectl, shell = Kubectl(str(empty_cluster.admin)), AdminShell(empty_cluster, tmp_path)
-    save, *restore = (step.text for step in steps("docs/operate/restore-cloud.md", "Restore from a backup"))
+    sections = ["Back up/Back up the cloud objects", *(f"Restore from a backup/{number}." for number in (3, 4, 5))]
+    save, *restore = (step.text for step in steps("docs/operate/restore.md", *sections))
 
     async def ids_and_secret_keys() -> tuple[dict, dict]:
         objects = await shell.items("aruba")  # the category of the operator's kinds

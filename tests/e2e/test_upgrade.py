@@ -10,7 +10,7 @@ import pytest
 import yaml
 
 from tests.e2e.helm_installation import (
-    INSTALL_REFERENCE,
+    INSTALL_GUIDE,
     INSTALLING_COMMANDS,
     NEW_TAG,
     PROJECT_TREE,
@@ -153,7 +153,7 @@ async def test_helm_takes_over_crds_that_kubectl_applied_and_keeps_their_objects
             "helm install aruba ./helm/aruba-cloud-operator -n aruba-system -f aruba-values.yaml", fails=True
         )
         assert "cannot be imported into the current release" in refused
-        await follow_page(env, INSTALL_REFERENCE, ["Take over existing CRDs"])
+        await follow_page(env, INSTALL_GUIDE, ["Take over existing CRDs"])
         await env.sh("kubectl wait --for=condition=Ready project/shop --timeout=90s")
         assert await read_uids(env) == before
         calls, resources = await env.cloud_writes(), await env.cloud_resources()

@@ -86,7 +86,7 @@ def test_a_malformed_option_value_exits_with_code_2(capsys, args):
 
 def test_the_commands_in_the_documentation_work(capsys, ca, monkeypatch):
     """Runs each `aruba-hooks controllers` in the reference with files of the same names."""
-    text = "".join(Path(f"docs/reference/{page}.md").read_text() for page in ("security", "installation"))
+    text = "".join(Path(f"docs/{page}.md").read_text() for page in ("reference/security", "operate/install"))
     text = text.replace("\\\n", " ")
     monkeypatch.chdir(ca.parent)
     lines = [line.strip(" `$").partition("|")[0] for line in text.splitlines()]

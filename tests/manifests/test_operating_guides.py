@@ -58,8 +58,8 @@ def test_docs_url_makes_the_links_absolute(chart: str, slash: str) -> None:
     ("page", "section"),
     [
         ("operate/monitor", "Set up metrics"),
-        ("reference/installation", "Run behind a proxy"),
-        ("operate/sizing", "4."),
+        ("operate/install", "Run behind a proxy"),
+        ("operate/performance", "Set the resources"),
         ("operate/rotate", "Encrypt the calls"),
     ],
 )

@@ -363,7 +363,7 @@ then checks the other objects of its kind. So two objects never adopt the same r
 **Copies and backups.** If the operator's annotations on an object end with another UID, the manifest was copied from
 another object. The object's own annotation `adoption-policy` was then copied too, so it does not count. Such an object
 adopts nothing until the `adoption-policy` of the Namespace or of the settings allows it. The adoption preserves the
-origin (docs/operate/restore-cloud.md#check-the-result).
+origin (docs/operate/restore.md#check-the-result).
 
 ## 11. Tenant and status
 

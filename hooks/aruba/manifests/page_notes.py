@@ -66,7 +66,7 @@ The new volume gets the copy's `status.sizeGB`, or its own `spec.sizeGB` if that
 yourself.**
 
 If you remove the reference from the manifest, add the volume's real size as `sizeGB`. The manifest then still matches
-the volume if you [restore the objects from Git](../../operate/restore-cloud.md).
+the volume if you [restore the objects from Git](../../operate/restore.md).
 """,
     "Deleting a volume that has copies": """
 The deletion waits with the reason `InUse`. **It continues as soon as the last Snapshot or Backup object of the volume

@@ -15,7 +15,7 @@ from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
 
 MIN_VERSION = "4.17.2"
-GUIDE = "docs/reference/installation.md#use-your-own-metacontroller"
+GUIDE = "docs/operate/install.md#use-your-own-metacontroller"
 _VERSION = re.compile(r":(v?\d+\.\d+\.\d+)")
 
 

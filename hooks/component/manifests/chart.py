@@ -17,7 +17,7 @@ _BANNER = banner("hooks/component/manifests")
 _README_INTRO = """# Helm chart of the Component operator
 
 This chart installs the webhooks, the three CRDs, the RBAC objects and Metacontroller's controllers. A cluster can have
-only one release of it. [Install the Component operator](../../docs/operate/install-with-helm.md) describes all steps.
+only one release of it. [Install the Component operator](../../docs/operate/install.md) describes all steps.
 
 You must set two things: the image, which you build with `make image OPERATOR=component`, and how the webhooks
 authenticate Metacontroller. A chart from a release already names its image.

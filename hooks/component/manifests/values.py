@@ -25,7 +25,7 @@ from hooks.manifests.metacontroller import METACONTROLLER_VALUES
 from hooks.manifests.schema import Schema
 
 _RESOURCES = {"requests": {"cpu": "100m", "memory": "256Mi"}, "limits": {"memory": "2Gi"}}
-"""The request covers the webhooks and one worker. docs/operate/sizing.md explains the limit."""
+"""The request covers the webhooks and one worker. docs/operate/performance.md explains the limit."""
 _NAME_LIST: Schema = {"type": "array", "uniqueItems": True, "items": {**NAME, "minLength": 1}}
 _ADDRESS: Schema = {"type": "string", "pattern": r"^(https?://[^\s/?#@]+(/[^\s?#]*)?)?$"}
 

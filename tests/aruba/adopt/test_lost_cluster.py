@@ -1,4 +1,4 @@
-"""docs/operate/restore-cloud.md brings back all kinds, from Git, from saved objects, and with their status."""
+"""docs/operate/restore.md brings back all kinds, from Git, from saved objects, and with their status."""
 
 from __future__ import annotations
 

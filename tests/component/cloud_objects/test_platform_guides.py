@@ -21,9 +21,8 @@ from tests.support.system import CLOUD, CLOUD_FOR_TESTS
 
 pytestmark = [pytest.mark.sweep, pytest.mark.usefixtures("_in_empty_folder")]
 
-COMPONENT_GUIDE = "restore-components.md"
-BOTH_OPERATORS = (REPO_ROOT / "docs/operate" / COMPONENT_GUIDE).read_text().split("\n## Restore both operators\n")[1]
-BACKUP_TEXT, RESTORE_TEXT = BOTH_OPERATORS.split("### The order")
+RESTORE_GUIDE = "docs/operate/restore.md"
+RESTORE_STEPS = [f"Restore from a backup/{number}." for number in range(2, 8)]
 PROTECTION = "arubacloud.com/deletion-protection"
 COMPONENTS = ("shop", "shop-app")
 
@@ -34,19 +33,11 @@ def _in_empty_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 async def run_guide(platform: ManagedPlatform, page: str, *sections: str, without: str = "") -> None:
-    """Runs the commands of these sections in the Namespace `default`, with the text `without` removed."""
+    """Runs the commands of these sections, with the text `without` removed."""
     for step in steps(page):
         if step.is_under(*sections):
-            block = re.sub(r"(-n|namespace) shop", r"\1 default", step.text).replace(without, "")
+            block = step.text.replace(without, "")
             await run_line(f"set -e\n{block}", platform.user.client)
-
-
-async def run_linked_sections(platform: ManagedPlatform, text: str, without: str = "") -> None:
-    """Runs the numbered steps of the restore guides to which the text links."""
-    for page, number in re.findall(r"\]\(([\w-]+\.md)?#(\d)-", text):
-        await run_guide(
-            platform, f"docs/operate/{page or COMPONENT_GUIDE}", f"Restore from a backup/{number}.", without=without
-        )
 
 
 async def reapply(platform: ManagedPlatform) -> None:
@@ -85,25 +76,23 @@ async def test_a_platform_continues_in_another_cluster(scenario: str) -> None:
         await old.until_ready()
         await run_line(f"kubectl annotate dbaas shop {PROTECTION}=true", old.user.client)
         before = await state(old)
-        await run_linked_sections(old, BACKUP_TEXT)
+        await run_guide(old, RESTORE_GUIDE, "Back up")
         if scenario == "move":
             await run_line("kubectl delete components --all --cascade=orphan", old.user.client)
             for name in COMPONENTS:
                 await old.cluster.until_gone(name)
-            await run_guide(
-                old, "docs/operate/restore-cloud.md", "Move a project/1.", "Move a project/2.", without="--context old"
-            )
+            await run_guide(old, RESTORE_GUIDE, "Move a project/1.", "Move a project/2.", without="--context old")
             await asyncio.sleep(PROPAGATION_TIMEOUT)
             assert await old.system.objects() == []
 
     async with successor_of(old) as new:
-        await run_linked_sections(new, RESTORE_TEXT, without="-f passwords.yaml")  # those Secrets are restored already
+        await run_guide(new, RESTORE_GUIDE, *RESTORE_STEPS, without="-f passwords.yaml")  # as step 3 says
         await reapply(new)
         assert await state(new) == before
 
 
 async def test_a_reapply_keeps_a_changed_password_although_the_manifests_contain_its_secret() -> None:
-    (annotation,) = re.findall(r"```yaml\n(.*)\n```", (REPO_ROOT / "docs/operate/gitops.md").read_text())
+    (annotation,) = re.findall(r"```yaml\n(kustomize.*)\n```", (REPO_ROOT / "docs/operate/gitops.md").read_text())
     async with running_platform() as platform:  # `annotation` is Flux's `ssa: IfNotPresent`
         await platform.new_cluster()
         await platform.user.apply(re.sub(r"\S+/reconcile-policy: once", annotation, MANIFESTS.read_text()))

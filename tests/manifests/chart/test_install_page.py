@@ -13,7 +13,7 @@ from tests.manifests.chart.rendering import HOOKS_NAME, INSTALLATIONS, merged, n
 from tests.support.pages import steps
 from tools.charts import CHART, REPO_ROOT
 
-GUIDES = [f"docs/operate/{name}.md" for name in ("install-with-helm", "vault", "rotate", "uninstall")]
+GUIDES = [f"docs/operate/{name}.md" for name in ("install", "vault", "rotate", "uninstall")]
 GUIDES_TEXT = "".join((REPO_ROOT / guide).read_text() for guide in GUIDES)
 VALUES_FILES = {
     step.file: yaml.safe_load(step.text)

@@ -1,4 +1,4 @@
-"""With the values of docs/reference/installation.md, the Pods fit OpenShift's constraint `restricted-v2`."""
+"""With the values of docs/operate/install.md, the Pods fit OpenShift's constraint `restricted-v2`."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ VOLUMES = {"configMap", "downwardAPI", "emptyDir", "projected", "secret"}  # the
 
 def test_the_pods_leave_the_user_id_to_openshift():
     (values,) = [
-        yaml.safe_load(step.text) for step in steps("docs/reference/installation.md") if step.file == "openshift.yaml"
+        yaml.safe_load(step.text) for step in steps("docs/operate/install.md") if step.file == "openshift.yaml"
     ]
     # The installation "token" has the chart's minimal values.
     created = render(merged(INSTALLATIONS["token"], values | {"metacontroller": {"enabled": True}}))

@@ -23,8 +23,8 @@ from tools.charts import NAMESPACE, REPO_ROOT
 
 pytestmark = pytest.mark.sweep
 
-GUIDE = "docs/operate/install-with-helm.md"
-PAGES_TEXT = "".join((REPO_ROOT / page).read_text() for page in (GUIDE, "docs/reference/installation.md"))
+GUIDE = "docs/operate/install.md"
+PAGES_TEXT = (REPO_ROOT / GUIDE).read_text()
 PAGE_KUSTOMIZATIONS = dict(re.findall(r"```yaml\n# (\S+/kustomization\.yaml)\n(.*?)```", PAGES_TEXT, re.DOTALL))
 HELM_LABELS = {"app.kubernetes.io/managed-by", "helm.sh/chart"}
 FOR_EACH_OVERLAY = pytest.mark.parametrize("overlay", overlays.OVERLAYS)  # `OVERLAYS` has the chart's values by name

@@ -1,4 +1,4 @@
-"""The values for a proxy in docs/reference/installation.md reach the Pods."""
+"""The values for a proxy in docs/operate/install.md reach the Pods."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ pytestmark = pytest.mark.sweep
 
 @pytest.mark.parametrize("file", ["proxy.yaml", "inspecting-proxy.yaml"])
 def test_the_values_reach_the_container(file):
-    (values,) = [yaml.safe_load(step.text) for step in steps("docs/reference/installation.md") if step.file == file]
+    (values,) = [yaml.safe_load(step.text) for step in steps("docs/operate/install.md") if step.file == file]
     pod = only("Deployment", render(merged(INSTALLATIONS["token"], values)))["spec"]["template"]["spec"]
     container = pod["containers"][0]
     present = [*container["env"], *container["volumeMounts"], *pod["volumes"]]

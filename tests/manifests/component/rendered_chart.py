@@ -11,7 +11,7 @@ CHART = COMPONENT_RELEASE[2]  # the tuple has the Namespace, the release name an
 REQUIRED_VALUES = IMAGE | HOOK_TOKEN  # the image, and the token with which Metacontroller calls the webhooks
 GUIDE_VALUES = {  # the values files in the guides, by name
     step.file: yaml.safe_load(step.text)
-    for page in ("operate/install-with-helm", "operate/monitor", "reference/security")
+    for page in ("operate/install", "operate/monitor", "reference/security")
     for step in steps(f"docs/{page}.md")
     if step.file in ("component-values.yaml", "monitoring.yaml", "namespaces.yaml")
 }

@@ -30,7 +30,7 @@ tar czf podinfo-6.9.2.tgz podinfo
 
 def test_a_change_is_previewed(reader: GuideReader) -> None:
     deploy_application(reader)
-    assert "settings" not in reader.follow_page("docs/operate/pipelines.md", "Preview a change")
+    assert "settings" not in reader.follow_page("docs/operate/gitops.md", "Preview a change")
 
 
 def test_the_guides_about_changes_can_be_followed(reader: GuideReader) -> None:

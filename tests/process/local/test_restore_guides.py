@@ -9,8 +9,8 @@ from tests.support.pages import steps
 
 pytestmark = pytest.mark.real_time
 
-RESTORE_PAGE = "docs/operate/restore-cloud.md"
-BACK_UP = "Restore from a backup/1."
+RESTORE_PAGE = "docs/operate/restore.md"
+BACK_UP = "Back up/Back up the cloud objects"
 RESTORE = [f"Restore from a backup/{number}." for number in (3, 4, 5)]  # restore, wait, and forbid adoption again
 WAIT_UNTIL_READY = "kubectl wait --for=condition=Ready aruba --all --timeout=2m"
 DELETE_PROJECT = "kubectl delete projects.arubacloud.com shop"
@@ -32,7 +32,7 @@ done
 def test_a_server_survives_a_restore_and_a_move(reader: GuideReader) -> None:
     reader.run(f"kubectl apply -f hooks/cli/demo/shop.yaml\n{WAIT_UNTIL_READY}")
     before = reader.run(GET_RESOURCE_IDS).split()
-    openshift = [step for step in steps("docs/reference/installation.md") if step.section == "OpenShift"]
+    openshift = [step for step in steps("docs/operate/install.md") if step.section == "OpenShift"]
     assert "Active" in reader.follow(openshift[-1])  # its commands with the full and short names
 
     reader.follow_page(RESTORE_PAGE, BACK_UP)

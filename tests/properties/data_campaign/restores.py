@@ -1,4 +1,4 @@
-"""Episodes (tasks of the user) that lose the cluster and follow the guide docs/operate/restore-cloud.md."""
+"""Episodes (tasks of the user) that lose the cluster and follow the guide docs/operate/restore.md."""
 
 from __future__ import annotations
 

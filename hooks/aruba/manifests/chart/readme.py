@@ -4,7 +4,7 @@ README_HEAD = """# Helm chart of the Aruba Cloud operator
 
 This chart installs the webhooks, the CRDs, the RBAC objects, and the CompositeControllers that make Metacontroller
 call the webhooks. Install it only once per cluster. The CompositeControllers have fixed names, because the finalizers
-on your objects contain these names. [Install in a cluster](../../docs/operate/install-with-helm.md) describes all
+on your objects contain these names. [Install in a cluster](../../docs/operate/install.md) describes all
 steps.
 
 You need Kubernetes 1.30 or later, and

@@ -159,7 +159,7 @@ def _conflict_message(
     adopt = advisor.annotate_manifests(remedy, keys, ADOPTION_POLICY, "always" if other_owner else "if-unowned")
     if other_owner:
         move = advisor.for_component(remedies.MOVE, owner=other_owner)
-        hint = " (after a restore, see docs/operate/restore-components.md)" if may_be_restored else ""
+        hint = " (after a restore, see docs/operate/restore.md)" if may_be_restored else ""
         cause = f"{subject} and {are} owned by {other_owner}{hint}"
         if former_self is None:
             return explain(cause, move, rename, adopt)
