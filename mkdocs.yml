@@ -60,14 +60,11 @@ nav:
       - How it works: cloud/how-it-works.md
       - cloud/servers.md
       - cloud/networks.md
-      - cloud/vpn.md
       - cloud/database.md
-      - cloud/web-with-database.md
       - cloud/kubernetes.md
       - cloud/backups.md
       - cloud/deletion.md
       - cloud/rename.md
-      - cloud/differences.md
       - cloud/import.md
       - cloud/from-go-operator.md
       - Reference:
@@ -77,7 +74,6 @@ nav:
           - reference/manifests.md
           - reference/annotations.md
           - reference/phases.md
-          - reference/go-operator-differences.md
   - Applications:
       - How it works: apps/how-it-works.md
       - apps/sources.md
@@ -141,6 +137,7 @@ nav:
   - Troubleshooting:
       - incident.md
       - By symptom: troubleshooting.md
+      - cloud/differences.md
       - reference/messages.md
       - Reference:
           - reference/outages.md

@@ -12,7 +12,8 @@ from tests.e2e.helm_installation import INSTALL_GUIDE, INSTALL_SECTION
 from tests.e2e.install_environment import InstallEnvironment, install_environment
 from tests.e2e.pages import follow_page
 from tests.manifests.chart.rendering import MINIMAL_VALUES
-from tests.support.pages import steps, warnings_in
+from tests.support.guide_objects import SECOND_VPC
+from tests.support.pages import REPO_ROOT, steps, warnings_in
 from tests.support.releases import BEFORE_GROUP_SWITCHES, extract_release
 
 pytestmark = pytest.mark.real_time
@@ -65,7 +66,7 @@ async def test_a_database_works_until_its_group_is_disabled(tmp_path: Path) -> N
         assert "dbaas" not in await env.sh("kubectl get crd -o name")
 
         printed = await follow_page(env, INSTALL_GUIDE, [MORE_KINDS_SECTION])
-        sections = ["1. Create a password", "2. Create the database", "Check the result"]
+        sections = ["1. Create a password", "2. Create the database"]
         printed += await follow_page(env, DATABASE_GUIDE, sections)
         assert warnings_in(printed) == []
         assert await is_password_in_sync(env, "shop")
@@ -77,7 +78,7 @@ async def test_a_database_works_until_its_group_is_disabled(tmp_path: Path) -> N
         await env.sh(f"{rename} && kubectl wait --for=delete secret/shop-database --timeout=60s")
         assert "kindGroups lacks databases, but the cluster has objects" in await env.sh(DISABLE_DATABASES, fails=True)
 
-        await follow_page(env, DATABASE_GUIDE, ["Clean up"])
+        await env.sh("kubectl delete -f database.yaml --timeout=300s")
         await env.sh("kubectl wait --for=delete secret/renamed --timeout=60s")
         assert sorted(row["kind"] for row in await env.cloud_resources()) == ["Project", "Subnet", "VPC"]
         await env.sh(DISABLE_DATABASES)
@@ -87,24 +88,19 @@ async def test_a_database_works_until_its_group_is_disabled(tmp_path: Path) -> N
 
 
 async def test_one_apply_builds_a_web_server_with_a_generated_password(tmp_path: Path) -> None:
-    page = "docs/cloud/web-with-database.md"
+    example = "examples/blog.yaml"
     async with install_environment(tmp_path) as env:
         await follow_page(env, INSTALL_GUIDE, INSTALL_SECTION, edit=lambda _, text: env.with_simulator_url(text))
         await follow_page(env, INSTALL_GUIDE, [MORE_KINDS_SECTION])
-        printed = await follow_page(env, page, ["1. Write the manifest", "2. Apply it", "Check the result"])
+        env.write(example, (REPO_ROOT / example).read_text())
+        printed = await follow_page(env, DATABASE_GUIDE, ["Give a server the login"])
         assert warnings_in(printed) == []
         assert await is_password_in_sync(env, "blog")
         assert "Forbidden" in await env.sh(f"{KUBECTL_AS_OPERATOR} delete secret blog-password", fails=True)
-        await follow_page(env, page, ["Clean up"])
+        await env.sh(f"kubectl delete -f {example} --timeout=300s")
         assert await env.cloud_resources() == []
 
 
-PEERING_SECTIONS = [
-    "Connect two VPCs/1. Describe the second VPC",
-    "Connect two VPCs/2. Add a peering and a route",
-    "Connect two VPCs/Check the result",
-]
-VPN_SECTIONS = ["1. Create the pre-shared key", "2. Create the tunnel"]
 # Adds localCIDR to the route, and renames the objects.
 PRINT_WITH_LOCAL_CIDR = "sed 's|  remoteCIDR|  localCIDR: 10.20.1.0/24\\n&|; s/^metadata: {name: /&new-/' office.yaml"
 
@@ -114,9 +110,11 @@ async def test_the_guides_connect_two_vpcs_and_an_office(tmp_path: Path) -> None
     async with install_environment(tmp_path) as env:
         await install_with_network(env)
         printed = await env.sh(enable.replace("databases", "connectivity"))
-        printed += await follow_page(env, "docs/cloud/networks.md", PEERING_SECTIONS)
+        env.write("tools.yaml", SECOND_VPC)
+        await env.sh("kubectl apply -f tools.yaml")
+        printed += await follow_page(env, "docs/cloud/networks.md", ["Connect two VPCs"])
         await env.sh(allow_secrets)
-        printed += await follow_page(env, "docs/cloud/vpn.md", VPN_SECTIONS)
+        printed += await follow_page(env, "docs/cloud/networks.md", ["Connect an office over VPN"])
         assert warnings_in(printed) == []
         address = await env.sh("kubectl get elasticip office -o jsonpath={.status.address}")
         assert address.strip() in await env.sh("kubectl get vpntunnel office")

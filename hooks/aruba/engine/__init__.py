@@ -355,7 +355,7 @@ proven, and the status alone is no proof.
 
 If the API refuses a create request with 409 (Conflict), that never leads to adoption
 (docs/cloud/import.md#adopt-a-single-resource). Objects of the Go operator
-(docs/reference/go-operator-differences.md#what-happens-to-existing-objects) have their own rules.
+(docs/cloud/from-go-operator.md#what-happens-to-existing-objects) have their own rules.
 
 Before an object adopts a resource, it records that intention in an annotation (hooks/aruba/engine/act/adopt.py), and
 then checks the other objects of its kind. So two objects never adopt the same resource.

@@ -156,8 +156,8 @@ FIELD_LINKS = {
     "SecurityRule.protocol": _RULE_CHANGE,
     "SecurityRule.port": _RULE_CHANGE,
     "SecurityRule.direction": _RULE_CHANGE,
-    "SecurityRule.target": "../../cloud/networks.md#1-add-a-rule-that-targets-a-group",
-    "VPNTunnel.psk.secretFrom": "../../cloud/vpn.md#change-the-key",
+    "SecurityRule.target": "../../cloud/networks.md#allow-traffic-between-security-groups",
+    "VPNTunnel.psk.secretFrom": "../../cloud/networks.md#change-the-key-of-a-tunnel",
 }
 """Where the behaviour of a spec field is described. A key without a kind applies to all kinds."""
 

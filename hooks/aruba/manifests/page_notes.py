@@ -138,7 +138,8 @@ kept, the deletion of the registry therefore waits for a confirmation. Copy the 
 }
 _RULE = {
     "Changing a rule": """
-The operator [creates the new rule, and then deletes the old rule](../../cloud/networks.md#2-change-the-rule). But the
+The operator [creates the new rule, and then deletes the old rule](../../cloud/networks.md#change-a-firewall-rule).
+But the
 cloud may refuse the new rule while the old rule has the same name, or the same direction, protocol and port. If the
 cloud keeps reporting such a conflict, the operator deletes the old rule after two minutes. It waits five minutes if
 only the text of the error suggests a duplicate.

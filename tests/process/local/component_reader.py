@@ -15,7 +15,6 @@ _REMOVE = "kubectl component remove guides --delete-data"
 _APPLY = "kubectl component deploy guides source --delete-data"
 _DEPLOY = f"""if [ -n "$(find source -type f)" ]; then {_APPLY}; else {_REMOVE}; fi"""
 _REPLACED_COMMANDS = {
-    "kubectl delete dbaasbackups.arubacloud.com shop-year-end": "kubectl delete -f database-backup.yaml",  # database.md
     "kubectl delete blockstorages.arubacloud.com web-boot\n": "",  # rename.md
 }
 """What the guides tell this reader to do instead of a command."""

@@ -15,6 +15,13 @@ from tests.process.local.component_reader import ComponentReader
 from tests.process.local.get_started import create_network, create_server
 from tests.process.local.reader import GuideReader
 from tests.support.foreign_project import make_foreign_project
+from tests.support.guide_objects import (
+    BOOT_SNAPSHOT,
+    SECOND_VPC,
+    SERVER_WITHOUT_USER_DATA,
+    VOLUME_WITH_BACKUP,
+    creation_steps,
+)
 from tests.support.pages import REPO_ROOT, Step, steps, warnings_in
 from tests.support.skips import needs_linux
 
@@ -24,6 +31,7 @@ SERVERS = "docs/cloud/servers.md"
 NETWORKS = "docs/cloud/networks.md"
 BACKUPS = "docs/cloud/backups.md"
 DELETION = "docs/cloud/deletion.md"
+DATABASE = "docs/cloud/database.md"
 IMPORT = "docs/cloud/import.md"
 GET_RESOURCE_IDS = "kubectl get aruba -A -o jsonpath='{.items[*].status.resourceID}'"
 TOO_SHORT_NAME = '{"apiVersion": "arubacloud.com/v1alpha1", "kind": "Project", "metadata": {"name": "db"}, "spec": {}}'
@@ -35,9 +43,27 @@ def with_kubectl_and_in_component() -> pytest.MarkDecorator:
     return pytest.mark.parametrize("reader_type", [pytest.param(GuideReader, id="kubectl"), in_component])
 
 
+def create(reader: GuideReader, file: str, manifests: str) -> None:
+    for step in creation_steps(file, manifests):
+        reader.follow(step)
+
+
+def delete(reader: GuideReader, *files: str) -> None:
+    reader.follow(Step("", f"kubectl delete -f {' -f '.join(files)}"))
+
+
+def read_section(page: str, title: str) -> str:
+    return (REPO_ROOT / page).read_text().split(f"\n## {title}\n")[1].partition("\n## ")[0]
+
+
+def shown_yaml(page: str, title: str) -> str:
+    """Returns the last `yaml` block of the section with this title."""
+    return re.findall(r"^```yaml\n(.*?)^```", read_section(page, title), re.DOTALL | re.MULTILINE)[-1]
+
+
 def apply_diffs(page: str, title: str, file: Path) -> None:
     """Makes the edits that the section with this title shows in `diff` blocks."""
-    section = (REPO_ROOT / page).read_text().split(f"\n## {title}\n")[1].partition("\n## ")[0]
+    section = read_section(page, title)
     for block in re.findall(r"^```diff\n(.*?)^```", section, re.DOTALL | re.MULTILINE):
         old, new = ("".join(line[1:] for line in block.splitlines(keepends=True) if line[0] != sign) for sign in "+-")
         assert old in file.read_text()
@@ -45,14 +71,14 @@ def apply_diffs(page: str, title: str, file: Path) -> None:
 
 
 def test_one_apply_gives_a_web_server_the_generated_password_of_its_database(reader: GuideReader) -> None:
-    page = "docs/cloud/web-with-database.md"
-    reader.follow_page(page, "1.")
-    assert "unchecked" not in reader.run("kubectl aruba check -f blog.yaml")
-    assert "Note" not in reader.run("kubectl aruba plan -f blog.yaml")
-    reader.follow_page(page, "2.", "Check the result")
+    example = "examples/blog.yaml"
+    assert "unchecked" not in reader.run(f"kubectl aruba check -f {example}")
+    assert "Note" not in reader.run(f"kubectl aruba plan -f {example}")
+    assert shown_yaml(DATABASE, "Give a server the login") in (REPO_ROOT / example).read_text()
+    reader.follow_page(DATABASE, "Give a server the login")
     created = [call["path"].rpartition("/")[2] for call in reader.simulator("GET", "calls") if call["status"] == 201]
     assert created[-2:] == ["grants", "cloudServers"]
-    reader.follow_page(page, "Clean up")
+    delete(reader, example)
     assert reader.resource_ids() == set()
 
 
@@ -104,13 +130,13 @@ def test_a_data_volume_is_attached_and_detached(reader: GuideReader) -> None:
     assert reader.run(get_attached) == ""
     assert reader.resource_ids() == before | {volume}
 
-    reader.follow_page(SERVERS, "Attach or detach a data volume/Clean up")
+    delete(reader, "data.yaml")
     assert reader.resource_ids() == before
 
 
 def test_one_database_of_a_protected_server_is_deleted_after_a_confirmation(reader: GuideReader) -> None:
     create_network(reader)
-    reader.follow_page("docs/cloud/database.md", "1.", "2.")
+    reader.follow_page(DATABASE, "1.", "2.")
     reader.run("kubectl annotate dbaas shop arubacloud.com/deletion-protection=true")
     before = reader.resource_ids()
     spec = {"dbaasReference": {"name": "shop"}, "name": "reports"}
@@ -127,33 +153,57 @@ def test_the_guide_to_a_rebuild_can_be_followed(reader: GuideReader, checkout: P
     create_server(reader)
     before = reader.resource_ids()
     apply_diffs(SERVERS, "Rebuild a server", checkout / "website/server.yaml")
-    assert warnings_in(reader.follow_page(SERVERS, "Rebuild a server")) == []
+    printed = reader.follow_page(SERVERS, "Rebuild a server/Change the image")
+    create(reader, "snapshot.yaml", BOOT_SNAPSHOT)
+    printed += reader.follow_page(SERVERS, "Rebuild a server/Return to", "Rebuild a server/Change the key")
+    assert warnings_in(printed) == []
+
+    go_back = """
+sed -i.bak -e 's/web-boot-restored/web-boot/' -e 's/{name: team-key}/{name: web-key}/' website/server.yaml
+kubectl apply -f website/server.yaml
+kubectl wait --for=condition=Ready cloudserver/web-1 --timeout=2m"""
+    reader.follow(Step("", go_back))
+    delete(reader, "team-key.yaml", "restored.yaml", "snapshot.yaml", "debian.yaml")
     assert len(before - reader.resource_ids()) == len(reader.resource_ids() - before) == 1, "only the server is new"
 
 
-@pytest.mark.parametrize(
-    "guides",
-    [
-        [
-            (NETWORKS, "Allow traffic"),
-            (SERVERS, "Pass user data"),
-            (SERVERS, "Power a server"),
-            (BACKUPS, "Copy a volume once"),
-            (BACKUPS, "Overwrite a volume"),
-            (NETWORKS, "Connect two VPCs"),
-        ],
-        [("docs/cloud/database.md", ""), ("docs/cloud/kubernetes.md", ""), ("docs/cloud/vpn.md", "")],
-    ],
-    ids=["firewall", "database"],
-)
 @with_kubectl_and_in_component()
-@pytest.mark.sample(1)
-def test_the_guides_that_add_resources_also_remove_them(reader: GuideReader, guides: list[tuple[str, str]]) -> None:
+def test_the_guides_to_firewalls_and_networks_can_be_followed(reader: GuideReader) -> None:
     create_server(reader)
     before = reader.resource_ids()
-    for page, section in guides:
-        assert warnings_in(reader.follow_page(page, section)) == []
-        assert reader.resource_ids() == before, (page, section)
+    create(reader, "tools.yaml", SECOND_VPC)
+    assert warnings_in(reader.follow_page(NETWORKS)) == []
+    delete(reader, "cache.yaml", "peering.yaml", "tools.yaml", "office.yaml")
+    assert reader.resource_ids() == before
+
+
+@with_kubectl_and_in_component()
+@pytest.mark.sample(1)
+def test_the_guides_to_user_data_schedules_and_copies_can_be_followed(reader: GuideReader) -> None:
+    create_server(reader)
+    before = reader.resource_ids()
+    printed = reader.follow_page(SERVERS, "Power a server", "Pass user data")
+    user_data = shown_yaml(SERVERS, "Pass user data from a Secret to cloud-init")
+    create(reader, "web-2.yaml", SERVER_WITHOUT_USER_DATA + user_data)
+    create(reader, "uploads.yaml", VOLUME_WITH_BACKUP)
+    printed += reader.follow_page(BACKUPS, "Copy a volume once", "Overwrite a volume")
+    assert warnings_in(printed) == []
+
+    reader.run("kubectl annotate arubkp year-end arubacloud.com/deletion-protection-")
+    delete(reader, "night.yaml", "web-2.yaml", "uploads.yaml", "copies.yaml")
+    assert reader.resource_ids() == before
+
+
+@with_kubectl_and_in_component()
+@pytest.mark.sample(1)
+def test_the_guides_to_databases_and_clusters_can_be_followed(reader: GuideReader) -> None:
+    create_network(reader)
+    before = reader.resource_ids()
+    printed = reader.follow_page(DATABASE, "1.", "2.", "Change the password")
+    printed += reader.follow_page("docs/cloud/kubernetes.md")
+    assert warnings_in(printed) == []
+    delete(reader, "database.yaml", "cluster.yaml")
+    assert reader.resource_ids() == before
 
 
 def test_a_volume_is_deleted_kept_and_protected(reader: GuideReader, checkout: Path) -> None:
@@ -186,10 +236,12 @@ def test_drift_can_be_tried_in_local_mode(reader: GuideReader) -> None:
 @with_kubectl_and_in_component()
 def test_the_guide_to_backups_can_be_followed(reader: GuideReader) -> None:
     create_server(reader)
-    reader.follow_page("docs/cloud/database.md", "1.", "2.")
+    reader.follow_page(DATABASE, "1.", "2.")
     before = reader.resource_ids()
     printed = reader.follow_page(BACKUPS, "Back up on a schedule/1.", "Back up on a schedule/2.", "Restore after")
-    printed += reader.follow_page(BACKUPS, "Back up on a schedule/Clean up")
+    reader.run("kubectl delete blockstorages.arubacloud.com restored")
+    delete(reader, "schedules.yaml")
+    reader.run("kubectl delete arubkp,arudbbkp -l 'arubacloud.com/schedule in (web-nightly,shop-nightly)'")
     assert warnings_in(printed) == []
     assert reader.resource_ids() == before
     calls = reader.simulator("GET", "calls")
@@ -199,8 +251,8 @@ def test_the_guide_to_backups_can_be_followed(reader: GuideReader) -> None:
 
 def follow_guide_to_downloads(reader: GuideReader) -> None:
     """Downloads a backup by name, then by ID without its DBaaS or a cluster. The stub `mysql` prints its input."""
-    reader.follow_page("docs/cloud/database.md", "Back up")
-    reader.follow_page(BACKUPS, "Download/1.", "Download/Clean up")
+    reader.follow_page(BACKUPS, "Back up a database once", "Download/1.")
+    reader.run("rm shop.backup")
     rows = reader.simulator("GET", "state")["resources"]
     ids = {row["kind"]: row["id"] for row in rows}
     reader.simulator("DELETE", f"resources/{ids['DBaaS']}")
@@ -220,6 +272,7 @@ def test_a_project_is_imported_and_then_taken_over_from_terraform(reader: GuideR
     before = reader.resource_ids()
     for step in steps(IMPORT, "Import a project"):
         reader.follow(step._replace(text=f"PROJECT_ID={foreign.project}\n{step.text}"))
+    delete(reader, "imported/")
     assert reader.resource_ids() == before
 
     reader.follow(Step("", "kubectl apply -f imported/\nkubectl wait --for=condition=Ready -f imported/ --timeout=1m"))

@@ -36,7 +36,7 @@ def test_an_old_kind_is_explained():
 
 
 def test_the_reference_lists_all_old_kinds_and_fields():
-    page = (REPO_ROOT / "docs/reference/go-operator-differences.md").read_text()
+    page = (REPO_ROOT / "docs/cloud/from-go-operator.md").read_text()
     section = page.partition("## The older format")[2].partition("\n## ")[0]
     rows = re.findall(r"^\| `(?:spec\.)?(\S+)` \| (?:`(?:spec\.)?(\S+)`|none) \|$", section, re.MULTILINE)
     assert rows == [*OLD_KINDS.items(), *((field.old, field.new) for field in OLD_FIELDS)]

@@ -31,7 +31,6 @@ keep a resource: retain state rm
 keep objects: disable skip prevent prune pruned pruning retain orphan
 larger volumes: pvc
 log in: ssh login
-make a snapshot: take create
 notification: alert
 object: resource
 pinning: branch tag commit semver specific

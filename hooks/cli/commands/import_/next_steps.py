@@ -58,5 +58,5 @@ def _secret_note(kind: Kind) -> str:
         )
     return (
         "the key is unchanged, but every update must send it again. Before an edit, put the current key in a "
-        f"Secret of type {PASSWORD} and refer to it in spec.{field}: see docs/cloud/vpn.md"
+        f"Secret of type {PASSWORD} and refer to it in spec.{field}: see docs/cloud/networks.md"
     )

@@ -1,18 +1,5 @@
-# Create a web server with its database
-
-This guide creates a MySQL database and a server that runs PHP, with one `kubectl apply`. The operator generates the
-database password, and puts the login into the server's cloud-init. The manifest has no secret, so you can commit it.
-
-You need [local mode](../start/get-started.md#2-start-local-mode), or a cluster in which an administrator has
-[enabled the group `databases` and allowed access to Secrets](../operate/install.md#enable-more-kinds). With a real account,
-Aruba bills the resources by the hour.
-
-## 1. Write the manifest
-
-To log in to the server, also add a KeyPair and a rule for SSH, as in [Get started](../start/get-started.md#4-create-a-server).
-
-```yaml
-# blog.yaml
+# A MySQL database, and a web server that gets its generated password.
+# See docs/cloud/database.md#give-a-server-the-login.
 apiVersion: arubacloud.com/v1alpha1
 kind: Project
 metadata: {name: blog}
@@ -147,47 +134,3 @@ spec:
           <?php
           $database = new mysqli('${DB_HOST}', 'blog', '${DB_PASSWORD}', 'blog');
           echo "Connected to MySQL {$database->server_info}\n";
-```
-
-Three fields connect the database to the server:
-
-| Field | Effect |
-|---|---|
-| `generate: true` | The operator stores a [random password](database.md#generate-the-password) in the Secret `blog-password`, and then creates the user. |
-| `connectionSecret` | The operator writes the address and the login to the Secret `blog-database`. |
-| `userDataVariables` | The server waits for that Secret. Its values [replace `${DB_HOST}` and `${DB_PASSWORD}`](servers.md#put-values-from-secrets-into-user-data). |
-
-## 2. Apply it
-
-The real cloud needs about 15 minutes for the database. The server is created after that, once its firewall rules are in effect.
-
-```sh
-kubectl apply -f blog.yaml
-kubectl wait --for=condition=Ready -f blog.yaml --timeout=45m
-```
-
-## Check the result
-
-```sh
-kubectl get cloudserver blog-web
-```
-
-```text
-NAME       PHASE    READY   REASON      FLAVOR   PUBLIC IP
-blog-web   Active   True    Available   CSO1A2   203.0.113.1
-```
-
-With a real account, cloud-init then needs a few minutes, after which `http://ADDRESS/index.php` shows the version of MySQL. We have
-tested this guide only against the simulated cloud, in which no server boots.
-
-If you later [change the password](database.md#change-the-password), the server keeps the old password, and can no longer log in.
-Its status says so, and [one command rebuilds it](servers.md#apply-changed-user-data).
-
-## Clean up
-
-**This deletes the database and the disk, with their data:**
-
-```sh
-kubectl delete -f blog.yaml --timeout=45m
-kubectl delete secret blog-password
-```
