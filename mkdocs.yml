@@ -16,9 +16,12 @@ plugins:
       # filters for stop words and endings: "in" would find "install". So the separator has three parts: punctuation, stop words
       # and endings. With these, "how to destroy" finds `prevent_destroy`, and "deletion" finds "delete".
       separator: "[\\s\\-_,:;!?=\\[\\](){}\"'`/.|*]+|&[a-z]+;\
-        |\\b(?:[Aa]n?|[Ii]|[Hh]ow|[Ww]hat|[Cc]an|[Dd]o|does|and|are|as|at|be|but|by|for|from|if|in|into|is|it|my|not|of|on|or|the|to|use|when|with)\\b\
+        |\\b(?:[Aa]n?|[Ii]|[Hh]ow|[Ww]hat|[Ww]here|[Ww]hich|[Cc]an|[Dd]o|does|and|are|as|at|be|but|by|for|from|if|in|into|[Ii]s|it|my|not\
+        |of|on|or|that|the|there|to|use|when|with|without)\\b\
         |(?<=[a-z]{4})(?:ing|ion|ed|e|s)+\\b"
-      # With the default of 1000, one word in a heading outweighs a section that has all words of the query.
+      # The theme's own filter for stop words would drop words from the pages that it leaves in a query.
+      pipeline: []
+      # tools/docs/site/ranking.js puts the sections with all words first. These weights decide among them.
       fields: {title: {boost: 10}}
 extra_css: [site.css]
 theme:

@@ -4,13 +4,15 @@ from __future__ import annotations
 
 import json
 import re
+import shutil
+import subprocess
 
 import pytest
 import yaml
 
 from tests.docs.markdown import prose
 from tests.support.pages import REPO_ROOT
-from tools.docs.site.search import complete_index, search_settings
+from tools.docs.site.search import add_ranking, complete_index, search_settings
 from tools.docs.site.sources import collect_pages
 
 
@@ -107,3 +109,26 @@ def test_a_heading_has_the_words_that_users_type(query, page):
     """The search ranks a match in a heading far above a match in the text."""
     headings = re.findall(r"^#{1,3} (.+)", prose(REPO_ROOT / "docs" / page), re.MULTILINE)
     assert any(words(query) <= words(heading) for heading in headings)
+
+
+def section(location: str, score: float, title: str = "", *, missing: str = "", is_long: bool = False) -> dict:
+    """Returns a result of the theme's search for "grow disk"."""
+    terms = {word: word != missing for word in ("grow", "disk")}
+    fields = {"title": title, "page": "", "keywords": "", "isLong": is_long}
+    return {"location": location, "score": score, "terms": terms, **fields}
+
+
+@pytest.mark.skipif(not shutil.which("node"), reason="needs Node.js: install the package nodejs")
+def test_sections_with_all_words_rank_first(tmp_path):
+    pages = [
+        [section("one word", 90, missing="disk"), section("text", 2)],
+        [section("long table", 50, is_long=True)],
+        [section("heading", 1, "<mark>Grow</mark> a disk", is_long=True)],
+    ]
+    worker = tmp_path / "search.1.min.js"
+    worker.write_text("globalThis.self = {postMessage: (message) => console.log(JSON.stringify(message))}; // theme")
+    add_ranking(tmp_path)
+    script = f"{worker.read_text()}\nself.postMessage({json.dumps({'data': {'items': pages}})})"
+    printed = subprocess.run(["node"], input=script, capture_output=True, text=True, check=True).stdout
+    ranked = [[item["location"] for item in page] for page in json.loads(printed)["data"]["items"]]
+    assert ranked == [["heading"], ["text", "one word"], ["long table"]]

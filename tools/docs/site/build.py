@@ -11,7 +11,7 @@ from mkdocs.structure.pages import Page
 
 from tools.docs.site.markup import indent_lists, label_cells, mark_copyable_commands
 from tools.docs.site.navigation import expand_nav
-from tools.docs.site.search import complete_index, search_settings
+from tools.docs.site.search import add_ranking, complete_index, search_settings
 from tools.docs.site.sources import collect_pages, find_external_urls, is_for_contributors
 
 
@@ -46,3 +46,4 @@ def on_post_page(output: str, page: Page, config: MkDocsConfig) -> str:
 
 def on_post_build(config: MkDocsConfig) -> None:
     complete_index(Path(config.site_dir) / "search" / "search_index.json")
+    add_ranking(Path(config.site_dir) / "assets" / "javascripts" / "workers")

@@ -15,6 +15,8 @@ _LONG_TABLES = ("repository/helm/", "reference/messages.md")
 """Their many names, such as `DependencyInUse`, begin with common words. A whole name still finds its entry."""
 _REPETITIONS = ("it/", "repository/CHANGELOG.md")
 """These pages mention what another page explains."""
+_LONG_SECTION = 350
+"""A section with more words than this, such as a table of all settings, has the words of many queries by chance."""
 
 
 def search_settings(page: str) -> dict[str, float]:
@@ -44,8 +46,16 @@ def complete_index(index_file: Path) -> None:
         page, _, anchor = section["location"].partition("#")
         section["boost"] *= _section_weight(anchor)
         section["page"] = titles[page] if anchor else ""
+        section["isLong"] = len(section["text"].split()) > _LONG_SECTION
         section["keywords"] = " ".join(_keywords(section["title"], section["text"], synonyms))
     index_file.write_text(json.dumps(index, separators=(",", ":")), "utf-8")
+
+
+def add_ranking(workers: Path) -> None:
+    """Appends ranking.js to the theme's search worker, which is the only script in this folder."""
+    (worker,) = workers.glob("search.*.js")
+    ranking = Path(__file__).with_name("ranking.js").read_text("utf-8")
+    worker.write_text(f"{worker.read_text('utf-8')}\n{ranking}", "utf-8")
 
 
 def _keywords(heading: str, text: str, synonyms: dict[str, str]) -> list[str]:

@@ -1,68 +1,67 @@
 # The search also finds a section by the words on the right, if its heading has a word that begins with the text on the left.
 # They are the words that users of other tools type for the same thing.
+# A section with all words of a query ranks first anyway, so add a word that it has only if another section wins.
 adopt: import existing take over
-after a push: webhook receiver
-application: app
 attach: add mount second
 autoscaler: hpa
 back up: backup
-backup: back up
-build the images: private registry air gapped
+backup: up
+build the images: private air gapped
 change the password: rotate
-changes and drift: cloud detect refresh
-charts and oci: private helm repository credentials
-create the database: user grant
+changes and drift: detect refresh
+create the database: grant
 delet: destroy remove
-delete a resource: keep disk server
-disk: volume storage
-elasticip: static public floating ip address
+delete a resource: disk server
+disk: volume
+elasticip: static floating
 exclud: disable ignore skip
-existing objects: already exists
-firewall: port security group
+existing objects: already
+firewall: port group
 for each: applicationset resourceset generator
-grow: increase expand resize size
-hangs: finalizer stuck
+get started: getting quick
+grow: increase expand
+hangs: stuck
 hook failed: helmrelease error
-how a server is replaced: create before destroy
+how a server is replaced: before destroy
 ignor: disable exclude skip
 is not ready: failed error debug
-jobs and database: run before deployment
+jobs and database: before deployment
 keep a resource: retain state rm
-keep objects: disable skip prevent prune pruned pruning retain orphan
-larger volumes: pvc
-log in: ssh login
+keep objects: prevent prune disable skip retain
 notification: alert
 object: resource
-pinning: branch tag commit semver specific
-power: stop start shut down
-preview: plan
+patches: helm chart renderer
+pinning: semver specific
+power: stop start shut
 preview a pull request: see before merge
 prun: garbage collection
-re-create: recreate immutable force replace
+re-create: force replace
 readiness: health check wait
 reboot: restart
-rebuild: taint force recreate replace reinstall
+rebuild: taint force recreate reinstall
 reconcil: sync trigger manually
 remov: delete destroy uninstall
 rename: move moved
 resize: change instance type flavor size
 retry: retries remediation exhausted
 roll back: rollback revert undo helm release
-roll back automatically: rollback failure remediation
-scale and upgrade: kubernetes version add node pool
+roll back automatically: failure remediation
+rollout is stuck: application progressing
+scale and upgrade: add pool
 schedule: automatic cron nightly
-secret values: sensitive password
+secret values: sensitive
+see the results: ssh login
 server: instance vm machine
-spec.missingnamespacespolicy: create automatically
+spec.missingnamespacespolicy: automatically
 spec.namespace: target
-spec.path: exclude ignore files sourceignore
-spec.requeueinterval: reconcile sync frequency
+spec.path: exclude sourceignore
+spec.requeueinterval: sync frequency
 spec.timeout: increase
-split: move between kustomizations
+split: move between kustomizations another resources
 stuck in terminating: not deleted
 tenan: account
 tree: list inventory managed resources
 values: override
 vault: multiple accounts
-volume: disk storage
-wait for a commit: deployment rollout
+volume: disk
+wait for a commit: deployment
