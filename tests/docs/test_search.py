@@ -123,6 +123,7 @@ def test_sections_with_all_words_rank_first(tmp_path):
     pages = [
         [section("one word", 90, missing="disk"), section("text", 2)],
         [section("long table", 50, is_long=True)],
+        [section("rare word", 90, missing="grow")],
         [section("heading", 1, "<mark>Grow</mark> a disk", is_long=True)],
     ]
     worker = tmp_path / "search.1.min.js"
@@ -131,4 +132,4 @@ def test_sections_with_all_words_rank_first(tmp_path):
     script = f"{worker.read_text()}\nself.postMessage({json.dumps({'data': {'items': pages}})})"
     printed = subprocess.run(["node"], input=script, capture_output=True, text=True, check=True).stdout
     ranked = [[item["location"] for item in page] for page in json.loads(printed)["data"]["items"]]
-    assert ranked == [["heading"], ["text", "one word"], ["long table"]]
+    assert ranked == [["heading"], ["text", "one word"], ["long table"], ["rare word"]]

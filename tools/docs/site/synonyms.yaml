@@ -9,6 +9,7 @@ backup: up
 build the images: private air gapped
 change the password: rotate
 changes and drift: detect refresh
+check a pull request: validate lint manifests before merge
 create the database: grant
 delet: destroy remove
 delete a resource: disk server
@@ -23,8 +24,9 @@ grow: increase expand
 hangs: stuck
 hook failed: helmrelease error
 how a server is replaced: before destroy
-ignor: disable exclude skip
+ignor: diff disable exclude skip
 is not ready: failed error debug
+is unreachable: unable connect
 jobs and database: before deployment
 keep a resource: retain state rm
 keep objects: prevent prune disable skip retain
