@@ -17,7 +17,7 @@ from tests.support.pages import REPO_ROOT
 @pytest.fixture
 def checkout(tmp_path: Path) -> Path:
     """Links to this repository, with its own state. Tools are not installed again."""
-    for name in (".ci", "Makefile", "docs", "examples", "hooks", "pyproject.toml", "requirements"):
+    for name in (".ci", "Makefile", "docs", "hooks", "pyproject.toml", "requirements"):
         (tmp_path / name).symlink_to(REPO_ROOT / name)
     (tmp_path / ".venv").symlink_to(sys.prefix)
     for stamp in (".local", ".component"):  # so make takes these tools for installed

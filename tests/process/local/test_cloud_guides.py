@@ -72,6 +72,7 @@ def apply_diffs(page: str, title: str, file: Path) -> None:
 
 def test_one_apply_gives_a_web_server_the_generated_password_of_its_database(reader: GuideReader) -> None:
     example = "examples/blog.yaml"
+    reader.follow(Step("", (REPO_ROOT / example).read_text(), example))
     assert "unchecked" not in reader.run(f"kubectl aruba check -f {example}")
     assert "Note" not in reader.run(f"kubectl aruba plan -f {example}")
     assert shown_yaml(DATABASE, "Give a server the login") in (REPO_ROOT / example).read_text()

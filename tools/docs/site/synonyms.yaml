@@ -29,6 +29,7 @@ is not ready: failed error debug
 is unreachable: unable connect
 jobs and database: before deployment
 keep a resource: retain state rm
+keep everything: uninstall deleting resources
 keep objects: prevent prune disable skip retain
 notification: alert
 object: resource
@@ -67,3 +68,4 @@ values: override
 vault: multiple accounts
 volume: disk
 wait for a commit: deployment
+waves: sync
