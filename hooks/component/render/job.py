@@ -106,6 +106,15 @@ class RenderJob(NamedTuple):
     """When the pass stops waiting for this job, on the event loop's clock."""
 
 
+def continue_operation(job: RenderJob, inputs: str | None) -> RenderJob:
+    """Returns the job as a part of the last operation, unless that had other inputs."""
+    if job.last_operation is None:
+        return job
+    digest, release, revised, renewal, argo_order = job.last_operation
+    continues = not digest or inputs in (None, digest)
+    return job._replace(release=release, revised=revised, renewal=renewal, argo_order=argo_order) if continues else job
+
+
 def health_check_job(
     rules: Iterable[tuple[dict[str, str], str]], objects: list[tuple[int, str]], component_namespace: str
 ) -> RenderJob:

@@ -34,7 +34,7 @@ from hooks.component.render.generated.supplied import with_unsupplied
 from hooks.component.render.generated.trials import TrialBudget
 from hooks.component.render.helm.charts import chart_files, find_pending_apis, render_chart
 from hooks.component.render.helm.engine import HelmEngine
-from hooks.component.render.job import AskServer, Checks, RenderContext, RenderJob, values_digest
+from hooks.component.render.job import AskServer, Checks, RenderContext, RenderJob, continue_operation, values_digest
 from hooks.component.render.kustomize_paths import UsedFiles
 from hooks.component.render.manifest_files import suggest_folder
 from hooks.component.render.password_text import find_lost_backslashes, find_unrendered_calls
@@ -121,16 +121,16 @@ def _render_objects(
     if is_chart:
         used_files = chart_files(job)
         context.inputs = _inputs_digest(job, values, used_files)
-        final_job = _continue_operation(job, context.inputs)
+        final_job = continue_operation(job, context.inputs)
         find_apis = partial(find_pending_apis, final_job, used_files, values, context, engine)
         kept = _render_with_own_apis(partial(render_first, final_job), find_apis, context)
     else:
         job = job._replace(files={path: content for path, content in job.files.items() if path not in plain})
         # Only the render shows which other folders are used, so the time of the last operation is tried first.
-        used_files, first_job = dict(job.files), _continue_operation(job, None)
+        used_files, first_job = dict(job.files), continue_operation(job, None)
         kept = render_first(first_job)
         context.inputs = _inputs_digest(job, values, used_files)
-        final_job = _continue_operation(job, context.inputs)
+        final_job = continue_operation(job, context.inputs)
         kept = render_first(final_job) if _may_render_differently(first_job, final_job, used_files) else kept
     stored = NamespaceSpelling(kept.objects, job.namespace).of_calls(stored)
     if 0 < len(kept.seeds.drawn) <= MAX_CALLS and job.decoy is None:
@@ -313,15 +313,6 @@ def _render_folder(templates: FolderRenderer, values: dict[str, Any], used: Used
         raise
     templates.context.blank = not objects and not templates.is_switched_off()
     return objects
-
-
-def _continue_operation(job: RenderJob, inputs: str | None) -> RenderJob:
-    """Returns the job as a part of the last operation, unless that had other inputs."""
-    if job.last_operation is None:
-        return job
-    digest, release, revised, renewal, argo_order = job.last_operation
-    continues = not digest or inputs in (None, digest)
-    return job._replace(release=release, revised=revised, renewal=renewal, argo_order=argo_order) if continues else job
 
 
 def _inputs_digest(job: RenderJob, values: dict[str, Any], files: Mapping[str, bytes]) -> str:

@@ -13,7 +13,15 @@ from cachetools import TTLCache
 
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.render.generated.calls import plain_table
-from hooks.component.render.job import RESOURCES, UNAVAILABLE, Answer, Query, RenderJob, api_group_of
+from hooks.component.render.job import (
+    RESOURCES,
+    UNAVAILABLE,
+    Answer,
+    Query,
+    RenderJob,
+    api_group_of,
+    continue_operation,
+)
 from hooks.component.render.pool import FAILURE_TTL, WorkerPool
 from hooks.component.render.process import RenderResult
 
@@ -45,10 +53,14 @@ class _CacheEntry(NamedTuple):
     result: RenderResult
     calls: object
     """The stored calls of random functions that the job had."""
+    operation: tuple[object, ...]
+    """What the templates have seen of their operation."""
 
     def result_for(self, job: RenderJob) -> RenderResult | None:
         """The result also holds once its own table is stored."""
         generated = self.result.generated
+        if self.result.follows_operation and _operation_of(job, self.result) != self.operation:
+            return None  # the pass has found that the last operation continues after all
         if job.calls == self.calls:
             return self.result
         if not self.result.fault and not generated.lost_by_helm and job.calls == plain_table(generated.calls):
@@ -150,7 +162,8 @@ class Renderer:
             self.renders += 1
             self.refusals += bool(result.fault)
             used = {query: answers.digest_for(result, query) for query in result.queries if query in answers.digests}
-            if _entry_size(cached := _CacheEntry(version, used, result, job.calls)) <= self._cache.maxsize:
+            cached = _CacheEntry(version, used, result, job.calls, _operation_of(job, result))
+            if _entry_size(cached) <= self._cache.maxsize:
                 self._cache[uid] = cached
         return result
 
@@ -163,6 +176,11 @@ class Renderer:
                 await answers.get(query)
         text = f"the templates make more than {MAX_LOOKUPS} lookups, or read more than {MAX_ANSWER_BYTES >> 20} MiB"
         return answers.failure or RenderResult([], f"{text}: look up fewer objects", expires=job.now + FAILURE_TTL)
+
+
+def _operation_of(job: RenderJob, result: RenderResult) -> tuple[object, ...]:
+    rendered_as = continue_operation(job, result.inputs)
+    return rendered_as.release, rendered_as.revised, rendered_as.renewal
 
 
 def _entry_size(cached: _CacheEntry) -> int:

@@ -79,3 +79,12 @@ async def test_undoing_a_change_that_failed_to_render_runs_no_upgrade_hook(user,
         await user.deploy_files(files, values=values)
         await user.until_status(state)
     assert runs.take_started() == []
+
+
+@pytest.mark.quick
+async def test_files_with_the_same_result_do_not_change_the_revision_in_a_later_pass(user):
+    files = chart(a=config_map("a", text="{{ .Release.Revision }}"))
+    await user.install_files(files | {"values.yaml": "# first"})
+    await user.install_files(files | {"values.yaml": "# second"}, as_revision=2)
+    await asyncio.sleep(700)
+    assert (await user.live("ConfigMap", "a"))["data"]["text"] == "1"
