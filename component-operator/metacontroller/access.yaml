@@ -24,12 +24,14 @@ spec:
         request.?dryRun.orValue(false) && object != null && object.metadata.name == 'probe.access.core.cs.sap.com' ||
         (object == null ? !authorizer.group('*').resource('*').check('delete').allowed()
         : (oldObject == null || object.metadata.generation != oldObject.metadata.generation
-        || object.metadata.?annotations != oldObject.metadata.?annotations
+        || [object, oldObject].exists(version, version.metadata.?annotations.orValue({}).exists(key,
+          key != 'component-operator.cs.sap.com/approve' && object.metadata.?annotations[?key] != oldObject.metadata.?annotations[?key]))
         || object.metadata.?labels[?'component-operator.cs.sap.com/dropped'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/dropped']
         || object.metadata.?labels[?'component-operator.cs.sap.com/parent-rollback'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/parent-rollback']
         || object.metadata.?labels[?'component-operator.cs.sap.com/root'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/root']
         || object.metadata.?ownerReferences.orValue([]).exists(owner,
-          !oldObject.metadata.?ownerReferences.orValue([]).exists(old, old.uid == owner.uid)))
+          !oldObject.metadata.?ownerReferences.orValue([]).exists(old, old.uid == owner.uid))
+        || (object.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue() && (oldObject == null || object.metadata.?annotations[?'component-operator.cs.sap.com/approve'] != oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve'])))
         && !authorizer.group('*').resource('*').check('*').allowed())
   variables:
     - name: writer
@@ -125,9 +127,26 @@ spec:
           'name': string(ref.name),
           'refusal': string("may not read the Secret " + request.namespace + "/" + ref.name + ", which this Component uses. To allow that, its owner can run: kubectl -n " + request.namespace + " create role get-" + 'secrets' + "-" + ref.name + "-by-" + variables.writerInName + " --verb=get --resource=" + 'secrets' + " --resource-name=" + ref.name + " && kubectl -n " + request.namespace + " create rolebinding get-" + 'secrets' + "-" + ref.name + "-by-" + variables.writerInName + " --role=get-" + 'secrets' + "-" + ref.name + "-by-" + variables.writerInName + " --user=" + variables.writerInShell)
         })
+    - name: approvalNeeds
+      expression: |-
+        object != null && object.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue() && (oldObject == null || object.metadata.?annotations[?'component-operator.cs.sap.com/approve'] != oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve']) ? [{
+          'verb': string('approve'),
+          'group': string('core.cs.sap.com'),
+          'resource': string('components'),
+          'namespace': string(request.namespace),
+          'name': string(object.metadata.name),
+          'refusal': string("may not approve the releases of this Component. To allow that, the owner of the Namespace can run: echo '{\"apiVersion\":\"rbac.authorization.k8s.io/v1\",\"kind\":\"Role\",\"metadata\":{\"name\":\"approve-" + 'components' + "-" + object.metadata.name + "-by-" + variables.writerInName + "\"},\"rules\":[{\"apiGroups\":[\"" + 'core.cs.sap.com' + "\"],\"resources\":[\"" + 'components' + "\"],\"resourceNames\":[\"" + object.metadata.name + "\"],\"verbs\":[\"approve\"]}]}' | kubectl -n " + request.namespace + " apply -f - && kubectl -n " + request.namespace + " create rolebinding approve-" + 'components' + "-" + object.metadata.name + "-by-" + variables.writerInName + " --role=approve-" + 'components' + "-" + object.metadata.name + "-by-" + variables.writerInName + " --user=" + variables.writerInShell)
+        }] : []
     - name: needs
       expression: |-
-        variables.identityNeeds
+        (object == null || (oldObject == null || object.metadata.generation != oldObject.metadata.generation
+        || [object, oldObject].exists(version, version.metadata.?annotations.orValue({}).exists(key,
+          key != 'component-operator.cs.sap.com/approve' && object.metadata.?annotations[?key] != oldObject.metadata.?annotations[?key]))
+        || object.metadata.?labels[?'component-operator.cs.sap.com/dropped'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/dropped']
+        || object.metadata.?labels[?'component-operator.cs.sap.com/parent-rollback'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/parent-rollback']
+        || object.metadata.?labels[?'component-operator.cs.sap.com/root'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/root']
+        || object.metadata.?ownerReferences.orValue([]).exists(owner,
+          !oldObject.metadata.?ownerReferences.orValue([]).exists(old, old.uid == owner.uid))) ? variables.identityNeeds : []) + variables.approvalNeeds
         + (variables.changesSpec ? variables.sourceNeeds + variables.urlNeeds + variables.secretNeeds : [])
     - name: refusals
       expression: |-
@@ -138,8 +157,8 @@ spec:
     - expression: '!(request.?dryRun.orValue(false) && object != null && object.metadata.name == ''probe.access.core.cs.sap.com'')'
       message: the policy access.core.cs.sap.com takes effect
       reason: Forbidden
-    - expression: size(variables.needs) <= 23
-      message: 'this object needs more than 23 permissions, which only a cluster administrator can write: refer to fewer
+    - expression: size(variables.needs) <= 24
+      message: 'this object needs more than 24 permissions, which only a cluster administrator can write: refer to fewer
         objects'
       reason: Forbidden
     - expression: |-
@@ -256,6 +275,11 @@ spec:
         size(variables.needs) <= 22 || [variables.needs[22]].all(need,
           authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
       messageExpression: variables.refusals[22]
+      reason: Forbidden
+    - expression: |-
+        size(variables.needs) <= 23 || [variables.needs[23]].all(need,
+          authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+      messageExpression: variables.refusals[23]
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

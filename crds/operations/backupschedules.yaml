@@ -79,7 +79,7 @@ spec:
                     - rule: self.matches('^ *([0-9]+( +[^ ]+){4}|@hourly|@daily|@weekly|@monthly) *$')
                       message: 'must have five fields and a single number as the minute, such as ''30 2 * * *'', because
                         a schedule runs at most once an hour. The only macros are @hourly, @daily, @weekly, @monthly: write
-                        @midnight as @daily, and @yearly as ''0 0 1 1 *''. A time zone belongs in spec.timeZone'
+                        @midnight as @daily, and @yearly as ''0 0 1 1 *''. A time zone belongs in the field timeZone'
                 timeZone:
                   description: Time zone of spec.schedule, for example Europe/Rome. The default is UTC.
                   type: string

@@ -59,7 +59,7 @@ class Need(NamedTuple):
         """Returns the template of the command that gives the writer this permission for one object."""
         role = f"{self.verb}-<{self.resource}>-<{self.name}>-by-<variables.writerInName>"
         kubectl = f"kubectl -n <{self.namespace}>"
-        if self.verb == "use":  # `kubectl create role` refuses this verb
+        if self.verb in ("use", "approve"):  # `kubectl create role` refuses these verbs
             rule = {
                 "apiGroups": [f"<{self.group}>"],
                 "resources": [f"<{self.resource}>"],

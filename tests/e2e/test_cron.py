@@ -9,7 +9,7 @@ from itertools import islice, product
 
 import pytest
 
-from hooks.aruba.schedules.times import parse_timetable
+from hooks.common.timetables.times import parse_timetable
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.crd_copies import COPY_GROUP, install_crd_copy
 from tests.e2e.metacontroller import until_found

@@ -4,7 +4,6 @@ from hooks.aruba.manifests.page_guidance import SCHEDULE_EXPLANATION, link_field
 from hooks.aruba.manifests.page_notes import notes_of
 from hooks.aruba.manifests.text import BANNER
 from hooks.aruba.model.phases import API_VERSION
-from hooks.aruba.schedules.cron import EXPRESSION_PATTERN, EXPRESSION_RULE
 from hooks.aruba.schedules.model import (
     SCHEDULE,
     SCHEDULE_GROUP,
@@ -14,6 +13,7 @@ from hooks.aruba.schedules.model import (
     BackupScheduleStatus,
 )
 from hooks.common.kube_types.objects import Raw
+from hooks.common.timetables.cron import EXPRESSION_PATTERN, EXPRESSION_RULE
 from hooks.manifests import ServedKind, pages
 from hooks.manifests.schema import VALIDATIONS, node_at, structural_schema
 from hooks.manifests.served_kind import printer_column

@@ -22,10 +22,10 @@ from hooks.aruba.schedules.model import (
     SourceName,
     named_source,
 )
-from hooks.aruba.schedules.times import Timetable, longest_span, parse_timetable
 from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import parse_time
+from hooks.common.timetables.times import Timetable, longest_span, parse_timetable
 from hooks.common.webhook_api.requests import Parent
 
 MIN_GRACE = timedelta(hours=2)

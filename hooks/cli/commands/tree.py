@@ -179,10 +179,12 @@ def _mark_dropped(nodes: list[TreeNode]) -> list[TreeNode]:
 
 
 def _describe_attempts(nodes: list[TreeNode]) -> Iterator[Message]:
-    """Names the versions of sources that are not applied yet. A row has no room for two versions."""
+    """Names what waits at a gate, and the versions of sources that are not applied yet. A row has no room for that."""
     names: dict[str, list[str]] = {}
     for obj in (node.item for node in nodes if isinstance(node.item, ObjectView)):
-        if attempted := obj.revisions.shortened().attempted:
+        if dig(obj.raw, "status", "gate", "waitsFor"):
+            yield obj.message.with_cause(f"{obj.key}: {obj.message.cause}")
+        elif attempted := obj.revisions.shortened().attempted:
             names.setdefault(attempted, []).append(str(obj.key))
     for revision, keys in names.items():
         verb = "has" if len(keys) == 1 else "have"

@@ -15,6 +15,7 @@ from hooks.aruba.model.remedies import KEEP_RESOURCE
 from hooks.cli.objects.views import ObjectKey, ObjectView
 from hooks.common.advice import Advice, Message
 from hooks.common.advice.remedies import CONFIRM
+from hooks.component.engine.read.gate import needs_approval
 from hooks.component.model import names as component_keys
 from hooks.component.model.remedies import KEEP_DATA
 
@@ -45,7 +46,12 @@ class Annotation(NamedTuple):
 def is_waiting(obj: ObjectView) -> bool:
     """Whether the object needs a consent. An object that waits for the deletion of another object does not."""
     waits_for_other = obj.reason in (WAITING_FOR_OWNER, WAITING_FOR_SOURCE) and bool(obj.message.objects)
-    return not waits_for_other and any(map(consent_annotations, obj.message.advice))
+    return waits_for_approval(obj) or (not waits_for_other and any(map(consent_annotations, obj.message.advice)))
+
+
+def waits_for_approval(obj: ObjectView) -> bool:
+    """Whether the gate of a Component waits for a person. A release that only waits for its window does not."""
+    return obj.key.is_component and not obj.deleting and needs_approval(obj.raw)
 
 
 def consent_annotations(advice: Advice) -> list[Annotation]:

@@ -8,6 +8,8 @@ EXAMPLES = """
 %(prog)s -A                           # list all that waits for a confirmation
 %(prog)s project/website              # show what would be lost, and ask
 %(prog)s component/shop --keep
+%(prog)s shop                         # show the plan of the waiting release, and ask
+%(prog)s shop --now                   # approve it, and pass a closed window
 %(prog)s --all -n shop --yes
 %(prog)s shop --dry-run -o json       # one entry for each object whose data would be lost
 """
@@ -23,6 +25,8 @@ def add_arguments(parser: ArgumentParser) -> None:
     answer.add_argument("-y", "--yes", action="store_true", help="confirm without asking; required without a terminal")
     help_text = "keep the data instead of deleting it. The operators stop managing it, and it may still be billed"
     answer.add_argument("--keep", action="store_true", help=help_text)
+    help_text = "approve the waiting release without asking, and let it begin although its window is closed"
+    answer.add_argument("--now", action="store_true", help=help_text)
     answer.add_argument("--dry-run", action="store_true", help="only show what is waiting and what would be lost")
     parser.add_argument(
         "-o", "--output", choices=("text", "json"), default="text", help="output format (default: text)"

@@ -67,7 +67,7 @@ class ConfirmedData(NamedTuple):
         for word in filter(is_list, words):
             entries = word.removeprefix(_PREFIX).split(_SEPARATOR)
             if _TOKENS in entries:
-                entries = [*(entry for entry in entries if entry != _TOKENS), *filter(_is_entry, words)]
+                entries = [*(entry for entry in entries if entry != _TOKENS), *filter(is_entry, words)]
             return cls(frozenset(filter(None, entries)))
         return None
 
@@ -83,7 +83,7 @@ class ConfirmedData(NamedTuple):
 
     def word_beside(self, tokens: Collection[str]) -> str:
         """Returns the word for an annotation that also has these tokens."""
-        named = frozenset(filter(_is_entry, tokens))
+        named = frozenset(filter(is_entry, tokens))
         if len(named) <= _MAX_REPEATED or not named <= self.entries:
             return self.word
         return ConfirmedData(self.entries - named | {_TOKENS}).word
@@ -109,6 +109,6 @@ def is_list(word: str) -> bool:
     return word.startswith(_PREFIX)
 
 
-def _is_entry(word: str) -> bool:
+def is_entry(word: str) -> bool:
     """Says whether the word is the token of an object. Every other token has a prefix."""
     return "@" in word and ":" not in word and not is_list(word)

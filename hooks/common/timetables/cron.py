@@ -1,4 +1,4 @@
-"""The cron dialect of a BackupSchedule: that of Kubernetes' CronJob, with at most one run in an hour."""
+"""The cron dialect: that of Kubernetes' CronJob, with at most one run in an hour."""
 
 import re
 from types import MappingProxyType
@@ -11,7 +11,7 @@ EXPRESSION_PATTERN = rf"^ *([0-9]+( +[^ ]+){{4}}|{'|'.join(MACROS)}) *$"
 EXPRESSION_RULE = (
     "must have five fields and a single number as the minute, such as '30 2 * * *', because a schedule runs at most "
     f"once an hour. The only macros are {', '.join(MACROS)}: write @midnight as @daily, and @yearly as '0 0 1 1 *'. "
-    "A time zone belongs in spec.timeZone"
+    "A time zone belongs in the field timeZone"
 )
 _UNRESTRICTED = r"(\S*,)?\*(/0*1)?(,\S*)?"
 """A field with a term that stands for any value. For a CronJob, `*/2` and `1-31` are restrictions."""

@@ -14,7 +14,7 @@ from zoneinfo import ZoneInfo, available_timezones
 
 from cronsim import CronSim, CronSimError
 
-from hooks.aruba.schedules.cron import EXPRESSION_PATTERN, EXPRESSION_RULE, to_debian
+from hooks.common.timetables.cron import EXPRESSION_PATTERN, EXPRESSION_RULE, to_debian
 
 _REFERENCE_TIME = datetime(2024, 1, 1, tzinfo=UTC)
 """Spans are measured from a fixed time, so that they do not change from pass to pass."""
@@ -62,20 +62,21 @@ def longest_span(timetable: Timetable, runs: int) -> timedelta:
     return max(spans, default=times[-1] - times[0])
 
 
-def parse_timetable(expression: str, zone: str) -> Timetable | str:
-    """Returns the timetable, or what is wrong with it."""
+def parse_timetable(expression: str, zone: str, place: str = "spec") -> Timetable | str:
+    """Returns the timetable, or what is wrong with the fields `schedule` and `timeZone` below `place`."""
     if zone not in _zones():
-        return f"spec.timeZone {zone!r} is unknown: {_suggest_zone(zone)}"
+        return f"{place}.timeZone {zone!r} is unknown: {_suggest_zone(zone)}"
     timetable = Timetable(to_debian(expression), zone)
     if not (re.fullmatch(EXPRESSION_PATTERN, expression) and timetable.expression):
-        return f"spec.schedule {expression!r} {EXPRESSION_RULE}"
+        return f"{place}.schedule {expression!r} {EXPRESSION_RULE}"
     try:
         timetable.next_after(_REFERENCE_TIME)
     except CronSimError as error:
         field = str(error).removeprefix("Bad ")
-        return f"spec.schedule {expression!r} has an invalid {field}: use minute, hour, day, month and day of the week"
+        step = "use minute, hour, day, month and day of the week"
+        return f"{place}.schedule {expression!r} has an invalid {field}: {step}"
     except StopIteration:
-        return f"spec.schedule {expression!r} matches no date: correct its day or month"
+        return f"{place}.schedule {expression!r} matches no date: correct its day or month"
     return timetable
 
 

@@ -35,6 +35,8 @@ async def handle_test_request(component: Component, desired: Desired, outcome: O
     has_started = any(item.is_test for item in component.hooks)
     if desired.operation.rollback or (outcome.state is not State.READY and not has_started):
         return _with_result(outcome, last, HookResult.FAILED, "tests run only while the Component is Ready")
+    if desired.is_held:
+        return _with_result(outcome, last, HookResult.FAILED, "tests do not run while a release waits")
     tests = (test.key for test in desired.tests)
     if not has_started and (fault := refuse_damaged_text(desired.rendered.warnings, tests, desired.namespace)):
         return _with_result(outcome, last, HookResult.FAILED, fault.text)

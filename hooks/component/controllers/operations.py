@@ -5,6 +5,7 @@ An operation that does not apply returns None, and the pass continues with the n
 
 from collections.abc import Coroutine
 from contextlib import closing
+from functools import partial
 from typing import Any, TypeVar
 
 from hooks.common.deadline import Deadline
@@ -15,7 +16,9 @@ from hooks.component.controllers.dependencies import LiveDependencies, check_dep
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.own_objects import needs_polling
 from hooks.component.controllers.desired.passwords import Question
+from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.desired.state import render_or_ask
+from hooks.component.controllers.gate.gatekeeper import Gatekeeper
 from hooks.component.controllers.handover.offers import check_handed_over
 from hooks.component.controllers.handover.takers import TakerReader
 from hooks.component.controllers.parents import has_waited_long, wait_for_parent, wake_parent_after_handover
@@ -26,8 +29,10 @@ from hooks.component.controllers.restore import restore_status
 from hooks.component.controllers.rollback.history import record_revision
 from hooks.component.controllers.rollback.remediation import remediate
 from hooks.component.controllers.rollback.roll_back import FetchResult, continue_rollback
+from hooks.component.controllers.rollback.summary import describe_origin
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.handover.offers import find_pending_change
+from hooks.component.engine.decide.other_components.dependencies import ComponentName, is_held_by_dependency
 from hooks.component.engine.decide.rollback.history import pending_rollback
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import component_digest
@@ -41,7 +46,7 @@ from hooks.component.engine.report.outcome import (
     fault_result,
     not_started,
 )
-from hooks.component.model.faults import FaultError
+from hooks.component.model.faults import Fault, FaultError, or_fault
 from hooks.component.model.names import ROLLBACK
 from hooks.component.model.remedies import MANIFEST_EDITS
 from hooks.component.model.status import PendingChange, SourceStatus
@@ -91,8 +96,11 @@ async def wait(
     target: TargetCluster,
     ports: Ports,
     deadline: Deadline,
-) -> Outcome | None:
-    """Waits until the status has noted changed inputs, and then for the dependencies and for the parent."""
+) -> Outcome | ComponentName | None:
+    """Waits until the status has noted changed inputs, and then for the dependencies and for the parent.
+
+    If one of them holds the same commit back at its gate, the result is its name. The running release then continues.
+    """
     if component.status.processingDigest not in (None, inputs.digest):
         return RESTARTING
     source = inputs.source.status
@@ -100,8 +108,14 @@ async def wait(
     synced_with = None if source == component.sticky_source(ports.clock.now()) else source.artifact
     waiting = check_dependencies(component, dependencies, synced_with)
     if waiting is None:
-        waiting = await wait_for_parent(component, ports, deadline)
-        if waiting is None or not has_waited_long(component, ports):
+        awaited = await wait_for_parent(component, ports, deadline)
+        if not isinstance(awaited, Outcome):
+            holders = (
+                name for name, raw in dependencies.items() if is_held_by_dependency(component.raw, raw, synced_with)
+            )
+            return awaited or next(holders, None)
+        waiting = awaited
+        if not has_waited_long(component, ports):
             return waiting
     known = (component.status.operation, component.status.pendingChange)
     if any(record and record.processingDigest == inputs.digest for record in known):
@@ -115,10 +129,17 @@ async def wait(
 
 
 async def release(
-    component: Component, inputs: Inputs, stored: Release, target: TargetCluster, ports: Ports, deadline: Deadline
+    component: Component,
+    inputs: Inputs,
+    holder: ComponentName | None,
+    stored: Release,
+    target: TargetCluster,
+    ports: Ports,
+    deadline: Deadline,
 ) -> Outcome:
     """Installs or upgrades: renders the manifests, rolls them out, records the revision, and remediates a failure.
 
+    `holder` is the Component whose waiting release must begin first.
     Lookups are polled also if the manifests are refused, because the cause may be an object that does not exist yet.
     """
     polls_lookups = False
@@ -130,7 +151,7 @@ async def release(
         return result
 
     noting_ports = ports._replace(steps=ports.steps._replace(render=render))
-    work = _render_and_apply(component, inputs, stored, target, noting_ports, deadline)
+    work = _render_and_apply(component, inputs, holder, stored, target, noting_ports, deadline)
     outcome = await _run_in_cluster(work, component, target, ports)
     return outcome.merge(NextPass(follows_config=polls_lookups))
 
@@ -164,21 +185,44 @@ async def _run_in_cluster(
 
 
 async def _render_and_apply(
-    component: Component, inputs: Inputs, stored: Release, target: TargetCluster, ports: Ports, deadline: Deadline
+    component: Component,
+    inputs: Inputs,
+    holder: ComponentName | None,
+    stored: Release,
+    target: TargetCluster,
+    ports: Ports,
+    deadline: Deadline,
 ) -> Outcome:
+    rendered = await or_fault(render_or_ask(component, inputs, stored, target, ports, deadline))
+    apply = partial(_apply_render, component, rendered, inputs, stored, target, ports, deadline)
+    if not (component.has_gate or component.status.gate or holder):
+        return await apply()
+    return await Gatekeeper(component, inputs, holder, stored, target, ports, deadline).run(rendered, apply)
+
+
+async def _apply_render(
+    component: Component,
+    desired: Desired | Question | Fault,
+    inputs: Inputs,
+    stored: Release,
+    target: TargetCluster,
+    ports: Ports,
+    deadline: Deadline,
+) -> Outcome:
+    assert component.spec is not None, "the pass has checked the spec"
     # Marks the rollback annotation as handled. With a pending request, this pass would have rolled back instead.
     handled = StatusChanges(handled_rollback=component.annotations.get(ROLLBACK, ""))
-    try:
-        desired = await render_or_ask(component, inputs, stored, target, ports, deadline)
-    except FaultError as error:
-        return await remediate(component, not_started(error.fault).merge(handled), ports, deadline)
+    if isinstance(desired, Fault):
+        return await remediate(component, not_started(desired).merge(handled), ports, deadline)
     if isinstance(desired, Question):
         result = await ask_about_values(component, desired, target, ports, deadline)
     else:
         takers = TakerReader(component, inputs.source, ports, deadline)
         result = await roll_out(component, desired, stored, target, ports, deadline, takers.read)
         await takers.wake_claimants()
-        result = await record_revision(component, desired, inputs, result, ports, deadline)
+        result = await record_revision(
+            component, desired, partial(describe_origin, component.spec, inputs), result, ports, deadline
+        )
         if desired.operation.parentRollback and component.parent_is_rolled_back:
             result = result.without_advice(*MANIFEST_EDITS)
     change = find_pending_change(desired.objects, result.inventory_of(component), inputs.digest)

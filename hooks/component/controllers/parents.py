@@ -7,7 +7,8 @@ from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.handover.progress import is_dropped, ready_reason
-from hooks.component.engine.decide.other_components.parents import must_wait_for_parent, parent_of
+from hooks.component.engine.decide.other_components.dependencies import ComponentName
+from hooks.component.engine.decide.other_components.parents import is_held_by_parent, must_wait_for_parent, parent_of
 from hooks.component.engine.observe.ownership import owner_of
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import RETRY_DELAY, NextPass, Outcome, Progress, StatusChanges, retrying
@@ -20,9 +21,10 @@ MIN_POLL_DELAY = 0.2
 USUAL_WAIT = timedelta(seconds=5)
 
 
-async def wait_for_parent(component: Component, ports: Ports, deadline: Deadline) -> Outcome | None:
+async def wait_for_parent(component: Component, ports: Ports, deadline: Deadline) -> Outcome | ComponentName | None:
     """Returns an outcome while the parent may still change this Component with the revision that it has just read.
 
+    If that change waits at the parent's gate, it returns the parent's name.
     A plan runs the parents first. If the parent cannot be read, the child does not wait.
     """
     status, name = component.status, parent_of(component.raw)
@@ -34,6 +36,8 @@ async def wait_for_parent(component: Component, ports: Ports, deadline: Deadline
     parent = await ports.kube.get_shared(COMPONENT.plural, *name, deadline)
     if parent is None or isinstance(parent, KubeFailure):
         return None
+    if is_held_by_parent(component.raw, parent, status.lastAttemptedDigest):
+        return name
     waited = ports.clock.now() - status.revisedAt
     if not must_wait_for_parent(component.raw, parent, status.lastAttemptedDigest, waited, component.timeout):
         return None

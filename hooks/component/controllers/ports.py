@@ -76,6 +76,8 @@ class Ports(NamedTuple):
     """Wraps each readiness check. The command `plan` uses it to treat all objects as ready."""
     note_manifests: Callable[[PrepareStored], None] = lambda _: None
     """Tells the command `plan` which manifests a pass applies, so that it can hide their secret fields."""
+    note_gate: Callable[[str], None] = lambda _: None
+    """Tells the command `plan` what a release would wait for. The plan itself passes every gate."""
     has_random_key: Callable[[], bool] = lambda: True
     """False if the command `plan` uses a placeholder for the random key, because its user may not read the key."""
 

@@ -7,6 +7,7 @@ roll back  A rollback is requested or in effect. It applies stored manifests, an
 wait       The inputs have changed, or a dependency or the parent is not ready (`dependencies`, `parents`).
 release    Renders the source (`desired`), looks for a Helm release (`takeover`), stores the release (`storing`), and
            applies hooks and waves and prunes (`release`). A failed upgrade is retried or rolled back (`rollback`).
+           While a new release waits for an approval or a window, the running one is applied instead (`gate`).
 repair     A release or rollback has failed before its first object, so the missing objects of the running version are
            created (`repair`).
 
@@ -131,9 +132,10 @@ async def _roll_back_or_release(
     if not isinstance(inputs, Inputs):
         return not_started(checked(inputs))  # `checked` raises the failure of a request
 
-    outcome = await operations.wait(component, inputs, dependencies, stored, target, ports, deadline)
-    if outcome is None:
-        outcome = await operations.release(component, inputs, stored, target, ports, deadline)
+    awaited = await operations.wait(component, inputs, dependencies, stored, target, ports, deadline)
+    if isinstance(awaited, Outcome):
+        return _with_source(awaited, component, inputs)
+    outcome = await operations.release(component, inputs, awaited, stored, target, ports, deadline)
     return _with_source(outcome, component, inputs)
 
 

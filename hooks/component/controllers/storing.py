@@ -64,7 +64,7 @@ class ReleaseWriter:
     async def store(self, operation: Operation, hooks: bytes | None = None) -> None:
         """`hooks` are packed Helm hooks that must be stored. Raises `RequestFailed` if the pass must not continue."""
         self._hooks, self._stored_operation = hooks or self._hooks, operation
-        if hooks is None and self._waits_for_reapply(operation):
+        if hooks is None and (self._waits_for_reapply(operation) or self._is_finished_and_held()):
             return
         try:
             await self._store(operation)
@@ -77,6 +77,10 @@ class ReleaseWriter:
                 raise RequestFailed(failure._replace(text=text)) from None
             problem = f"The Secret {name} cannot be written, {_NO_REPAIR}: {failure.text}"
             self.status = self.status.model_copy(update={"problem": problem})
+
+    def _is_finished_and_held(self) -> bool:
+        """Says whether the manifests come from this Secret, so that there is nothing to add."""
+        return self._desired.is_held and self._desired.operation.stage is OperationStage.DONE
 
     def _waits_for_reapply(self, operation: Operation) -> bool:
         """Says whether the release is deferred until the next reapply. Values that cannot be derived do not wait."""
@@ -103,6 +107,8 @@ class ReleaseWriter:
         parts = {RECORD_KEY: await self._pack_record(operation)} | await self._pack_private()
         if self._desired.rendered.notes and may_store_notes(component, self._desired):
             parts[NOTES_KEY] = pack_json([self._desired.rendered.notes])
+        elif self._desired.is_held and (notes := read_part(release.secret, NOTES_KEY)):
+            parts[NOTES_KEY] = notes
         # The hooks of the last operation stay until the status names the new ones.
         digests = [operation.storedHooks, last.storedHooks if last and operation.storedHooks else None]
         for hooks_digest in filter(None, digests):
@@ -136,7 +142,7 @@ class ReleaseWriter:
         # Many revisions change nothing that is rendered, and are not worth a write.
         is_same = old is not None and (old.uid, old.operation) == (component.uid, lasting)
         # Learning this about an operation that is already stored is not worth a write either.
-        is_unknown = operation.rollback or (old and is_same and old.looks_up_secrets is None)
+        is_unknown = operation.rollback or desired.is_held or (old and is_same and old.looks_up_secrets is None)
         looks_up_secrets = None if is_unknown else looks_up_own_secret(desired.rendered, component)
         history = {entry.revision: entry.secret for entry in valid_entries(component.status.history) if entry.secret}
         record = ReleaseRecord(

@@ -4,14 +4,16 @@ import json
 from collections.abc import Sequence
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.model.names import DROPPED, GROUP, PARENT_ROLLBACK, ROOT
+from hooks.component.model.names import APPROVE, DROPPED, GROUP, PARENT_ROLLBACK, ROOT
 from hooks.component.model.resources import COMPONENT
 from hooks.component.sources.registry import SOURCE_TYPES
 from hooks.manifests.access import ALL_PERMISSIONS, GENERATION_CHANGES, Need, access_policy, differs, writes_of
 
 ACCESS_POLICY = f"access.{GROUP}"
 _MAX_SECRETS = 20
-"""This many are checked by name, which leaves three checks for the old and the new identity and the source."""
+"""This many are checked by name, which leaves four checks for the old and the new identity, source and approval."""
+_APPROVAL = f"metadata.?annotations[?'{APPROVE}']"
+_APPROVES = f"object.{_APPROVAL}.hasValue() && (oldObject == null || object.{_APPROVAL} != oldObject.{_APPROVAL})"
 _SECRETS = (
     "(object.?spec.?valuesFrom.orValue([]) + object.?spec.?postBuild.?substituteFrom.orValue([])\n"
     "+ [?object.?spec.?decryption.?secretRef, ?object.?spec.?kubeConfig.?secretRef])\n"
@@ -32,32 +34,53 @@ def access_objects(*, default_account: str = "", http_sources: Sequence[str] = (
         "urlNeeds": _url_needs(),
         "secrets": _SECRETS,
         "secretNeeds": _secret_needs(),
+        "approvalNeeds": _approval_needs(),
         "needs": (
-            "variables.identityNeeds\n"
+            f"(object == null || ({_changes_behaviour()}) ? variables.identityNeeds : []) + variables.approvalNeeds\n"
             "+ (variables.changesSpec ? variables.sourceNeeds + variables.urlNeeds + variables.secretNeeds : [])"
         ),
     }
     rules = [writes_of(GROUP, COMPONENT.plural, with_deletions=True)]
-    return access_policy(ACCESS_POLICY, rules, _uses_identity(), variables, _MAX_SECRETS + 3)
+    return access_policy(ACCESS_POLICY, rules, _needs_check(), variables, _MAX_SECRETS + 4)
 
 
-def _uses_identity() -> str:
-    """Returns whether the request makes the operator act as the Component, unless the writer may do that anyway.
+def _needs_check() -> str:
+    """Returns whether the request asks anything of the operator, unless the writer may do everything anyway.
 
-    Each annotation starts a revision, and so may run Helm hooks. The two labels let others take the Component's objects
-    or keep it from pruning. A new owner lets the garbage collector delete it. That collector, and the controller that
-    empties Namespaces, may delete everything.
+    The garbage collector, and the controller that empties Namespaces, may delete everything.
+    """
+    return (
+        f"object == null ? !{ALL_PERMISSIONS._replace(verb='delete').is_held()}\n"
+        f": ({_changes_behaviour()}\n|| ({_APPROVES}))\n"
+        f"&& !{ALL_PERMISSIONS.is_held()}"
+    )
+
+
+def _changes_behaviour() -> str:
+    """Returns whether a write makes the operator act as the Component.
+
+    Each annotation but the approval starts a revision, and so may run Helm hooks. The labels let others take the
+    Component's objects or keep it from pruning. A new owner lets the garbage collector delete it.
     """
     labels = "\n|| ".join(differs(f"?labels[?'{label}']") for label in (DROPPED, PARENT_ROLLBACK, ROOT))
+    annotations = (
+        "[object, oldObject].exists(version, version.metadata.?annotations.orValue({}).exists(key,\n"
+        f"  key != '{APPROVE}' && {differs('?annotations[?key]')}))"
+    )
     has_new_owner = (
         "object.metadata.?ownerReferences.orValue([]).exists(owner,\n"
         "  !oldObject.metadata.?ownerReferences.orValue([]).exists(old, old.uid == owner.uid))"
     )
-    return (
-        f"object == null ? !{ALL_PERMISSIONS._replace(verb='delete').is_held()}\n"
-        f": ({GENERATION_CHANGES}\n|| {differs('?annotations')}\n|| {labels}\n|| {has_new_owner})\n"
-        f"&& !{ALL_PERMISSIONS.is_held()}"
+    return f"{GENERATION_CHANGES}\n|| {annotations}\n|| {labels}\n|| {has_new_owner}"
+
+
+def _approval_needs() -> str:
+    need = Need("approve", f"'{GROUP}'", f"'{COMPONENT.plural}'", "request.namespace", "object.metadata.name")
+    refusal = (
+        "may not approve the releases of this Component. To allow that, the owner of the Namespace can run: "
+        f"{need.command_for_object()}"
     )
+    return f"object != null && {_APPROVES} ? [{need.refused_with(refusal)}] : []"
 
 
 def _account_of(component: str) -> str:

@@ -34,6 +34,7 @@ def served_kinds() -> tuple[ServedKind, ...]:
             printer_column("Revision", ".status.shortRevisions.applied"),
             printer_column("Attempted", ".status.shortRevisions.attempted"),
             printer_column("Unconfirmed", ".status.unconfirmed[0]"),
+            printer_column("Waiting", ".status.gate.waitsFor"),
         ],
         spec=strip_keyword(structural_schema(ComponentSpec), "default"),
         status=_component_status(),
@@ -69,5 +70,5 @@ def _component_status() -> Schema:
     """
     schema = strip_keyword(structural_schema(ComponentStatus), "default")
     fields = schema["properties"]
-    fields = fields | {name: strip_keyword(fields[name], "enum") for name in ("inventory", "operation")}
+    fields = fields | {name: strip_keyword(fields[name], "enum") for name in ("inventory", "operation", "gate")}
     return {**schema, "properties": fields, "default": {"observedGeneration": -1}}

@@ -267,6 +267,18 @@ CANCEL_ROLLBACK = Remedy(
     annotations={ROLLBACK: None},
     once=True,
 )
+APPROVE_RELEASE = Remedy(
+    "approve-release",
+    "A release, or a loosening of `spec.release`, waits for an approval. The command shows its plan first.",
+    "To review and approve it",
+    "kubectl component confirm {name} -n {namespace}",
+)
+PASS_WINDOW = Remedy(
+    "pass-window",
+    "A release waits for its window, and cannot wait that long. The command asks no question.",
+    "To release it at once in an emergency",
+    "kubectl component confirm {name} -n {namespace} --now",
+)
 CONFIRM_MOVE = Remedy(
     "confirm-cluster",
     "A Component now targets another cluster, but its objects are still in the previous cluster.",

@@ -269,6 +269,29 @@ class Retries(ApiModel):
     """Retries of each upgrade, or -1 for no limit. An automatic rollback follows the last one. Default: spec.rollback.retries."""  # noqa: E501 - one text, shown whole by kubectl explain
 
 
+class Window(ApiModel):
+    """A recurring time in which releases can begin."""
+
+    schedule: Annotated[str, Field(max_length=200)]
+    """When the window opens, as a cron expression such as "0 22 * * 1-5". The minute must be one number."""
+    duration: Duration
+    """How long the window stays open, such as 4h."""
+    timeZone: Annotated[str, Field(max_length=64)] = "UTC"
+    """Time zone of the schedule, such as Europe/Rome. Default: UTC."""
+
+
+class ReleaseRules(ApiModel):
+    """What a new release waits for."""
+
+    approval: bool = False
+    """If true, each release waits until somebody approves it with the command confirm."""
+    windows: Annotated[tuple[Window, ...], Field(max_length=20)] = ()
+    """A release begins only while one of these windows is open. Default: at any time."""
+
+
+_RULES = tuple(ReleaseRules.model_fields)
+
+
 class ComponentSpec(ApiModel):
     """Manifests that the operator applies to a cluster, keeps in sync and deletes."""
 
@@ -375,6 +398,11 @@ class ComponentSpec(ApiModel):
     """
     rollback: RollbackSpec | None = None
     """Keeps the last ready revisions, and rolls back if an upgrade fails."""
+    release: ReleaseRules | None = None
+    """Holds new releases back until an approval, a time window, or both.
+
+    Meanwhile, the running release stays Ready and is repaired. Removing or loosening these rules needs an approval.
+    """
     reapplyInterval: str | None = None
     """How often unchanged manifests are applied again, which undoes manual edits. Default: 60m."""
     suspend: bool | None = None
@@ -389,6 +417,8 @@ class ComponentSpec(ApiModel):
     @model_validator(mode="before")
     @classmethod
     def _expand(cls, fields: Any) -> Any:
-        """Gives all readers the settings of the profile, and no `rollback` if the history is turned off."""
+        """Gives all readers the settings of the profile, no `rollback` without a history, and no empty `release`."""
         expanded = expand_profile(fields)
+        if dig(expanded, "release") is not None and not any(dig(expanded, "release", rule) for rule in _RULES):
+            expanded = expanded | {"release": None}
         return expanded | {"rollback": None} if dig(expanded, "rollback", "history") == 0 else expanded

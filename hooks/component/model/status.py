@@ -14,7 +14,7 @@ from hooks.common.advice.details import Details, StoredObject
 from hooks.common.kube_types.objects import Raw
 from hooks.component.model.helm import TEST
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy
-from hooks.component.model.spec import ApiModel, TypeSelector
+from hooks.component.model.spec import ApiModel, ReleaseRules, TypeSelector
 
 HOOKS_PENDING = "pending"
 """A value of `storedHooks`: the Secret may exist, but does not have the Helm hooks of this operation yet."""
@@ -42,6 +42,9 @@ class Reason(StrEnum):
     TIMEOUT = "Timeout"
     TAKEOVER_BLOCKED = "TakeoverBlocked"
     SUSPENDED = "Suspended"
+    WAITING_FOR_APPROVAL = "WaitingForApproval"
+    WAITING_FOR_WINDOW = "WaitingForWindow"
+    WAITING_FOR_RELEASE = "WaitingForRelease"
     ROLLING_BACK = "RollingBack"
     ROLLED_BACK = "RolledBack"
     DELETION_RETRYING = "DeletionRetrying"
@@ -402,6 +405,9 @@ class OperationResult(ApiModel):
     hooks: str
     """Short digest of the Helm hooks."""
 
+    def has_manifests_of(self, other: OperationResult | None) -> bool:
+        return other is not None and (self.objects, self.hooks) == (other.objects, other.hooks)
+
 
 class ConvertedOperation(ApiModel):
     """What an operation leaves as it is, because Helm, SAP's operator or another version of this operator began it."""
@@ -501,6 +507,72 @@ class StoredRelease(ApiModel):
     """Why the manifests are not stored."""
     repaired: tuple[str, ...] = ()
     """The objects that the operator most recently re-created from these manifests while an upgrade could not start."""
+
+
+class GatedRelease(ApiModel):
+    """A rendered release that waits at the gate, or has passed it."""
+
+    operation: Operation
+    """The operation that applies it, as it begins."""
+    source: Artifact | None = None
+    """The version of the source."""
+    inputs: str = ""
+    """Short digest of everything that it was rendered from, except Secrets and lookups."""
+    chart: str | None = None
+    """Name and version of the chart."""
+    secret: str | None = None
+    """Secret with the manifests, if they could be stored."""
+    digest: str | None = None
+    """Digest of that Secret's content."""
+    message: str | None = None
+    """Why the manifests could not be stored."""
+
+    @property
+    def as_revision(self) -> Revision:
+        """The entry by which the store of the history reads the manifests."""
+        return Revision(revision=self.operation.revision, secret=self.secret, digest=self.digest, message=self.message)
+
+
+class WaitingRelease(ApiModel):
+    """A release that is held back."""
+
+    processingDigest: str
+    """Version of the Component that asks for it."""
+    release: GatedRelease | None = None
+    """Not set if the source cannot be rendered before another Component has released."""
+    token: str | None = None
+    """The value of the approve annotation that approves exactly this release."""
+    needsApproval: bool = False
+    """True until somebody has approved it, if the rules ask for that."""
+    opensAt: datetime | None = None
+    """When the next window opens. Not set if the release waits for no window."""
+    heldBy: str | None = None
+    """The parent or dependency, as NAMESPACE/NAME, whose waiting release must begin first."""
+    changes: tuple[str, ...] = ()
+    """The first objects that the release creates, changes or drops, with the names of the changed fields."""
+    dropped: tuple[str, ...] = ()
+    """All objects that it drops, each as its kind and a digest of its name."""
+    children: tuple[str, ...] = ()
+    """The child Components that it changes or drops, in the same form."""
+
+
+class Gate(ApiModel):
+    """The state of the gate that spec.release describes."""
+
+    rules: ReleaseRules | None = None
+    """The rules in effect. They differ from spec.release while a loosening waits for an approval."""
+    waitsFor: str | None = None
+    """What the Component waits for, in a few words, for the column of kubectl get."""
+    waiting: WaitingRelease | None = None
+    """The release that is held back."""
+    loosening: str | None = None
+    """The value of the approve annotation that lets the looser rules of spec.release take effect."""
+    running: GatedRelease | None = None
+    """The last release that has passed."""
+    consent: tuple[str, ...] = ()
+    """The data that the approval of that release allows to delete."""
+    earlier: tuple[str, ...] = ()
+    """Short digests of the values and files of the last releases, to which a parent's rollback may return."""
 
 
 class RequestedTests(ApiModel):
@@ -649,6 +721,8 @@ class ComponentStatus(ApiModel):
     """The last installation, upgrade, rollback or deletion."""
     release: StoredRelease | None = None
     """Identifies the stored manifests that the operator uses to repair the running version."""
+    gate: Gate | None = None
+    """Set if spec.release holds releases back, or if the Component waits for the release of another one."""
     history: tuple[Revision, ...] = ()
     """The revisions that became ready, if spec.rollback is set. The most recently used revision is last."""
     rollbackRequest: str | None = None

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient
 from hooks.common.http.errors import describe_connection_error
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.telemetry.log import Log
 from hooks.component.engine.report.announcements import Announcement
 from hooks.component.model.names import GROUP
@@ -49,7 +49,8 @@ class FluxNotifier:
             return
         metadata = _commit_metadata(status, announcement) | _flux_metadata(component) | event["metadata"]["annotations"]
         metadata[f"{GROUP}/token"] += f":{event['metadata']['name']}"  # Flux would drop a failure that returns
-        if not announcement.is_failure and status.get("state") != State.READY:
+        is_applied = status.get("state") == State.READY and not dig(status, "gate", "waiting")
+        if not (announcement.is_failure or is_applied):
             metadata = _without_commit(metadata, status)
         payload = {
             "involvedObject": event["involvedObject"],

@@ -186,10 +186,20 @@ class ComponentPlanner:
 
     async def plan_rollback(self, component: Component, revision: int, stored: StoredManifests) -> list[ComponentPlan]:
         """Plans a rollback to the revision with these manifests. The first plan is that of `component`."""
+        self._schedule.add_rollback(component.raw, revision, stored)
+        return await self._run_stored(component)
+
+    async def plan_release(
+        self, component: Component, stored: StoredManifests, consent: Sequence[str]
+    ) -> list[ComponentPlan]:
+        """Plans the waiting release, which has these manifests. The first plan is that of `component`."""
+        self._schedule.add_release(component, stored, consent)
+        return await self._run_stored(component)
+
+    async def _run_stored(self, component: Component) -> list[ComponentPlan]:
         if component.status.cluster in (None, LOCAL):
             self._kube.known_cluster_id = component.status.clusterID
         self._kube.namespaces.add(component.namespace)
-        self._schedule.add_rollback(component.raw, revision, stored)
         plans = await self._schedule.run(lambda *_: None)
         self.notes += self._schedule.notes
         return plans

@@ -68,6 +68,8 @@ class PassObservations:
     """Returns the manifests that the last pass has applied."""
     unready: dict[Key, str] = field(default_factory=dict)
     unready_objects: dict[Key, Raw] = field(default_factory=dict)
+    gate_notes: list[str] = field(default_factory=list)
+    """What the release would wait for."""
 
     def note_manifests(self, prepare_stored: PrepareStored) -> None:
         self.prepare_stored = prepare_stored

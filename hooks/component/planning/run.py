@@ -233,7 +233,7 @@ class ComponentRun:
     async def _run_passes(self) -> Outcome:
         context = self._context
         ports = context.ports._replace(wrap_readiness=lambda check: partial(self._observed.assume_ready, check))
-        ports = ports._replace(note_manifests=self._observed.note_manifests)
+        ports = ports._replace(note_manifests=self._observed.note_manifests, note_gate=self._observed.gate_notes.append)
         for _ in range(MAX_PASSES):
             component = read_component(resume_component(self.raw) if self.is_resumed else self.raw)
             if not isinstance(component, Component):
@@ -266,11 +266,14 @@ class ComponentRun:
             if self.is_deleted:
                 component = component._replace(default_prune=ports.options().prune)
                 return await delete_inventory(component, Propagation.DELETE, ports, deadline)
-            return await apply_component(component, ports, deadline)
+            return await self._apply(component, ports, deadline)
         except RequestFailed as error:
             if not error.failure.permanent:
                 raise NoPlanError(error.failure.text) from None
             return failed(error.failure.text, error.failure.code)
+
+    async def _apply(self, component: Component, ports: Ports, deadline: Deadline) -> Outcome:
+        return await apply_component(component, ports, deadline)
 
     def _record(self, component: Component, outcome: Outcome) -> float:
         """Stores the result of a pass. Returns the seconds until the next pass."""
@@ -331,6 +334,7 @@ class ComponentRun:
             return self._without_result(planned)
         planned.takeover_obstacle = self._takeover_obstacle
         planned.is_rendered = observed.rendered is not None and not observed.rendered.fault
+        planned.notes += map(Message, dict.fromkeys(observed.gate_notes))
         self._report_stops(planned, outcome)
         if observed.target is None:
             return planned

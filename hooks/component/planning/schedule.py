@@ -7,7 +7,7 @@ Components do not wait for that.
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 
 from hooks.common.kube_types.objects import Raw, dig
@@ -26,6 +26,7 @@ from hooks.component.planning.ended_waits import EndedWaits
 from hooks.component.planning.input_files import INPUT_KINDS, inputs_of
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.planning.ports import NoPlanError, OperatorObjects, PlannedKube
+from hooks.component.planning.release import ReleaseRun
 from hooks.component.planning.rollback import ReachedRun, RollbackRun
 from hooks.component.planning.run import ComponentRun, RunContext
 from hooks.component.planning.shadow import ShadowWrite
@@ -97,7 +98,13 @@ class Schedule:
 
     def add_rollback(self, raw: Raw, revision: int, stored: StoredManifests) -> None:
         """Plans the rollback of a Component. `stored` has the manifests of the revision."""
-        run = RollbackRun(raw, self._context, revision, stored)
+        self._add_stored(RollbackRun(raw, self._context, revision, stored))
+
+    def add_release(self, component: Component, stored: StoredManifests, consent: Sequence[str]) -> None:
+        """Plans the release that waits at the gate of a Component, as it would run after an approval."""
+        self._add_stored(ReleaseRun(component, self._context, stored, consent))
+
+    def _add_stored(self, run: ReachedRun) -> None:
         self._runs[run.name] = run
         self._queue[run.name] = None
         self._run_type = ReachedRun

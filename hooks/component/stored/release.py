@@ -79,7 +79,14 @@ class PrivateState(NamedTuple):
 
 
 def release_secret_name(component_name: str) -> str:
-    name = f"component-release-{component_name}"
+    return _fit_name(f"component-release-{component_name}")
+
+
+def gate_secret_names(component_name: str) -> tuple[str, str]:
+    return _fit_name(f"component-gate-{component_name}-1"), _fit_name(f"component-gate-{component_name}-2")
+
+
+def _fit_name(name: str) -> str:
     if len(name) <= _MAX_NAME_LENGTH:
         return name
     return f"{name[: _MAX_NAME_LENGTH - 17].rstrip('.-')}-{sha256(name.encode()).hexdigest()[:16]}"

@@ -5,7 +5,7 @@ from itertools import islice
 
 import pytest
 
-from hooks.aruba.schedules.times import longest_span, parse_timetable
+from hooks.common.timetables.times import longest_span, parse_timetable
 
 parse_time = datetime.fromisoformat
 

@@ -51,6 +51,9 @@ spec:
         - name: Unconfirmed
           type: string
           jsonPath: .status.unconfirmed[0]
+        - name: Waiting
+          type: string
+          jsonPath: .status.gate.waitsFor
       schema:
         openAPIV3Schema:
           description: Manifests that the operator applies to a cluster, keeps in sync and deletes.
@@ -594,6 +597,39 @@ spec:
                       type: boolean
                   required:
                     - history
+                release:
+                  description: Holds new releases back until an approval, a time window, or both. Meanwhile, the running
+                    release stays Ready and is repaired. Removing or loosening these rules needs an approval.
+                  type: object
+                  properties:
+                    approval:
+                      description: If true, each release waits until somebody approves it with the command confirm.
+                      type: boolean
+                    windows:
+                      description: 'A release begins only while one of these windows is open. Default: at any time.'
+                      type: array
+                      maxItems: 20
+                      items:
+                        description: A recurring time in which releases can begin.
+                        type: object
+                        properties:
+                          schedule:
+                            description: When the window opens, as a cron expression such as "0 22 * * 1-5". The minute
+                              must be one number.
+                            type: string
+                            maxLength: 200
+                          duration:
+                            description: How long the window stays open, such as 4h.
+                            type: string
+                            pattern: ^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$
+                          timeZone:
+                            description: 'Time zone of the schedule, such as Europe/Rome. Default: UTC.'
+                            type: string
+                            maxLength: 64
+                        required:
+                          - schedule
+                          - duration
+                  nullable: true
                 reapplyInterval:
                   description: 'How often unchanged manifests are applied again, which undoes manual edits. Default: 60m.'
                   type: string
@@ -858,6 +894,523 @@ spec:
                     repaired:
                       description: The objects that the operator most recently re-created from these manifests while an
                         upgrade could not start.
+                      type: array
+                      items:
+                        type: string
+                gate:
+                  description: Set if spec.release holds releases back, or if the Component waits for the release of another
+                    one.
+                  type: object
+                  properties:
+                    rules:
+                      description: The rules in effect. They differ from spec.release while a loosening waits for an approval.
+                      type: object
+                      properties:
+                        approval:
+                          description: If true, each release waits until somebody approves it with the command confirm.
+                          type: boolean
+                        windows:
+                          description: 'A release begins only while one of these windows is open. Default: at any time.'
+                          type: array
+                          maxItems: 20
+                          items:
+                            description: A recurring time in which releases can begin.
+                            type: object
+                            properties:
+                              schedule:
+                                description: When the window opens, as a cron expression such as "0 22 * * 1-5". The minute
+                                  must be one number.
+                                type: string
+                                maxLength: 200
+                              duration:
+                                description: How long the window stays open, such as 4h.
+                                type: string
+                                pattern: ^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$
+                              timeZone:
+                                description: 'Time zone of the schedule, such as Europe/Rome. Default: UTC.'
+                                type: string
+                                maxLength: 64
+                            required:
+                              - schedule
+                              - duration
+                    waitsFor:
+                      description: What the Component waits for, in a few words, for the column of kubectl get.
+                      type: string
+                    waiting:
+                      description: The release that is held back.
+                      type: object
+                      properties:
+                        processingDigest:
+                          description: Version of the Component that asks for it.
+                          type: string
+                        release:
+                          description: Not set if the source cannot be rendered before another Component has released.
+                          type: object
+                          properties:
+                            operation:
+                              description: The operation that applies it, as it begins.
+                              type: object
+                              properties:
+                                type:
+                                  description: Install, Upgrade, Rollback or Delete. It remains Install until an installation
+                                    has succeeded.
+                                  type: string
+                                stage:
+                                  description: PreHooks, Objects, PostHooks or Done.
+                                  type: string
+                                revision:
+                                  description: Value of status.revision when the operation began. In an upgrade, charts
+                                    see it as .Release.Revision.
+                                  type: integer
+                                  format: int64
+                                startedAt:
+                                  description: When the operation began. In templates, `now` returns this time. The field
+                                    is not set for an operation that began in the Component's first revision.
+                                  type: string
+                                  format: date-time
+                                digest:
+                                  description: Digest of the values and files in use.
+                                  type: string
+                                result:
+                                  description: What these render. Other values or files start the next operation, unless
+                                    they have the same result.
+                                  type: object
+                                  properties:
+                                    values:
+                                      description: Short digest of the values.
+                                      type: string
+                                    objects:
+                                      description: Short digest of the objects.
+                                      type: string
+                                    hooks:
+                                      description: Short digest of the Helm hooks.
+                                      type: string
+                                  required:
+                                    - values
+                                    - objects
+                                    - hooks
+                                processingDigest:
+                                  description: Last version of the Component known to belong to this operation.
+                                  type: string
+                                storedHooks:
+                                  description: Digest of the hook manifests in the stored release.
+                                  type: string
+                                deleteHooksIn:
+                                  description: Namespaces of the chart's delete hooks; an empty string for cluster-scoped
+                                    hooks.
+                                  type: array
+                                  items:
+                                    type: string
+                                takeover:
+                                  description: Set if the chart was installed before the Component existed.
+                                  type: object
+                                  properties:
+                                    offset:
+                                      description: Added to the revision to continue the release's numbering.
+                                      type: integer
+                                      format: int64
+                                    values:
+                                      description: Passwords that Helm generated.
+                                      type: array
+                                      items:
+                                        description: A key of a Secret whose value Helm has generated. The chart gets it
+                                          again, in place of a new one.
+                                        type: object
+                                        properties:
+                                          replaces:
+                                            description: Fingerprint of the value that the operator would generate.
+                                            type: string
+                                          namespace:
+                                            description: Namespace of the Secret.
+                                            type: string
+                                          name:
+                                            description: Name of the Secret.
+                                            type: string
+                                          key:
+                                            description: Key in the Secret.
+                                            type: string
+                                        required:
+                                          - replaces
+                                          - namespace
+                                          - name
+                                          - key
+                                    otherChart:
+                                      description: The chart's files differ from the release's, so the takeover is an upgrade
+                                        and needs no confirmation.
+                                      type: boolean
+                                    chartVersion:
+                                      description: The release's chart version, if Flux has appended a digest to it.
+                                      type: string
+                                  required:
+                                    - offset
+                                retries:
+                                  description: Retries of this installation or upgrade so far.
+                                  type: integer
+                                  format: int64
+                                rollback:
+                                  description: Set in a rollback; digest then refers to the abandoned values and files.
+                                  type: object
+                                  properties:
+                                    to:
+                                      description: Revision whose manifests are applied.
+                                      type: integer
+                                      format: int64
+                                    failure:
+                                      description: Why the upgrade failed. Not set for a requested rollback.
+                                      type: string
+                                    intent:
+                                      description: Short digest of the spec and annotations. A change ends the rollback.
+                                      type: string
+                                    keepsPolicy:
+                                      description: True while setting spec.wait to false ends the rollback, which keeps
+                                        a removed NetworkPolicy and is not ready.
+                                      type: boolean
+                                    rejectedRevision:
+                                      description: The failed or rejected revision. If it is not set, any change of values
+                                        or files ends the rollback.
+                                      type: integer
+                                      format: int64
+                                    rejected:
+                                      description: Short digest of the rejected objects. New values or files end the rollback
+                                        only if they render others.
+                                      type: string
+                                    rejectedHooks:
+                                      description: Short digest of the rejected Helm hooks, if they are known.
+                                      type: string
+                                    removed:
+                                      description: The first objects that the rollback applies although the source no longer
+                                        has them.
+                                      type: array
+                                      items:
+                                        type: string
+                                  required:
+                                    - to
+                                parentRollback:
+                                  description: A parent's rollback caused this operation.
+                                  type: boolean
+                                nothingWritten:
+                                  description: No object was changed and no Helm hook was started since the last operation
+                                    that finished.
+                                  type: boolean
+                                allWritten:
+                                  description: 'With spec.wait: false, all objects are written and all Jobs have finished,
+                                    but some objects are not ready.'
+                                  type: boolean
+                                rulesVersion:
+                                  description: Version of the operator's rules when the operation began. Newer rules apply
+                                    from the next operation on.
+                                  type: integer
+                                  format: int64
+                                converted:
+                                  description: Set if the operation began under other rules. The next operation does not
+                                    have this field.
+                                  type: object
+                                  properties:
+                                    keepsRandomTriggers:
+                                      description: Random Pod annotations and Job names keep their first values.
+                                      type: boolean
+                                    keepsVolumes:
+                                      description: The volumes of StatefulSets do not grow, and a PVC is ready only when
+                                        it is bound.
+                                      type: boolean
+                                    ignoresArgoHooks:
+                                      description: Helm hooks do not get the phases of Argo CD, even with spec.argoOrder.
+                                      type: boolean
+                                    defersRelease:
+                                      description: The Secret with the release is written only when the objects are next
+                                        applied.
+                                      type: boolean
+                                    gated:
+                                      description: Nothing new is pruned or taken over until all objects are ready. Open
+                                        questions remain open.
+                                      type: boolean
+                              required:
+                                - type
+                                - revision
+                            source:
+                              description: The version of the source.
+                              type: object
+                              properties:
+                                url:
+                                  description: Download URL.
+                                  type: string
+                                digest:
+                                  description: Content digest.
+                                  type: string
+                                revision:
+                                  description: Source revision.
+                                  type: string
+                            inputs:
+                              description: Short digest of everything that it was rendered from, except Secrets and lookups.
+                              type: string
+                            chart:
+                              description: Name and version of the chart.
+                              type: string
+                            secret:
+                              description: Secret with the manifests, if they could be stored.
+                              type: string
+                            digest:
+                              description: Digest of that Secret's content.
+                              type: string
+                            message:
+                              description: Why the manifests could not be stored.
+                              type: string
+                          required:
+                            - operation
+                        token:
+                          description: The value of the approve annotation that approves exactly this release.
+                          type: string
+                        needsApproval:
+                          description: True until somebody has approved it, if the rules ask for that.
+                          type: boolean
+                        opensAt:
+                          description: When the next window opens. Not set if the release waits for no window.
+                          type: string
+                          format: date-time
+                        heldBy:
+                          description: The parent or dependency, as NAMESPACE/NAME, whose waiting release must begin first.
+                          type: string
+                        changes:
+                          description: The first objects that the release creates, changes or drops, with the names of the
+                            changed fields.
+                          type: array
+                          items:
+                            type: string
+                        dropped:
+                          description: All objects that it drops, each as its kind and a digest of its name.
+                          type: array
+                          items:
+                            type: string
+                        children:
+                          description: The child Components that it changes or drops, in the same form.
+                          type: array
+                          items:
+                            type: string
+                      required:
+                        - processingDigest
+                    loosening:
+                      description: The value of the approve annotation that lets the looser rules of spec.release take effect.
+                      type: string
+                    running:
+                      description: The last release that has passed.
+                      type: object
+                      properties:
+                        operation:
+                          description: The operation that applies it, as it begins.
+                          type: object
+                          properties:
+                            type:
+                              description: Install, Upgrade, Rollback or Delete. It remains Install until an installation
+                                has succeeded.
+                              type: string
+                            stage:
+                              description: PreHooks, Objects, PostHooks or Done.
+                              type: string
+                            revision:
+                              description: Value of status.revision when the operation began. In an upgrade, charts see
+                                it as .Release.Revision.
+                              type: integer
+                              format: int64
+                            startedAt:
+                              description: When the operation began. In templates, `now` returns this time. The field is
+                                not set for an operation that began in the Component's first revision.
+                              type: string
+                              format: date-time
+                            digest:
+                              description: Digest of the values and files in use.
+                              type: string
+                            result:
+                              description: What these render. Other values or files start the next operation, unless they
+                                have the same result.
+                              type: object
+                              properties:
+                                values:
+                                  description: Short digest of the values.
+                                  type: string
+                                objects:
+                                  description: Short digest of the objects.
+                                  type: string
+                                hooks:
+                                  description: Short digest of the Helm hooks.
+                                  type: string
+                              required:
+                                - values
+                                - objects
+                                - hooks
+                            processingDigest:
+                              description: Last version of the Component known to belong to this operation.
+                              type: string
+                            storedHooks:
+                              description: Digest of the hook manifests in the stored release.
+                              type: string
+                            deleteHooksIn:
+                              description: Namespaces of the chart's delete hooks; an empty string for cluster-scoped hooks.
+                              type: array
+                              items:
+                                type: string
+                            takeover:
+                              description: Set if the chart was installed before the Component existed.
+                              type: object
+                              properties:
+                                offset:
+                                  description: Added to the revision to continue the release's numbering.
+                                  type: integer
+                                  format: int64
+                                values:
+                                  description: Passwords that Helm generated.
+                                  type: array
+                                  items:
+                                    description: A key of a Secret whose value Helm has generated. The chart gets it again,
+                                      in place of a new one.
+                                    type: object
+                                    properties:
+                                      replaces:
+                                        description: Fingerprint of the value that the operator would generate.
+                                        type: string
+                                      namespace:
+                                        description: Namespace of the Secret.
+                                        type: string
+                                      name:
+                                        description: Name of the Secret.
+                                        type: string
+                                      key:
+                                        description: Key in the Secret.
+                                        type: string
+                                    required:
+                                      - replaces
+                                      - namespace
+                                      - name
+                                      - key
+                                otherChart:
+                                  description: The chart's files differ from the release's, so the takeover is an upgrade
+                                    and needs no confirmation.
+                                  type: boolean
+                                chartVersion:
+                                  description: The release's chart version, if Flux has appended a digest to it.
+                                  type: string
+                              required:
+                                - offset
+                            retries:
+                              description: Retries of this installation or upgrade so far.
+                              type: integer
+                              format: int64
+                            rollback:
+                              description: Set in a rollback; digest then refers to the abandoned values and files.
+                              type: object
+                              properties:
+                                to:
+                                  description: Revision whose manifests are applied.
+                                  type: integer
+                                  format: int64
+                                failure:
+                                  description: Why the upgrade failed. Not set for a requested rollback.
+                                  type: string
+                                intent:
+                                  description: Short digest of the spec and annotations. A change ends the rollback.
+                                  type: string
+                                keepsPolicy:
+                                  description: True while setting spec.wait to false ends the rollback, which keeps a removed
+                                    NetworkPolicy and is not ready.
+                                  type: boolean
+                                rejectedRevision:
+                                  description: The failed or rejected revision. If it is not set, any change of values or
+                                    files ends the rollback.
+                                  type: integer
+                                  format: int64
+                                rejected:
+                                  description: Short digest of the rejected objects. New values or files end the rollback
+                                    only if they render others.
+                                  type: string
+                                rejectedHooks:
+                                  description: Short digest of the rejected Helm hooks, if they are known.
+                                  type: string
+                                removed:
+                                  description: The first objects that the rollback applies although the source no longer
+                                    has them.
+                                  type: array
+                                  items:
+                                    type: string
+                              required:
+                                - to
+                            parentRollback:
+                              description: A parent's rollback caused this operation.
+                              type: boolean
+                            nothingWritten:
+                              description: No object was changed and no Helm hook was started since the last operation that
+                                finished.
+                              type: boolean
+                            allWritten:
+                              description: 'With spec.wait: false, all objects are written and all Jobs have finished, but
+                                some objects are not ready.'
+                              type: boolean
+                            rulesVersion:
+                              description: Version of the operator's rules when the operation began. Newer rules apply from
+                                the next operation on.
+                              type: integer
+                              format: int64
+                            converted:
+                              description: Set if the operation began under other rules. The next operation does not have
+                                this field.
+                              type: object
+                              properties:
+                                keepsRandomTriggers:
+                                  description: Random Pod annotations and Job names keep their first values.
+                                  type: boolean
+                                keepsVolumes:
+                                  description: The volumes of StatefulSets do not grow, and a PVC is ready only when it
+                                    is bound.
+                                  type: boolean
+                                ignoresArgoHooks:
+                                  description: Helm hooks do not get the phases of Argo CD, even with spec.argoOrder.
+                                  type: boolean
+                                defersRelease:
+                                  description: The Secret with the release is written only when the objects are next applied.
+                                  type: boolean
+                                gated:
+                                  description: Nothing new is pruned or taken over until all objects are ready. Open questions
+                                    remain open.
+                                  type: boolean
+                          required:
+                            - type
+                            - revision
+                        source:
+                          description: The version of the source.
+                          type: object
+                          properties:
+                            url:
+                              description: Download URL.
+                              type: string
+                            digest:
+                              description: Content digest.
+                              type: string
+                            revision:
+                              description: Source revision.
+                              type: string
+                        inputs:
+                          description: Short digest of everything that it was rendered from, except Secrets and lookups.
+                          type: string
+                        chart:
+                          description: Name and version of the chart.
+                          type: string
+                        secret:
+                          description: Secret with the manifests, if they could be stored.
+                          type: string
+                        digest:
+                          description: Digest of that Secret's content.
+                          type: string
+                        message:
+                          description: Why the manifests could not be stored.
+                          type: string
+                      required:
+                        - operation
+                    consent:
+                      description: The data that the approval of that release allows to delete.
+                      type: array
+                      items:
+                        type: string
+                    earlier:
+                      description: Short digests of the values and files of the last releases, to which a parent's rollback
+                        may return.
                       type: array
                       items:
                         type: string

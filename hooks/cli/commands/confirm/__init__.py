@@ -1,31 +1,37 @@
 """`confirm`: shows what waits for a person's consent and what would be lost, asks, and writes the annotation for it.
 
-`review` finds what an object waits for, and `cloud` and `component` find the data. The consent is recorded with that
-list, and the operators delete nothing else under it (`hooks.common.kube_types.confirmed_data`). After the answer, the
-command reviews the object again, and writes nothing if the result differs from what it has shown.
+`review` finds what an object waits for, and `release` does that for the gate of a Component. `cloud` and `component`
+find the data. The consent is recorded with that list, and the operators delete nothing else under it
+(`hooks.common.kube_types.confirmed_data`). After the answer, the command reviews the object again, and writes nothing
+if the result differs from what it has shown.
 """
 
 import sys
 from argparse import Namespace
 from collections.abc import Sequence
+from datetime import datetime
 from functools import partial
 
 from hooks.cli.commands.confirm.delay import may_ask_soon, wait_for_questions
 from hooks.cli.commands.confirm.output import print_answer, print_review, print_reviews_as_json, print_waiting
-from hooks.cli.commands.confirm.review import Review, review_object
+from hooks.cli.commands.confirm.release import approve, has_gated_release, review_release
+from hooks.cli.commands.confirm.release_plan import plan_release
+from hooks.cli.commands.confirm.review import Answer, Change, Review, advised_consents, annotation_patch, review_object
 from hooks.cli.objects.arguments import describe_scope, report_errors, run_with_objects
 from hooks.cli.objects.cached_reader import CachedReader
-from hooks.cli.objects.consents import is_waiting
+from hooks.cli.objects.consents import is_waiting, waits_for_approval
 from hooks.cli.objects.lookup import find_named_objects, list_installed
 from hooks.cli.objects.object_client import FIELD_MANAGER, CommandError, ObjectClient
 from hooks.cli.objects.views import ObjectView
 from hooks.cli.output.formatting import print_message
 from hooks.common.kube_types.objects import Raw
+from hooks.component.model.names import APPROVE
+from hooks.component.model.remedies import PASS_WINDOW
 
 
 def run(args: Namespace) -> int:
     """Returns 0 after a list, a dry run or an answer, and 1 if nothing was confirmed or kept."""
-    has_answer = args.yes or args.keep or args.dry_run
+    has_answer = _given_answer(args) or args.dry_run
     has_terminal = bool(sys.stdin and sys.stdin.isatty())
     can_ask = has_terminal and args.output == "text"
     if can_ask and (args.names or args.all) and not has_answer:
@@ -33,24 +39,28 @@ def run(args: Namespace) -> int:
     return run_with_objects("confirm", args, confirm_objects)
 
 
+def _given_answer(args: Namespace) -> Answer | None:
+    return next((answer for answer in Answer if getattr(args, answer)), None)
+
+
 async def confirm_objects(objects: ObjectClient, namespace: str, args: Namespace) -> int:
     """Runs the command without asking."""
     if not (args.names or args.all):
         return await _list_waiting(objects, namespace, args)
     reviews = await _review_and_print(objects, namespace, args)
-    answer = None
+    answer, result = _given_answer(args), None
     try:
-        if args.yes or args.keep:
-            await _answer(objects, reviews, keep=args.keep)
-            answer = "kept" if args.keep else "confirmed"
+        if answer:
+            await _answer(objects, reviews, answer)
+            result = "kept" if answer is Answer.KEEP else "confirmed"
         elif not args.dry_run:
             cause = "-o json asks no question" if args.output == "json" else "there is no terminal to ask on"
             raise CommandError(f"nothing was confirmed, because {cause}. To confirm, add --yes")
     finally:  # a script gets the list also if the answer is refused
         if args.output == "json":
-            print_reviews_as_json(reviews, answer)
+            print_reviews_as_json(reviews, result)
     if answer and args.output == "text":
-        print_answer(reviews, keep=args.keep)
+        print_answer(reviews, answer, args)
     return 0
 
 
@@ -64,19 +74,28 @@ def _run_with_question(args: Namespace) -> int:
 
     if code := run_with_objects("confirm", args, show):
         return code
-    can_keep = all(review.keeping for review in reviews)
-    choices = "yes to confirm, or keep to keep the data" if can_keep else "yes to confirm"
-    print(f"Type {choices}: ", end="", file=sys.stderr, flush=True)
-    answer = sys.stdin.readline().strip().lower()
-    if answer not in ("yes", "keep"):
+    print(f"Type {_list_choices(reviews)}: ", end="", file=sys.stderr, flush=True)
+    typed = sys.stdin.readline().strip().lower()
+    if typed not in tuple(Answer):
         raise CommandError("nothing was confirmed")
+    answer = Answer(typed)
 
     async def record(objects: ObjectClient, *_: object) -> int:
-        await _answer(objects, reviews, keep=answer == "keep")
-        print_answer(reviews, keep=answer == "keep")
+        await _answer(objects, reviews, answer)
+        print_answer(reviews, answer, args)
         return 0
 
     return run_with_objects("confirm", args, record)
+
+
+def _list_choices(reviews: Sequence[Review]) -> str:
+    if all(review.keeping for review in reviews):
+        return "yes to confirm, or keep to keep the data"
+    if not all(review.release and review.release.waits_for_window for review in reviews):
+        return "yes to confirm"
+    if all(waits_for_approval(review.waiting) for review in reviews):
+        return "yes to approve it for its next window, or now to release it at once"
+    return "now to release it at once"
 
 
 async def _list_waiting(objects: ObjectClient, namespace: str, args: Namespace) -> int:
@@ -102,11 +121,36 @@ async def _review_and_print(objects: ObjectClient, namespace: str, args: Namespa
         selected = [obj for obj in selected if is_waiting(obj)]
     if not selected:
         raise CommandError(f"nothing waits for a confirmation {describe_scope(namespace)}")
-    reviews = [await review_object(reader, obj) for obj in selected]
+    reviews = [await _review_with_plan(reader, obj, args) for obj in selected]
     if args.output == "text":
         for review in reviews:
             print_review(review, args)
     return reviews
+
+
+async def _review_with_plan(reader: CachedReader, obj: ObjectView, args: Namespace) -> Review:
+    if not await _is_about_release(reader, obj, args):
+        return await review_object(reader, obj)
+    review = await review_release(reader, obj)
+    assert review.release is not None
+    reports = await plan_release(reader.objects.cluster, obj, review.release.consent, args)
+    return review._replace(release=review.release._replace(reports=reports))
+
+
+async def _is_about_release(reader: CachedReader, obj: ObjectView, args: Namespace) -> bool:
+    """If the Component has another question too, the approval comes first for those who may give it.
+
+    A fix must not wait until somebody has decided about data.
+    """
+    if not has_gated_release(obj) or args.now or not advised_consents(obj):
+        return has_gated_release(obj)
+    if args.keep or not waits_for_approval(obj):
+        return False
+    try:
+        await reader.objects.check_access(obj, annotation_patch({APPROVE: "probe"}))
+    except CommandError:
+        return False
+    return True
 
 
 async def _find_objects(reader: CachedReader, namespace: str, args: Namespace) -> list[ObjectView]:
@@ -118,24 +162,40 @@ async def _find_objects(reader: CachedReader, namespace: str, args: Namespace) -
     return list(listing.by_key.values())
 
 
-async def _answer(objects: ObjectClient, reviews: Sequence[Review], *, keep: bool) -> None:
+async def _answer(objects: ObjectClient, reviews: Sequence[Review], answer: Answer) -> None:
     """Writes the annotations of all objects, after it has checked that each still waits for the same thing."""
     reader = CachedReader(objects)
     for review in reviews:
+        _check_answer(review, answer)
         key = review.waiting.key
-        if keep and not review.keeping:
-            raise CommandError(f"nothing was changed, because {key} waits for no deletion whose data can be kept")
-        if review.losses.obstacles and not keep:
-            obstacles = review.losses.obstacles
-            raise CommandError(f"nothing was confirmed, because {obstacles.cause}", *obstacles.advice)
-        live = await objects.get(key)
-        if live is None or not review.is_same(await review_object(reader, live)):
+        live, review_again = await objects.get(key), review_release if review.release else review_object
+        if live is None or not review.is_same(await review_again(reader, live)):
             raise CommandError(f"nothing was changed, because {key} has changed meanwhile. Run the command again")
-    changes = [change for review in reviews for change in (review.keeping if keep else review.consents)]
+    now = objects.cluster.clock.now()
+    changes = [change for review in reviews for change in _changes_for(review, answer, now)]
     for change in changes[1:]:  # the first write is its own check
         await objects.check_access(change.target, change.patch)
     for change in changes:
         await objects.patch(change.target, partial(_constant, change.patch), FIELD_MANAGER)
+
+
+def _check_answer(review: Review, answer: Answer) -> None:
+    key, obstacles = review.waiting.key, review.losses.obstacles
+    if answer is Answer.KEEP and not review.keeping:
+        raise CommandError(f"nothing was changed, because {key} waits for no deletion whose data can be kept")
+    if answer is Answer.NOW and not review.release:
+        raise CommandError(f"nothing was changed, because {key} has no waiting release. To confirm this, pass --yes")
+    if answer is Answer.YES and review.release and not waits_for_approval(review.waiting):
+        cause = f"nothing was changed, because the release of {key} only waits for its window"
+        raise CommandError(cause, PASS_WINDOW.advise(key.subject))
+    if obstacles and answer is not Answer.KEEP:
+        raise CommandError(f"nothing was confirmed, because {obstacles.cause}", *obstacles.advice)
+
+
+def _changes_for(review: Review, answer: Answer, now: datetime) -> Sequence[Change]:
+    if review.release:
+        return [approve(review.waiting, review.release, answer, now)]
+    return review.keeping if answer is Answer.KEEP else review.consents
 
 
 def _constant(patch: Raw, _live: ObjectView) -> Raw:

@@ -15,7 +15,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.act.deletion_preview import DeletedObject, DeletionPreview, DeletionRequest
 from hooks.component.engine.decide.pruning.data_loss import RESOURCE_IS_KEPT, DataLoss
 from hooks.component.engine.decide.pruning.inventory_verdicts import find_mounting
-from hooks.component.engine.decide.pruning.keep_or_delete import Wait, delete_policies, token_subject
+from hooks.component.engine.decide.pruning.keep_or_delete import Wait, consent_token, delete_policies, token_subject
 from hooks.component.engine.decide.pruning.removal_waits import find_awaited_child
 from hooks.component.engine.decide.rules import find_rules
 from hooks.component.engine.observe.ownership import is_deleting, reported_message
@@ -36,17 +36,14 @@ KEEP_PREFIX = "keep:"
 
 async def find_component_losses(reader: CachedReader, obj: ObjectView, tokens: Collection[str]) -> Losses:
     """Returns the data that the Component deletes if its annotation `confirm` has these tokens."""
-    component = read_component(obj.raw)
-    if not isinstance(component, Component):
-        raise CommandError(f"{obj.key}: {component.text}")
+    component = require_component(obj)
     subjects = {token.rpartition("@")[0] for token in tokens}
     confirmed = {item.key for item in component.status.inventory if token_subject(item.key) in subjects}
     ends_obstacle = any(token.startswith(KEEP_PREFIX) for token in tokens)
     if not (obj.deleting or confirmed or ends_obstacle):
         return Losses()
     cluster, catalog = reader.objects.cluster, reader.objects.catalog
-    variables, _ = await read_installed_settings(cluster)
-    component = component._replace(default_prune=variables.get(Settings.variable("prune"), ""))
+    component = await _with_settings(reader, component)
     request = _build_request(component, confirmed, tokens)
     preview = await preview_deletions(cluster, request)
     deleted = _find_confirmed(preview, confirmed)
@@ -66,6 +63,27 @@ async def find_component_losses(reader: CachedReader, obj: ObjectView, tokens: C
         remaining=list_billed(_find_remaining(preview, preview), catalog),
         obstacles=obstacles,
     )
+
+
+async def find_asked_tokens(reader: CachedReader, obj: ObjectView, keys: Collection[Key]) -> list[str]:
+    """Returns the tokens of those of these dropped objects for which the Component would ask."""
+    component = await _with_settings(reader, require_component(obj))
+    preview = await preview_deletions(reader.objects.cluster, _build_request(component, (), ()))
+    snapshot = preview.forecast.snapshot
+    asked = (key for key, deletion in preview.forecast.deletions.objects.items() if deletion.wait is Wait.CONFIRMATION)
+    return sorted(consent_token(snapshot.live[key]) for key in asked if key in keys and key in snapshot.live)
+
+
+def require_component(obj: ObjectView) -> Component:
+    component = read_component(obj.raw)
+    if not isinstance(component, Component):
+        raise CommandError(f"{obj.key}: {component.text}")
+    return component
+
+
+async def _with_settings(reader: CachedReader, component: Component) -> Component:
+    variables, _ = await read_installed_settings(reader.objects.cluster)
+    return component._replace(default_prune=variables.get(Settings.variable("prune"), ""))
 
 
 def _build_request(component: Component, confirmed: Collection[Key], tokens: Collection[str]) -> DeletionRequest:

@@ -5,17 +5,18 @@ from argparse import Namespace
 from collections.abc import Iterator, Sequence
 
 from hooks.cli.commands.confirm.losses import Listed
-from hooks.cli.commands.confirm.review import Review
+from hooks.cli.commands.confirm.review import Answer, ReleaseReview, Review, advised_consents
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.objects.consents import consent_annotations, keeping_annotations
 from hooks.cli.objects.views import ObjectView, format_state
 from hooks.cli.output.formatting import print_message, wrap_message
+from hooks.cli.previews.output import as_json, render
 from hooks.common.advice import Advice, Message
 from hooks.common.advice.remedies import CONFIRM
 from hooks.common.kube_types.confirmed_data import Identity
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import one_line
-from hooks.component.model.remedies import KEEP_OBJECTS
+from hooks.component.model.remedies import KEEP_OBJECTS, PASS_WINDOW
 
 
 def print_waiting(waiting: Sequence[ObjectView], args: Namespace) -> None:
@@ -28,6 +29,9 @@ def print_waiting(waiting: Sequence[ObjectView], args: Namespace) -> None:
 
 
 def print_review(review: Review, args: Namespace) -> None:
+    if review.release:
+        _print_release(review, review.release, args)
+        return
     obj, obstacles = review.waiting, review.losses.obstacles
     lines = [format_state(obj), *wrap_message(obj.message.cause), *_describe_losses(review)]
     if obstacles:
@@ -43,6 +47,20 @@ def print_review(review: Review, args: Namespace) -> None:
     if review.keeping and (obstacles or not args.yes):
         lines += wrap_message("To keep the data and stop managing it, answer keep, or pass --keep.")
         lines += _format_list("With keep, these resources remain and are still billed:", review.losses.billed)
+    print(*lines, sep="\n", flush=True)
+
+
+def _print_release(review: Review, release: ReleaseReview, args: Namespace) -> None:
+    obj = review.waiting
+    lines = [format_state(obj), *wrap_message(obj.message.cause)]
+    if release.reports:
+        lines += ["", render(release.reports, args), ""]
+    if dig(obj.raw, "status", "gate", "loosening"):
+        lines.append(f"  The rules in effect: {json.dumps(obj.raw['status']['gate']['rules'])}")
+        lines.append(f"  After the approval:  {json.dumps(obj.raw['spec'].get('release') or 'none')}")
+    lines += _describe_losses(review)
+    if advised_consents(obj):
+        lines += wrap_message("The approval does not answer the other question. For that, run the command again.")
     print(*lines, sep="\n", flush=True)
 
 
@@ -78,9 +96,16 @@ def _format_list(title: str, items: Sequence[Listed]) -> list[str]:
     return [f"  {title}", *lines] if lines else []
 
 
-def print_answer(reviews: Sequence[Review], *, keep: bool) -> None:
+def print_answer(reviews: Sequence[Review], answer: Answer, args: Namespace) -> None:
     for review in reviews:
-        print_message(f"{'The data is kept' if keep else 'Confirmed'}: {review.waiting.key}")
+        key = review.waiting.key
+        if review.release is None:
+            print_message(f"{'The data is kept' if answer is Answer.KEEP else 'Confirmed'}: {key}")
+        elif review.release.waits_for_window and answer is not Answer.NOW:
+            advice = PASS_WINDOW.advise(key.subject)
+            print_message(for_cluster(Message(f"Approved for its next window: {key}.", (advice,)), args))
+        else:
+            print_message(f"Approved: {key}")
 
 
 def print_reviews_as_json(reviews: Sequence[Review], answer: str | None) -> None:
@@ -102,7 +127,13 @@ def _review_as_json(review: Review) -> Raw:
         "losses": [_loss_as_json(item) for item in review.losses.lost],
         "remains": [_identity_as_json(item.identity) for item in review.losses.remaining],
         "keeps": [_identity_as_json(item.identity) for item in review.losses.billed] if review.keeping else [],
+        "release": review.release and _release_as_json(review.release),
     }
+
+
+def _release_as_json(release: ReleaseReview) -> Raw:
+    plan = json.loads(as_json(release.reports)) if release.reports else None
+    return {"approval": release.approval, "waitsForWindow": release.waits_for_window, "plan": plan}
 
 
 def _loss_as_json(item: Listed) -> Raw:

@@ -1,6 +1,8 @@
 """Works out what an object waits for, which annotations answer that, and what a confirmation would destroy."""
 
-from collections.abc import Container, Iterable, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
+from enum import StrEnum
+from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.aruba.engine.observe.deletion.dependents import CONFIRMATION_REQUIRED
@@ -12,6 +14,7 @@ from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.consents import Annotation, consent_annotations, keeping_annotations
 from hooks.cli.objects.object_client import CommandError
 from hooks.cli.objects.views import ObjectKey, ObjectView, component_key
+from hooks.cli.previews.output import PlanReport
 from hooks.cli.remedies import EXPLAIN
 from hooks.common.kube_types.confirmed_data import LIMITS_ALLOW_DELETE, ConfirmedData
 from hooks.common.kube_types.objects import Raw, dig
@@ -25,6 +28,13 @@ MAX_LIST_LENGTH = 220_000
 """Characters of a consent with its list. Kubernetes allows 256 KiB for all annotations of an object."""
 
 
+class Answer(StrEnum):
+    YES = "yes"
+    KEEP = "keep"
+    NOW = "now"
+    """Approves a release, and passes a closed window."""
+
+
 class Change(NamedTuple):
     """A merge patch of one object."""
 
@@ -36,6 +46,16 @@ class Change(NamedTuple):
         return dict(self.patch["metadata"].get("annotations", {}))
 
 
+class ReleaseReview(NamedTuple):
+    approval: str
+    """The value of the annotation `approve`."""
+    waits_for_window: bool
+    consent: Sequence[str] = ()
+    """The words of the approval that allow the deletion of data."""
+    reports: Mapping[str, PlanReport] = MappingProxyType({})
+    """The plan of the release."""
+
+
 class Review(NamedTuple):
     """What one object waits for."""
 
@@ -44,6 +64,8 @@ class Review(NamedTuple):
     keeping: Sequence[Change]
     """The changes that keep the data instead. There are none if no deletion is waiting."""
     losses: Losses
+    release: ReleaseReview | None = None
+    """Set if the answer approves what waits at the gate of a Component."""
 
     def is_same(self, other: "Review") -> bool:
         """Whether an answer to the other review has the same effect."""
@@ -55,7 +77,7 @@ class Review(NamedTuple):
 
 async def review_object(reader: CachedReader, obj: ObjectView) -> Review:
     """Raises `CommandError` if the object needs no consent, or if its losses cannot be found."""
-    annotations = _advised_consents(obj)
+    annotations = advised_consents(obj)
     if not annotations:
         state = f". {obj.message.cause}" if obj.deleting and obj.message.cause else ""
         raise CommandError(f"{obj.key} does not wait for a confirmation{state}", obj.key.advise(EXPLAIN))
@@ -69,13 +91,13 @@ async def review_object(reader: CachedReader, obj: ObjectView) -> Review:
     consents = [*(change for change, _ in answers), *copies]
     keeping = list(map(_complete_keeping, await _as_changes(reader, keeping_annotations(obj.message.advice))))
     if keeping and not obj.key.is_component:  # the copies were deleted together with the data, and would go on waiting
-        keeping += (Change(copy.target, _annotation_patch({DELETE_POLICY: "orphan"})) for copy in copies)
+        keeping += (Change(copy.target, annotation_patch({DELETE_POLICY: "orphan"})) for copy in copies)
     if any(advice.name == KEEP_OBJECTS.name for advice in obj.message.advice):
         keeping.append(Change(obj, {"metadata": {}, "spec": {"deletePolicy": DeletePolicy.ORPHAN}}))
     return Review(obj, consents, keeping, losses)
 
 
-def _advised_consents(obj: ObjectView) -> list[Annotation]:
+def advised_consents(obj: ObjectView) -> list[Annotation]:
     return [annotation for advice in obj.message.advice for annotation in consent_annotations(advice)]
 
 
@@ -93,7 +115,7 @@ async def _answer_contents(
         if inner is None:
             continue
         note = f"Your answer also covers {key}. {inner.message.cause}"
-        for change in await _as_changes(reader, _advised_consents(inner)):
+        for change in await _as_changes(reader, advised_consents(inner)):
             if change.target.uid not in answered:
                 answered.add(change.target.uid)
                 limited, losses = await _limit_consent(reader, inner, change)
@@ -121,7 +143,7 @@ async def _limit_consent(reader: CachedReader, waiting: ObjectView, change: Chan
             f"nothing was confirmed, because the names of the data of {target.key} are longer than "
             f"{MAX_LIST_LENGTH:,} characters. Delete it in several parts"
         )
-    return Change(target, _annotation_patch(annotations)), losses
+    return Change(target, annotation_patch(annotations)), losses
 
 
 async def _confirm_blocked_deletion(reader: CachedReader, obj: ObjectView) -> tuple[Change, Losses]:
@@ -129,7 +151,7 @@ async def _confirm_blocked_deletion(reader: CachedReader, obj: ObjectView) -> tu
     annotations = {DELETION_CONFIRMED: obj.uid}
     losses = await find_cloud_losses(reader, obj, annotations, waits_for_users=False)
     annotations[CONFIRMED_DATA] = _limit_cloud_consent(obj, annotations, losses.confirmed_data)
-    return Change(obj, _annotation_patch(annotations)), losses
+    return Change(obj, annotation_patch(annotations)), losses
 
 
 def _with_whole_question(component: ObjectView, tokens: Sequence[str], prefix: str = "") -> list[str]:
@@ -161,7 +183,7 @@ def _complete_keeping(keeping: Change) -> Change:
     tokens = _with_whole_question(keeping.target, split_tokens(keeping.annotations[CONFIRM]), KEEP_PREFIX)
     if earlier := ConfirmedData.find(split_tokens(keeping.target.annotations.get(CONFIRM, ""))):
         tokens.append(earlier.word_beside(tokens))
-    return Change(keeping.target, _annotation_patch({CONFIRM: ",".join(tokens)}))
+    return Change(keeping.target, annotation_patch({CONFIRM: ",".join(tokens)}))
 
 
 def _allow_deletion(key: ObjectKey) -> Annotation:
@@ -180,11 +202,11 @@ async def _as_changes(reader: CachedReader, annotations: Iterable[Annotation]) -
         target = await reader.objects.get(key)
         if target is None:
             raise CommandError(f"{key} no longer exists. Run the command again")
-        changes.append(Change(target, _annotation_patch(values)))
+        changes.append(Change(target, annotation_patch(values)))
     return changes
 
 
-def _annotation_patch(annotations: dict[str, str]) -> Raw:
+def annotation_patch(annotations: dict[str, str]) -> Raw:
     return {"metadata": {"annotations": annotations}}
 
 

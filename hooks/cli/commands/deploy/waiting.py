@@ -22,6 +22,7 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import one_line
 from hooks.common.times import format_duration
+from hooks.component.engine.read.gate import waiting_release
 from hooks.component.model.advisor import split_tokens
 from hooks.component.model.kinds import CRD
 from hooks.component.model.names import CONFIRM
@@ -123,13 +124,23 @@ async def wait_for_component(
             state = obj.phase
             message = message_with_confirm(obj).with_advice(*(obj.advise_resume() if obj.suspended else ()))
             progress.print_changes(live, now)
-            if state == State.READY or has_failed(live, timedelta(seconds=now - progress.changed_at)):
-                return 0 if state == State.READY else EXIT_FAILED, message.with_cause(f"{state}: {message.cause}")
+            if result := _find_result(live, message, timedelta(seconds=now - progress.changed_at)):
+                return result
         if now >= deadline:
             cause = f"not Ready within {format_duration(timeout)} (the operator keeps trying): {message.cause}"
             return EXIT_FAILED if state == State.ERROR else EXIT_TIMED_OUT, message.with_cause(cause)
         progress.print_waiting(Message(message.cause) if state else message, now)  # the result has the advice
         await clock.sleep(FIRST_POLL_INTERVAL if now - started < QUICK_POLLING else POLL_INTERVAL)
+
+
+def _find_result(live: Raw, message: Message, unchanged_for: timedelta) -> tuple[int, Message] | None:
+    """A gate can hold the release back for days, so the command does not wait for that."""
+    state = parse_component(live).phase
+    if waiting_release(live):
+        return EXIT_TIMED_OUT, message.with_cause(f"not applied yet: {message.cause}")
+    if state == State.READY or has_failed(live, unchanged_for):
+        return 0 if state == State.READY else EXIT_FAILED, message.with_cause(f"{state}: {message.cause}")
+    return None
 
 
 def _explain_outdated(live: Raw, applied: Raw, source: SourceState | None, *, awaits_retry: bool) -> Message | None:

@@ -52,6 +52,8 @@ def check_attempt(
 
 def check_result(obj: ObjectView, unchanged_for: timedelta) -> Unfinished | None:
     """Returns why a Component is not Ready with the revision that it has attempted."""
+    if dig(obj.raw, "status", "gate", "waiting"):
+        return Unfinished(obj.key, obj.message)
     if obj.phase == State.READY:
         return None
     return Unfinished(obj.key, obj.message, has_failed(obj.raw, unchanged_for))

@@ -17,6 +17,8 @@ def has_unapplied_change(component: Component) -> bool:
     operation = component.status.operation
     if operation is None or not is_unchanged_since_success(operation):
         return False
+    if component.status.gate and component.status.gate.waiting:  # nobody takes that release for the one in use
+        return False
     if is_upgrading(operation) and component.status.state is State.ERROR:  # its first object was refused
         return True
     return _has_newer_inputs(component, operation) or _has_newer_spec(component)

@@ -13,7 +13,7 @@ from hooks.cli.output.formatting import print_message
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from hooks.common.times import format_precise
-from hooks.component.model.names import SAP_OPERATOR_NAME, UNDELETE
+from hooks.component.model.names import APPROVE, SAP_OPERATOR_NAME, UNDELETE
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Reason
 
@@ -96,7 +96,7 @@ async def _wait_for_source_deletion(objects: ObjectClient, old: ObjectView) -> N
 async def _create(objects: ObjectClient, old: ObjectView, *, dry_run: bool = False) -> None:
     """Creates the new Component, paused, unless the name is taken. The API server checks that last."""
     data, dropped = old.raw["metadata"], (*KUBERNETES_FINALIZERS, SAP_OPERATOR_NAME)
-    annotations = {name: value for name, value in old.annotations.items() if name != BACK_IN_SOURCE}
+    annotations = {name: value for name, value in old.annotations.items() if name not in (APPROVE, BACK_IN_SOURCE)}
     metadata = {name: data[name] for name in ("name", "namespace", "labels") if name in data} | {
         "annotations": {UNDELETE: "", **annotations},
         "finalizers": [name for name in data.get("finalizers") or () if name not in dropped],

@@ -114,6 +114,8 @@ class Desired(NamedTuple):
     """The manifests that the chart renders if its lookups see its own writes. Empty if no write is hidden."""
     confirmed_holders: frozenset[HolderName] = frozenset()
     """The objects whose generated values the user has agreed to replace with other text."""
+    is_held: bool = False
+    """These are the stored manifests of the running release, because the source has a release that waits."""
 
     @property
     def running_hooks(self) -> dict[Key, Dependent]:
@@ -248,11 +250,12 @@ async def validate_stored(
     target: TargetCluster,
     deadline: Deadline,
 ) -> Desired:
-    """Validates the manifests of an earlier revision for a rollback. The policies are those of the current spec."""
+    """Validates stored manifests, for a rollback or behind a gate. The policies are those of the current spec."""
     assert component.spec is not None, "the caller has checked the spec"
     rendered = RenderResult(stored.objects, crds=stored.crds)
     parts = split_hooks(stored.objects, chart=stored.crds is not None)
-    defaults = _read_defaults(component, operation.version)
+    version = operation.version if operation.rollback else operation.processingDigest or ""
+    defaults = _read_defaults(component, version)
     defaults = defaults._replace(namespace=stored.namespace, stored=True)
 
     is_foreign = stored.has_foreign_secrets or has_foreign_secrets(component, rendered, stored.namespace)
@@ -264,6 +267,10 @@ async def validate_stored(
     events = () if done else (operation.hook_event("pre"), operation.hook_event("post"))
     enabled = parts._replace(hooks=[]) if component.spec.skipHooks else parts
     validated = await _validate(component, enabled, (*events, *DELETE_EVENTS), rendered, defaults, target, deadline)
+    tests: tuple[Dependent, ...] = ()
+    if component.spec.runTests and not (done or operation.rollback):
+        resources = checked(await target.client.resources(deadline))
+        tests = require(read_hooks(enabled, (TEST,), defaults, resources)).get(TEST, ())
     return Desired(
         rendered,
         operation,
@@ -275,6 +282,7 @@ async def validate_stored(
         stays_in_namespace=_stays_in_namespace(component, validated[0], parts.hooks, stored.namespace),
         has_foreign_secrets=is_foreign,
         prepare_stored=as_stored,
+        tests=tests,
     )
 
 

@@ -140,15 +140,20 @@ class _Renders:
         return await self._render_first_operation()
 
     async def _continue_if_same(self, desired: Desired, last: Operation) -> Desired:
-        """Continues the last operation if the new files have its result, as after an edit of another environment."""
+        """Continues the last operation if the new files have its result, as after an edit of another environment.
+
+        Other values start an upgrade, as with Helm. Behind a gate they do not, because its hooks would need a release.
+        """
         if desired.operation.revision == last.revision or last.rollback or last.result is None:
             return desired
         result = self._result_of(desired)
-        if result.values != last.result.values or (result != last.result and not desired.rendered.follows_operation):
+        if result.values != last.result.values and not self._component.has_gate:
+            return desired
+        if not (result.has_manifests_of(last.result) or desired.rendered.follows_operation):
             return desired
         with suppress(FaultError):
             continued = await self._render(last, is_comparison=True)
-            if self._result_of(continued) == last.result:
+            if self._result_of(continued).has_manifests_of(last.result):
                 return continued
         self._continued = None
         return desired

@@ -1,14 +1,14 @@
 """Records the revisions that have become ready, and deletes those that are too old."""
 
+from collections.abc import Callable
 from contextlib import suppress
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import RequestFailed, or_failure
 from hooks.common.text import one_line
-from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.rollback.summary import describe_changes, describe_chart, digest_values
+from hooks.component.controllers.rollback.summary import MAX_TEXT_LENGTH, Origin, describe_changes
 from hooks.component.engine.decide.rollback.history import (
     add_revision,
     combined_digest,
@@ -22,14 +22,13 @@ from hooks.component.model.faults import FaultError
 from hooks.component.model.status import Operation, OperationStage, Revision, State
 from hooks.component.stored.manifests import StoredManifests
 
-_MAX_TEXT_LENGTH = 200
 _MAX_CHANGES_LENGTH = 500
 
 
 async def record_revision(
     component: Component,
     desired: Desired,
-    inputs: Inputs,
+    find_origin: Callable[[], Origin],
     outcome: Outcome,
     ports: Ports,
     deadline: Deadline,
@@ -51,13 +50,13 @@ async def record_revision(
             await or_failure(ports.history.read_packed(component, existing, deadline))
             return outcome
     content = await desired.prepare_stored(deadline)
-    values, artifact = digest_values(spec, inputs), inputs.source.status.artifact
-    source_revision, chart = artifact.revision if artifact else None, describe_chart(spec, inputs)
+    artifact, chart, values = find_origin()
+    source_revision = artifact.revision if artifact else None
     entry = existing or Revision(
         revision=operation.revision,
         readyAt=ports.clock.now().replace(microsecond=0),
-        sourceRevision=source_revision and one_line(source_revision, _MAX_TEXT_LENGTH),
-        chart=chart and one_line(chart, _MAX_TEXT_LENGTH),
+        sourceRevision=source_revision and one_line(source_revision, MAX_TEXT_LENGTH),
+        chart=chart,
         changes=await _compare_with_previous(component, desired, content, values, ports, deadline),
     )
     content_digest = digest_manifests(content.objects, content.crds, content.namespace).objects
@@ -67,7 +66,7 @@ async def record_revision(
     try:
         secret, digest = await ports.steps.store_revision(component, content, values, entry, deadline)
     except (FaultError, RequestFailed) as error:
-        entry = entry.model_copy(update={"message": one_line(str(error), _MAX_TEXT_LENGTH)})
+        entry = entry.model_copy(update={"message": one_line(str(error), MAX_TEXT_LENGTH)})
         outcome = outcome.with_sentences(after=f"This revision cannot be stored for a rollback: {entry.message}")
         if isinstance(error, RequestFailed):
             outcome = retry_soon(outcome)

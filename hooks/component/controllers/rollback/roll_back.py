@@ -22,6 +22,7 @@ from hooks.component.controllers.rollback.passwords import (
     with_applied_passwords,
 )
 from hooks.component.controllers.stores.releases import Release
+from hooks.component.engine.decide.gate.passing import without_waiting
 from hooks.component.engine.decide.handover.progress import ready_reason
 from hooks.component.engine.decide.rollback.history import (
     ManifestDigests,
@@ -64,7 +65,8 @@ async def continue_rollback(
     source = await _render_source(component, operation, inputs, release, target, ports, deadline)
     rendered = source if isinstance(source, Desired) else None
     if request:
-        started = await _start_rollback(component, operation, request, rendered, release, ports, deadline)
+        rejected = None if _has_waiting_release(component) else rendered  # a waiting release may be the fix
+        started = await _start_rollback(component, operation, request, rejected, release, ports, deadline)
         if (
             isinstance(inputs, Inputs)
             and started.changes.operation
@@ -79,11 +81,9 @@ async def continue_rollback(
         if is_changed and not await _is_only_rotated(component, operation, inputs, release, target, ports, deadline):
             return None
         operation = with_rejected(_with_inputs(operation, rendered, component), digests)
-    try:
-        outcome = await _apply_revision(component, operation, rendered, release, target, ports, deadline)
-    except FaultError as error:
-        outcome = fault_result(error.fault)
-    outcome = with_rollback_status(outcome, outcome.changes.operation or operation, component)
+    outcome = await apply_rollback(component, operation, rendered, release, target, ports, deadline)
+    if component.status.gate and _has_waiting_release(component):
+        outcome = outcome.merge(StatusChanges(gate=without_waiting(component.status.gate)))
     is_finished = outcome.reason is Reason.ROLLED_BACK
     if isinstance(source, Fault | KubeFailure):
         problem = source.message if isinstance(source, Fault) else Message(source.text)
@@ -93,6 +93,27 @@ async def continue_rollback(
     if is_finished and not was_finished and _compares_manifests(operation):
         return outcome.merge(AT_ONCE)  # the rollback may have changed what the templates look up
     return outcome
+
+
+async def apply_rollback(
+    component: Component,
+    operation: Operation,
+    rendered: Desired | None,
+    release: Release,
+    target: TargetCluster,
+    ports: Ports,
+    deadline: Deadline,
+) -> Outcome:
+    """Applies the revision of a rollback. `rendered` is the source, if this pass has rendered it."""
+    try:
+        outcome = await _apply_revision(component, operation, rendered, release, target, ports, deadline)
+    except FaultError as error:
+        outcome = fault_result(error.fault)
+    return with_rollback_status(outcome, outcome.changes.operation or operation, component)
+
+
+def _has_waiting_release(component: Component) -> bool:
+    return component.status.gate is not None and component.status.gate.waiting is not None
 
 
 async def _is_only_rotated(

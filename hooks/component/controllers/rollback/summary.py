@@ -2,17 +2,36 @@
 
 from collections.abc import Container, Mapping
 from contextlib import suppress
+from typing import NamedTuple
 
 from hooks.common.parsing.documents import read_map
 from hooks.common.parsing.errors import InvalidFileError
-from hooks.common.text import list_first
+from hooks.common.text import list_first, one_line
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.model.spec import ComponentSpec
+from hooks.component.model.status import Artifact
 from hooks.component.render.files import entry_folder, files_below
 from hooks.component.stored.manifests import StoredManifests
 from hooks.component.stored.value_digests import digest_value, flatten_values
 
+MAX_TEXT_LENGTH = 200
 _MAX_CHART_FILE_BYTES = 64 * 2**10
+
+
+class Origin(NamedTuple):
+    """What a revision was rendered from."""
+
+    source: Artifact | None
+    chart: str | None
+    values: dict[str, str]
+    """See `digest_values`."""
+
+
+def describe_origin(spec: ComponentSpec, inputs: Inputs) -> Origin:
+    chart = describe_chart(spec, inputs)
+    return Origin(
+        inputs.source.status.artifact, chart and one_line(chart, MAX_TEXT_LENGTH), digest_values(spec, inputs)
+    )
 
 
 def describe_chart(spec: ComponentSpec, inputs: Inputs) -> str | None:

@@ -8,6 +8,8 @@ A revision with the Secrets of other Namespaces is sealed with the operator's ke
 A restored Component has no status. So each Secret also has an index: the entries of the history when it was written,
 with their digests, sealed with the operator's key. The Secrets have no owner reference, because after a restore a stale
 one would make Kubernetes delete them.
+
+A Component with a gate has two further Secrets of this format, without an index: the running release and the next one.
 """
 
 import asyncio
@@ -39,7 +41,7 @@ from hooks.component.stored.manifests import (
     revision_owner,
     unpack_manifests,
 )
-from hooks.component.stored.release import pack_json, read_part
+from hooks.component.stored.release import gate_secret_names, pack_json, read_part
 from hooks.component.stored.sealing import seal, unseal
 from hooks.component.stored.value_digests import VALUE_DIGESTS_KEY, pack_value_digests, read_value_digests
 from hooks.kube.dynamic import ClusterClient
@@ -92,6 +94,29 @@ class HistoryStore:
         deadline: Deadline,
     ) -> tuple[str, str]:
         """Stores the manifests of a new entry. Returns the name of the Secret and the digest of its content."""
+        name = next_secret_name(component)
+        data, digest = await self._pack(component, manifests, values, deadline)
+        entries = (*component.status.history, entry.model_copy(update={"secret": name, "digest": digest}))
+        if index := await self._seal_index(component, entries, deadline):
+            data[_INDEX_KEY] = b64encode(index).decode()
+        await self._write_secret(component, name, data, deadline)
+        return name, digest
+
+    async def write_gated(
+        self, component: Component, manifests: StoredManifests, values: dict[str, str], deadline: Deadline
+    ) -> tuple[str, str]:
+        """Stores a release that has reached the gate, beside the running one. Returns the same as `write`."""
+        gate = component.status.gate
+        in_use = gate.running.secret if gate and gate.running else None
+        name = next(name for name in gate_secret_names(component.name) if name != in_use)
+        data, digest = await self._pack(component, manifests, values, deadline)
+        await self._write_secret(component, name, data, deadline)
+        return name, digest
+
+    async def _pack(
+        self, component: Component, manifests: StoredManifests, values: dict[str, str], deadline: Deadline
+    ) -> tuple[dict[str, str], str]:
+        """Returns the data of a Secret, and the digest of the manifests in it."""
         packed = await asyncio.to_thread(pack_manifests, manifests, component.redactor)
         if len(packed) > MAX_PACKED_BYTES:
             text = (
@@ -103,25 +128,24 @@ class HistoryStore:
             packed = seal(
                 await self._key.require(deadline), revision_owner(component.namespace, component.name), packed
             )
-        name = next_secret_name(component)
         data = {SEALED_DATA_KEY if manifests.has_foreign_secrets else DATA_KEY: b64encode(packed).decode()}
         packed_values = pack_value_digests(values)
         if len(packed) + len(packed_values) <= MAX_PACKED_BYTES:
             data[VALUE_DIGESTS_KEY] = b64encode(packed_values).decode()
-        digest = sha256(packed).hexdigest()
-        entries = (*component.status.history, entry.model_copy(update={"secret": name, "digest": digest}))
-        if index := await self._seal_index(component, entries, deadline):
-            data[_INDEX_KEY] = b64encode(index).decode()
+        return data, sha256(packed).hexdigest()
+
+    async def _write_secret(self, component: Component, name: str, data: dict[str, str], deadline: Deadline) -> None:
         meta = {"name": name, "namespace": component.namespace}
         secret: Raw = {"apiVersion": SECRET.api_version, "kind": SECRET.kind, "metadata": meta}
         secret |= {"type": SECRET_TYPE, "data": data}
         found = checked(await self._client.get(SECRET, component.namespace, name, deadline))
+        if found and found.get("type") != SECRET_TYPE:
+            raise FaultError(refused(f"a Secret of another type has the name {name}: rename that Secret"))
         if found:
             result = await self._client.replace(SECRET, found | {"data": data}, deadline)
         else:
             result = await self._client.create(SECRET, secret, deadline)
         checked(failure_of(result))
-        return name, digest
 
     async def _seal_index(self, component: Component, entries: Sequence[Revision], deadline: Deadline) -> bytes | None:
         """Returns None without a usable key. A rollback needs no index, so the revision is stored all the same."""
@@ -160,11 +184,16 @@ class HistoryStore:
 
     async def clear(self, component: Component, deadline: Deadline) -> None:
         """Deletes all Secrets, including those that a lost status would have named."""
+        if component.has_gate:
+            await self.clear_gate(component, deadline)
         history = component.status.history
         if not history and not (component.spec and component.spec.rollback):
             return
         names = sorted({*(entry.secret for entry in history if entry.secret), *_possible_names(component.uid)})
         await gather_or_fail(self.remove(component, name, deadline) for name in names)
+
+    async def clear_gate(self, component: Component, deadline: Deadline) -> None:
+        await gather_or_fail(self.remove(component, name, deadline) for name in gate_secret_names(component.name))
 
 
 def _index_owner(component: Component) -> str:

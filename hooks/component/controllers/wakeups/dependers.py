@@ -12,7 +12,7 @@ deletion also polls.
 from collections.abc import Collection
 
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, checked, or_failure
 from hooks.component.controllers.dependencies import LiveDependencies
 from hooks.component.controllers.ports import Ports
@@ -106,4 +106,5 @@ def _state_of(dependency: Raw | None) -> str:
         return state
     status, meta = dependency["status"], dependency["metadata"]
     attempted = status.get("lastAttemptedDigest"), status.get("lastAttemptedRevision")
-    return f"{state}-{short_digest(meta['uid'], meta.get('generation'), *attempted)}"
+    held_back = ["waits"] if dig(status, "gate", "waiting") else []
+    return f"{state}-{short_digest(meta['uid'], meta.get('generation'), *attempted, *held_back)}"

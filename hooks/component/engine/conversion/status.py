@@ -5,7 +5,7 @@
 
 from contextlib import suppress
 
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.times import parse_time
 from hooks.component.engine.conversion.operation import convert_operation
 from hooks.component.engine.read.digest import ONCE_DIGEST
@@ -97,6 +97,8 @@ def _is_operation_outdated(status: Raw) -> bool:
     """Says whether an operator that does not know `status.operation` has reconciled since that field was stored."""
     stored, digest = status.get("operation"), status.get("processingDigest")
     if not isinstance(stored, dict) or stored.get("type") == OperationType.DELETE or not stored.get("revision"):
+        return False
+    if dig(status, "gate", "waiting"):  # the operation is that of the running release
         return False
     done, current = stored.get("stage") == OperationStage.DONE, stored.get("processingDigest") == digest
     if status.get("state") == State.READY:

@@ -108,6 +108,11 @@ class Component(NamedTuple):
         return bool(operation and (operation.rollback or (operation.parentRollback and self.parent_is_rolled_back)))
 
     @property
+    def has_gate(self) -> bool:
+        """The spec has rules for releases, or their removal is not approved yet."""
+        return bool((self.spec and self.spec.release) or (self.status.gate and self.status.gate.rules))
+
+    @property
     def advisor(self) -> Advisor:
         since = self.status.processingSince
         return Advisor(self.raw, since and since + self.timeout, self.is_rolled_back, self.is_chart)

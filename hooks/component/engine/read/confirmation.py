@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 from hooks.common.advice import Message, Remedy
-from hooks.common.kube_types.confirmed_data import ConfirmedData
+from hooks.common.kube_types.confirmed_data import ConfirmedData, Identity
 from hooks.common.kube_types.tool_keys import DELETION_CONFIRMED
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import digest
@@ -17,6 +17,23 @@ UNLISTED_PREFIX = "data:"
 def confirmed_tokens(component: Component) -> list[str]:
     """Returns the values of the annotation."""
     return split_tokens(component.annotations.get(CONFIRM, ""))
+
+
+def find_consents(component: Component) -> tuple[frozenset[str], ConfirmedData | None]:
+    """Returns the tokens that allow deletions, and the list of data to which they are limited."""
+    confirmed, approved = confirmed_tokens(component), _approved_tokens(component)
+    own_list, approved_list = ConfirmedData.find(confirmed), ConfirmedData.find(approved)
+    return frozenset((*confirmed, *approved)), own_list.union(approved_list) if own_list else approved_list
+
+
+def _approved_tokens(component: Component) -> tuple[str, ...]:
+    """The approval of a release counts for the operation of that release, while it has something left to delete."""
+    gate, operation = component.status.gate, component.status.operation
+    if not (gate and gate.consent and gate.running and operation) or operation.rollback or component.deleting:
+        return ()
+    named = {Identity.parse(token)[:3] for token in gate.consent}
+    has_data = any(item.key[1:] in named for item in component.status.inventory)
+    return gate.consent if has_data and gate.running.operation.revision == operation.revision else ()
 
 
 class Confirmation(NamedTuple):

@@ -6,12 +6,14 @@ from collections.abc import Mapping
 from hashlib import sha256
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.model.names import TEST_AT
+from hooks.component.model.names import APPROVE, TEST_AT
 from hooks.component.model.policies import ReconcilePolicy
 
 ONCE_DIGEST = "__once__"
 """Digest of an object that is written only once, whatever its manifest says."""
 
+_NO_REVISION = (APPROVE, TEST_AT)
+"""The annotations that start no revision."""
 _canonical_json = json.JSONEncoder(sort_keys=True, separators=(",", ":"), check_circular=False).encode
 _WHOLE_FLOAT = re.compile(r"[:,\[]-?[0-9.]+(?:\.0|e\+)")
 """Finds whole numbers that are written as fractions, and some other text."""
@@ -48,7 +50,7 @@ def component_digest(component: Raw, references: Mapping[str, str]) -> str:
     `references` has a digest for each reference, by any name; it is empty if the object does not exist.
     """
     meta = component["metadata"]
-    annotations = {name: text for name, text in (meta.get("annotations") or {}).items() if name != TEST_AT}
+    annotations = {name: text for name, text in (meta.get("annotations") or {}).items() if name not in _NO_REVISION}
     identity = {"generation": meta.get("generation"), "annotations": annotations}
     return digest({**identity, "spec": component.get("spec"), "references": dict(references)})
 

@@ -9,6 +9,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.component.archive import MAX_PATH_LENGTH, MIB
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.ignore_rules import pointer_faults
+from hooks.component.engine.read.windows import window_faults
 from hooks.component.model.faults import Fault, format_value, invalid
 from hooks.component.model.spec import ComponentSpec, DataRef, ObjectRef
 from hooks.component.model.status import Item, Phase, Readiness
@@ -38,7 +39,7 @@ def check_spec_limits(spec: ComponentSpec) -> str:
     for index, kind in enumerate(kinds):
         if kind in kinds[:index]:
             return f"spec.healthCheckExprs[{index}] is a second rule for {format_value(kind[1])}: merge the two rules"
-    return next(pointer_faults(spec.ignoreFields or ()), "")
+    return next(pointer_faults(spec.ignoreFields or ()), "") or next(window_faults(spec.release), "")
 
 
 def _referenced_names(spec: ComponentSpec) -> Iterator[tuple[str, str]]:

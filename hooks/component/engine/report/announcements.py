@@ -52,6 +52,21 @@ def since_ready(stored: Raw, status: Raw, outcome: Outcome, unchanged_for: timed
 
 def find_announcement(stored: Raw, status: Raw) -> Announcement | None:
     """Returns what the step from the stored status to the new one has to tell, if anything."""
+    found = _announce_state(stored, status)
+    is_news = _waiting_at_gate(status) not in (None, _waiting_at_gate(stored))
+    return Announcement() if is_news and (found is None or found.only_for_commit) else found
+
+
+def _waiting_at_gate(status: Raw) -> tuple[object, ...] | None:
+    """Identifies what waits for a person or a window, and for which of them."""
+    gate = status.get("gate") or {}
+    waiting = gate.get("waiting") or {}
+    if not (waiting.get("needsApproval") or waiting.get("opensAt") or gate.get("loosening")):
+        return None
+    return waiting.get("token"), waiting.get("needsApproval"), bool(gate.get("loosening"))
+
+
+def _announce_state(stored: Raw, status: Raw) -> Announcement | None:
     if status.get("state") == State.READY:
         return _announce_ready(stored, status)
     before, after = stored.get("sinceReady") or {}, status.get("sinceReady") or {}

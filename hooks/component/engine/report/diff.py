@@ -46,8 +46,7 @@ def _is_bookkeeping(name: str) -> bool:
 def diff_lines(before: Raw, after: Raw, redactor: Redactor, hidden: HiddenFields = NOTHING_HIDDEN) -> Iterator[str]:
     """Yields lines that begin with + for a new field, - for a removed one, and ~ for a changed one."""
     for field, old, new in differences(comparable_content(before), comparable_content(after)):
-        path = hidden.new.mask_path(hidden.old.mask_path(field))
-        path = re.sub(r"(?<=\[)(?!\d+\])[^]]+", lambda name: redactor.redact_value(name[0]), path)
+        path = mask_path(field, redactor, hidden)
         sign = "+" if old is None else "-" if new is None else "~"
         old_side, new_side = (_Side(fields, field, redactor) for fields in hidden)
         if is_secret(after) and path.startswith(("data", "stringData")):
@@ -64,6 +63,12 @@ def diff_lines(before: Raw, after: Raw, redactor: Redactor, hidden: HiddenFields
             line = f"~ {path}: {old_text} → {new_text}"
             fits = len(line) <= _MAX_LINE_LENGTH
             yield from ([line] if fits else [f"~ {path}:", f"    - {old_text}", f"    + {new_text}"])
+
+
+def mask_path(field: str, redactor: Redactor, hidden: HiddenFields) -> str:
+    """Returns the path of a field without the keys and names in it that may be secret."""
+    path = hidden.new.mask_path(hidden.old.mask_path(field))
+    return re.sub(r"(?<=\[)(?!\d+\])[^]]+", lambda name: redactor.redact_value(name[0]), path)
 
 
 def changed_fields(before: Raw, after: Raw) -> list[str]:

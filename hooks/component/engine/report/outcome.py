@@ -22,6 +22,7 @@ from hooks.component.model.remedies import ALLOW_NAMESPACE
 from hooks.component.model.source_revisions import short_revision
 from hooks.component.model.status import (
     ExistingObjects,
+    Gate,
     Item,
     Key,
     LeftResource,
@@ -66,6 +67,8 @@ class StatusChanges(NamedTuple):
     release: StoredRelease | None = None
     history: tuple[Revision, ...] | None = None
     tests: RequestedTests | None = None
+    gate: Gate | None = None
+    """An empty one removes the field."""
     attempt: Attempt | None = None
     location: ClusterLocation | None = None
     """The cluster of the new inventory."""
@@ -246,7 +249,9 @@ def check_cluster_change(component: Component, location: ClusterLocation) -> Out
     if refusal := check_move(component, location):
         return failed(refusal)
     outcome = RESTARTING._replace(message=Message("The objects in the previous cluster are left behind"))
-    return outcome.merge(StatusChanges(inventory=(), hooks=(), operation=NO_OPERATION), Progress(leaves_cluster=True))
+    gate = component.status.gate and Gate(rules=component.status.gate.rules)  # nothing was approved for this cluster
+    changes = StatusChanges(inventory=(), hooks=(), operation=NO_OPERATION, gate=gate)
+    return outcome.merge(changes, Progress(leaves_cluster=True))
 
 
 def deletion_pending(message: Message | str, after: float) -> Outcome:

@@ -35,6 +35,8 @@ from hooks.component.model.spec import ApiModel
 from hooks.component.model.status import HookResult, Item, Key, OperationStage, Phase, Reason, State
 
 MAX_POLL_DELAY = 10.0
+_HOLDER_POLL_DELAY = 30.0
+"""Nothing wakes a child when the waiting release of its parent is replaced by one that does not concern it."""
 _MAX_FORBIDDEN_DELAY = 50.0
 _READY_STATUS = {State.READY: "True", State.ERROR: "False"}
 _REPORT_FIELDS = ("details", "waits", "unconfirmed", "staleSource", "sinceReady", "shortRevisions")
@@ -78,7 +80,15 @@ def build_reply(
     delay = _requeue_delay(component, status, outcome, now, watched)
     if since and isinstance(component, Component) and outcome.reason is not Reason.TIMEOUT:
         delay = min(delay, component.timeout.total_seconds() - _seconds_since(since, now) + REQUEUE_NOW)
-    return SyncReply(status=status, resyncAfterSeconds=delay)
+    return SyncReply(status=status, resyncAfterSeconds=min(delay, _gate_delay(status, now)))
+
+
+def _gate_delay(status: Raw, now: datetime) -> float:
+    """Returns the seconds until a waiting release may be able to pass without any event."""
+    waiting = dig(status, "gate", "waiting") or {}
+    opens_at = parse_time(waiting.get("opensAt"))
+    until_window = (opens_at - now).total_seconds() + REQUEUE_NOW if opens_at and opens_at > now else inf
+    return min(until_window, _HOLDER_POLL_DELAY if waiting.get("heldBy") else inf)
 
 
 def attempt_fields(stored: Raw, attempt: Attempt | None, now: datetime) -> Raw:
@@ -92,10 +102,21 @@ def attempt_fields(stored: Raw, attempt: Attempt | None, now: datetime) -> Raw:
         "lastAttemptedRevision": artifact.revision if artifact else None,
     }
     if stored.get("processingDigest") != attempt.digest:
+        changes |= {"processingDigest": attempt.digest, "processingSince": None}
+    if _begins_revision(stored, attempt):
         revision = stored.get("revision") or 0
-        changes |= {"processingDigest": attempt.digest, "processingSince": None, "revision": revision + 1}
-        changes["revisedAt"] = format_time(now) if revision else None
+        changes |= {"revision": revision + 1, "revisedAt": format_time(now) if revision else None}
     return {**changes, "lastProcessingDigest": attempt.digest}
+
+
+def _begins_revision(stored: Raw, attempt: Attempt) -> bool:
+    """A waiting release keeps its number and its time, unless a rollback has taken that number.
+
+    Templates can use both, so otherwise any commit would change what was approved.
+    """
+    if dig(stored, "gate", "waiting"):
+        return bool((stored.get("revision") or 0) <= (dig(stored, "operation", "revision") or 0))
+    return bool(stored.get("processingDigest") != attempt.digest)
 
 
 def _reconcile_at(raw: Raw) -> str | None:
@@ -108,15 +129,16 @@ def _record_fields(component: Component | UnreadableComponent, outcome: Outcome)
         return {}
     changes = outcome.changes
     fields: Raw = dict(changes.restored or {})
-    if changes.release is not None:
-        fields["release"] = _dump(changes.release) or None
+    for name, part in (("release", changes.release), ("gate", changes.gate)):
+        fields |= {} if part is None else {name: _dump(part) or None}
     if changes.history is not None:
         fields["history"] = [_dump(entry) for entry in changes.history] or None
     if changes.left_resources is not None:
         fields["leftResources"] = [_dump(record) for record in changes.left_resources] or None
     if (change := changes.pending_change) is not None:
         is_settled = change.added == change.dropped == () and outcome.reason is not Reason.RETRYING
-        fields["pendingChange"] = None if is_settled else _dump(change)
+        is_held_back = changes.gate is not None and changes.gate.waiting is not None
+        fields["pendingChange"] = None if is_settled and not is_held_back else _dump(change)
     if changes.tests is not None:
         fields["tests"] = _dump(changes.tests)
     if changes.handled_rollback is not None:
@@ -171,7 +193,7 @@ def _interrupted_since(raw: Raw, changes: Raw, outcome: Outcome) -> Any:
     stored = raw.get("status") or {}
     if outcome.changes.operation or stored.get("observedGeneration") != raw["metadata"].get("generation"):
         return None
-    if "revision" not in changes:
+    if "processingDigest" not in changes:
         return stored.get("interruptedSince")
     has_other_files = changes["lastAttemptedDigest"] != stored.get("lastAttemptedDigest")
     return (stored.get("processingSince") or stored.get("interruptedSince")) if has_other_files else None
@@ -233,6 +255,11 @@ def _ready_condition(stored: Raw, outcome: Outcome, now: datetime) -> Raw:
 
 
 def _applied_fields(raw: Raw, status: Raw) -> Raw:
+    if dig(status, "gate", "waiting"):
+        source = dig(status, "gate", "running", "source")
+        return (
+            {"lastAppliedDigest": source.get("digest"), "lastAppliedRevision": source.get("revision")} if source else {}
+        )
     return {
         "appliedGeneration": raw["metadata"].get("generation"),
         "lastAppliedDigest": status.get("lastAttemptedDigest"),

@@ -18,7 +18,7 @@ from hooks.component.engine.decide.steps import Snapshot, Step, WriteAction
 from hooks.component.engine.observe.ownership import is_deleting, is_owned_by, is_root
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.kinds import COMPONENT_KIND
-from hooks.component.model.names import DROPPED, PARENT_ROLLBACK, ROOT
+from hooks.component.model.names import APPROVE, DROPPED, PARENT_ROLLBACK, ROOT
 from hooks.component.model.status import Item
 
 
@@ -61,9 +61,15 @@ def _is_orphaned(item: Item, live: Raw, snapshot: Snapshot) -> bool:
 
 
 def with_labels(dependent: Dependent, snapshot: Snapshot) -> Dependent:
-    """Adds the labels to the manifest of a Component, so that a new one has them and an update does not remove them."""
+    """Adds the labels to the manifest of a Component, so that a new one has them and an update does not remove them.
+
+    An approval in the manifest is left out. It would not count, and would overwrite that of a person.
+    """
     if dependent.key[:2] != COMPONENT_KIND:
         return dependent
+    meta = dependent.body["metadata"]
+    meta = meta | {"annotations": {name: text for name, text in meta["annotations"].items() if name != APPROVE}}
+    dependent = dependent._replace(body=dependent.body | {"metadata": meta})
     live = snapshot.live.get(dependent.key)
     if live and is_root(live):
         label = ROOT
@@ -71,6 +77,5 @@ def with_labels(dependent: Dependent, snapshot: Snapshot) -> Dependent:
         label = PARENT_ROLLBACK
     else:
         return dependent
-    meta = dependent.body["metadata"]
     labels = (meta.get("labels") or {}) | {label: "true"}
     return dependent._replace(body=dependent.body | {"metadata": meta | {"labels": labels}})

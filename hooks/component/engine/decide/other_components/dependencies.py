@@ -108,6 +108,14 @@ def unmet_reason(component: Raw, dependency: Raw | None, artifact: Artifact | No
     return None if is_ready(dependency) or _can_pass(component, dependency) else NOT_READY
 
 
+def is_held_by_dependency(component: Raw, dependency: Raw | None, artifact: Artifact | None) -> bool:
+    """Says whether the dependency has the same source, and its gate holds this version of that source back."""
+    if not (dependency and artifact and dig(dependency, "status", "gate", "waiting")):
+        return False
+    runs_other_files = dig(dependency, "status", "lastAppliedDigest") != artifact.digest
+    return runs_other_files and qualified_source(dependency) == qualified_source(component)
+
+
 def _can_pass(component: Raw, dependency: Raw) -> bool:
     """Says whether `spec.wait: false` of either Component ends the wait.
 

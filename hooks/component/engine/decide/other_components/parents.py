@@ -7,12 +7,13 @@ that commit at the same time, so the child would otherwise apply the new files w
 from datetime import timedelta
 
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.engine.decide.handover.progress import ready_reason
+from hooks.component.engine.decide.handover.progress import entry_of, ready_reason
 from hooks.component.engine.decide.other_components.dependencies import ComponentName, qualified_source
 from hooks.component.engine.observe.ownership import is_deleting, is_root, owner_of
 from hooks.component.engine.read.annotations import applied_digest
+from hooks.component.engine.read.gate import waiting_release
 from hooks.component.model.kinds import COMPONENT_KIND
-from hooks.component.model.status import Phase, Reason, State
+from hooks.component.model.status import Key, Phase, Reason, State
 
 MAX_PARENT_WAIT = timedelta(seconds=30)
 """A parent that has not rendered the revision after this time must not hold up its children any longer."""
@@ -70,7 +71,7 @@ def must_wait_for_parent(child: Raw, parent: Raw, digest: str | None, waited: ti
     if not follows_same_source(parent, child):
         return False
     has_attempted = dig(parent, "status", "lastAttemptedDigest") == digest
-    if not (has_attempted and has_rendered(parent)):
+    if not (has_attempted and _has_decided(parent)):
         has_failed = has_attempted and dig(parent, "status", "state") == State.ERROR
         return not has_failed and waited < MAX_PARENT_WAIT
     record = _record_of(ComponentName.of(child), parent)
@@ -78,6 +79,27 @@ def must_wait_for_parent(child: Raw, parent: Raw, digest: str | None, waited: ti
         return False
     # The parent has dropped the child, holds its new spec back in a wave, or has written it since the child was read.
     return waited < (timeout if record.get("phase") == Phase.SCHEDULED_FOR_APPLICATION else MAX_PARENT_WAIT)
+
+
+def is_held_by_parent(child: Raw, parent: Raw, digest: str | None) -> bool:
+    """Says whether the parent has a waiting release that changes the child, or has yet to apply that release to it."""
+    if not follows_same_source(parent, child):
+        return False
+    name = ComponentName.of(child)
+    waiting = waiting_release(parent)
+    if waiting and entry_of(Key(*COMPONENT_KIND, *name)) in waiting.children:
+        return True
+    if dig(child, "status", "gate", "waiting", "heldBy") != str(ComponentName.of(parent)):
+        return False
+    if dig(parent, "status", "lastAttemptedDigest") != digest or not _has_decided(parent):
+        return True
+    record = _record_of(name, parent)
+    return bool(record) and record.get("digest") != applied_digest(child)
+
+
+def _has_decided(parent: Raw) -> bool:
+    """Says whether the status shows what the parent does with the inputs that it has read last."""
+    return has_rendered(parent) or waiting_release(parent) is not None
 
 
 def _record_of(child: ComponentName, parent: Raw) -> Raw:

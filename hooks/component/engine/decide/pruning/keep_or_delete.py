@@ -39,7 +39,7 @@ from hooks.component.engine.decide.rules import DELETION, UPGRADE, Ask, Guard, P
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, is_root
 from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.component import Component, confirms_pruning
-from hooks.component.engine.read.confirmation import confirmed_tokens, find_deletion_limit, is_deletion_confirmed
+from hooks.component.engine.read.confirmation import find_consents, find_deletion_limit, is_deletion_confirmed
 from hooks.component.engine.read.described import lacks_resource
 from hooks.component.engine.read.gitops_annotations import requires_confirmation
 from hooks.component.model.descriptions import Kinds, default_kinds
@@ -172,6 +172,7 @@ def delete_policies(component: Component, kinds: Kinds | None = None) -> DeleteP
     """Reads the policies from the raw Component, so that a fault elsewhere in the spec does not hide them."""
     operation = component.status.operation
     spec = component.raw.get("spec") or {}
+    tokens, token_limit = find_consents(component)
     return DeletePolicies(
         kinds or default_kinds(),
         skips_crds=bool(spec.get("skipCrds")),
@@ -181,13 +182,13 @@ def delete_policies(component: Component, kinds: Kinds | None = None) -> DeleteP
         has_default_prune=component.prune_policy is None,
         allows_pruning=allows_deletion_of_data(component.raw, component.default_prune),
         asked=frozenset(component.status.unconfirmed),
-        tokens=frozenset(confirmed_tokens(component)),
+        tokens=tokens,
         keeps_history=bool(component.spec and component.spec.rollback),
         rules=find_rules(operation, component.parent_is_rolled_back),
         finished=bool(operation and operation.stage is OperationStage.DONE),
         is_deletion_confirmed=is_deletion_confirmed(component),
         deletion_limit=find_deletion_limit(component),
-        token_limit=ConfirmedData.find(confirmed_tokens(component)),
+        token_limit=token_limit,
         left_resources=component.status.leftResources,
         component_uid=component.uid,
     )

@@ -10,7 +10,7 @@ from hooks.component.engine.read.component import Component, waits_for_readiness
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import digest, short_digest
 from hooks.component.engine.read.helm_hooks import split_hooks
-from hooks.component.model.names import CONFIRM, DIGEST, ROLLBACK, TEST_AT
+from hooks.component.model.names import APPROVE, CONFIRM, DIGEST, ROLLBACK, TEST_AT
 from hooks.component.model.status import (
     Item,
     Key,
@@ -27,8 +27,10 @@ FAILURE_GRACE = timedelta(seconds=30)
 """How long an upgrade must have been failing. An admission webhook that it restarts refuses objects only briefly."""
 MAX_SHARED_REVISIONS = 50
 MAX_REMOVED_NAMES = 20
-_IGNORED_ANNOTATIONS = frozenset({CONFIRM, DIGEST, TEST_AT, "kubectl.kubernetes.io/last-applied-configuration"})
-"""These do not end a rollback: a confirmation, a test, and what others change together with `spec.suspend`."""
+_IGNORED_ANNOTATIONS = frozenset(
+    {APPROVE, CONFIRM, DIGEST, TEST_AT, "kubectl.kubernetes.io/last-applied-configuration"}
+)
+"""These do not end a rollback: a consent, a test, and what others change together with `spec.suspend`."""
 UNREADY = (Readiness.IN_PROGRESS, Readiness.FAILED)
 
 

@@ -1,0 +1,67 @@
+"""Works out the approval of what waits at the gate of a Component, and which data that release deletes."""
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from hooks.cli.commands.confirm.component import find_asked_tokens, find_component_losses, require_component
+from hooks.cli.commands.confirm.losses import Losses
+from hooks.cli.commands.confirm.review import MAX_LIST_LENGTH, Answer, Change, ReleaseReview, Review, annotation_patch
+from hooks.cli.objects.cached_reader import CachedReader
+from hooks.cli.objects.object_client import CommandError
+from hooks.cli.objects.views import ObjectView, parse_component
+from hooks.common.kube_types.objects import dig
+from hooks.common.times import format_time
+from hooks.component.engine.decide.applying.records import mark_unneeded
+from hooks.component.engine.decide.handover.progress import entry_of
+from hooks.component.engine.read.gate import NOW, waiting_release
+from hooks.component.model.names import APPROVE
+from hooks.component.model.status import OperationStage, WaitingRelease
+
+_ASKS_LATER = "The release drops objects with data. The approval does not delete them, and the operator will ask"
+
+
+def has_gated_release(obj: ObjectView) -> bool:
+    """Whether an approval changes anything. It does not if the release only waits for another Component."""
+    if not obj.key.is_component or obj.deleting:
+        return False
+    waiting = waiting_release(obj.raw)
+    return bool((waiting and (waiting.needsApproval or waiting.opensAt)) or dig(obj.raw, "status", "gate", "loosening"))
+
+
+async def review_release(reader: CachedReader, obj: ObjectView) -> Review:
+    if obj.is_outdated:
+        raise CommandError(f"the operator has not processed the last change of {obj.key} yet. Run the command again")
+    waiting = waiting_release(obj.raw)
+    consent, losses = await _find_data(reader, obj, waiting) if waiting and waiting.dropped else ((), Losses())
+    tokens = (waiting and waiting.token, dig(obj.raw, "status", "gate", "loosening"))
+    approval = ",".join([*filter(None, tokens), *consent])
+    release = ReleaseReview(approval, bool(waiting and waiting.opensAt), consent)
+    return Review(obj, [Change(obj, annotation_patch({APPROVE: approval}))], [], losses, release)
+
+
+def approve(obj: ObjectView, release: ReleaseReview, answer: Answer, now: datetime) -> Change:
+    """The time makes the value a new one. Otherwise it would still belong to a tool that has applied the same words."""
+    words = [release.approval, *([NOW] if answer is Answer.NOW else []), f"at:{format_time(now)}"]
+    return Change(obj, annotation_patch({APPROVE: ",".join(words)}))
+
+
+async def _find_data(reader: CachedReader, obj: ObjectView, waiting: WaitingRelease) -> tuple[Sequence[str], Losses]:
+    """Returns the words that allow the deletions of the release, and what these destroy.
+
+    Data that an earlier release has dropped is left out, so that nobody has to delete it in order to approve a fix.
+    """
+    component, now = require_component(obj), reader.objects.cluster.clock.now()
+    dropped = {item.key for item in component.status.inventory if entry_of(item.key) in waiting.dropped}
+    inventory = [mark_unneeded(item, now) if item.key in dropped else item for item in component.status.inventory]
+    status = obj.raw["status"] | {"inventory": [item.model_dump(mode="json") for item in inventory]}
+    if waiting.release:
+        status["operation"] = waiting.release.operation.with_stage(OperationStage.DONE).model_dump(mode="json")
+    released = parse_component(obj.raw | {"status": status})
+    tokens = await find_asked_tokens(reader, released, dropped)
+    losses = await find_component_losses(reader, released, tokens)
+    consent = [*tokens, losses.confirmed_data.word_beside(tokens)] if tokens else []
+    if losses.obstacles:
+        return (), Losses(notes=(f"{_ASKS_LATER}: {losses.obstacles.cause}",))
+    if losses.copies or sum(map(len, consent)) > MAX_LIST_LENGTH:
+        return (), Losses(notes=(_ASKS_LATER,))
+    return consent, losses

@@ -1,0 +1,204 @@
+"""Lets a render pass the gate, or stores it as the waiting release and continues the running one."""
+
+from collections.abc import Awaitable, Callable
+from contextlib import suppress
+from datetime import UTC
+
+from hooks.common.advice import Message
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import RequestFailed
+from hooks.common.text import one_line
+from hooks.component.clusters.target import TargetCluster
+from hooks.component.controllers.desired.inputs import Inputs
+from hooks.component.controllers.desired.passwords import Question
+from hooks.component.controllers.desired.rendering import Desired
+from hooks.component.controllers.gate.running import RunningRelease
+from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.rollback.summary import MAX_TEXT_LENGTH, describe_origin
+from hooks.component.controllers.stores.releases import Release
+from hooks.component.engine.decide.gate.changes import ReleaseChanges, describe_changes, find_changes
+from hooks.component.engine.decide.gate.passing import (
+    Obstacles,
+    find_obstacles,
+    has_same_inputs,
+    is_parent_rollback,
+    is_running_release,
+    release_token,
+    with_current_rules,
+    with_running,
+    without_waiting,
+)
+from hooks.component.engine.decide.handover.offers import find_pending_change
+from hooks.component.engine.decide.other_components.dependencies import ComponentName
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.digest import short_digest
+from hooks.component.engine.read.gate import read_approval
+from hooks.component.engine.report.diff import LAST_APPLIED
+from hooks.component.engine.report.gate import describe_wait, with_gate_status
+from hooks.component.engine.report.outcome import MUST_STORE, NextPass, Outcome, StatusChanges, fault_result
+from hooks.component.model.faults import Fault, FaultError
+from hooks.component.model.names import PREFIX
+from hooks.component.model.status import Gate, GatedRelease, PendingChange, Reason, State, WaitingRelease
+
+Apply = Callable[[], Awaitable[Outcome]]
+"""Does with the render what a Component without a gate would do."""
+_PASSED = MUST_STORE._replace(message=Message("The release has passed the gate"))
+_NOT_RENDERED_FROM = ("release", "suspend")
+
+
+class Gatekeeper:
+    """The gate in one pass. `holder` is the parent or dependency whose waiting release must begin first."""
+
+    def __init__(
+        self,
+        component: Component,
+        inputs: Inputs,
+        holder: ComponentName | None,
+        release: Release,
+        target: TargetCluster,
+        ports: Ports,
+        deadline: Deadline,
+    ) -> None:
+        self._component = component
+        self._inputs = inputs
+        self._holder = holder
+        self._ports = ports
+        self._deadline = deadline
+        self._running = RunningRelease(component, release, target, ports, deadline)
+        self._approval = read_approval(component.raw)
+        self._gate = with_current_rules(component, self._approval)
+
+    async def run(self, rendered: Desired | Question | Fault, apply: Apply) -> Outcome:
+        if self._gate.loosening:
+            self._ports.note_gate("the change of spec.release loosens the gate, and so waits for an approval")
+        if not isinstance(rendered, Desired):
+            return await self._without_render(rendered.fault if isinstance(rendered, Question) else rendered, apply)
+        if is_running_release(self._component, rendered.operation) or await self._is_rotation(rendered):
+            return await self._pass(rendered, self._gate.consent, apply)
+        if is_parent_rollback(self._component, rendered.operation):
+            return await self._pass(rendered, (), apply)
+        token = release_token(self._component, rendered.operation)
+        obstacles = find_obstacles(self._gate.rules, token, self._approval, self._holder, self._ports.clock.now())
+        if any(obstacles) and not self._ports.client.is_preview:
+            return await self._hold(rendered, token, obstacles)
+        if any(obstacles):
+            self._ports.note_gate(describe_wait("this release", obstacles))
+        return await self._pass(rendered, self._approval.consent if self._approval.covers(token) else (), apply)
+
+    async def _is_rotation(self, desired: Desired) -> bool:
+        """Says whether the running release has only got new passwords, or new results of its lookups."""
+        if not has_same_inputs(self._component, self._digest_inputs()):
+            return False
+        running = self._running.operation
+        if running and running.digest == desired.operation.digest:
+            return True
+        return (await self._find_changes(desired)).could_be_rotation
+
+    async def _pass(self, desired: Desired, consent: tuple[str, ...], apply: Apply) -> Outcome:
+        if self._gate.rules is None:
+            if self._component.has_gate:
+                await self._ports.history.clear_gate(self._component, self._deadline)
+            return self._report(await apply(), Gate())
+        last = self._gate.running
+        release = self._describe(desired)
+        gate = self._gate.model_copy(update={"consent": consent})
+        if last and last.operation.revision == desired.operation.revision and self._running.operation:
+            seen = {"inputs": release.inputs, "source": release.source}
+            return self._report(await apply(), with_running(gate, last.model_copy(update=seen)))
+        return self._report(_PASSED, with_running(gate, await self._store(release, desired)))
+
+    async def _hold(self, desired: Desired, token: str, obstacles: Obstacles) -> Outcome:
+        waiting = await self._record_waiting(desired, token)
+        fields = {
+            "processingDigest": self._inputs.digest,
+            "needsApproval": obstacles.needs_approval,
+            "opensAt": obstacles.opens_at and obstacles.opens_at.astimezone(UTC),
+            "heldBy": obstacles.holder and str(obstacles.holder),
+        }
+        outcome = await self._continue_running()
+        # Other Components keep what this release will take over, but get nothing that the running one still has.
+        change = find_pending_change(desired.objects, outcome.inventory_of(self._component), self._inputs.digest)
+        outcome = outcome.merge(StatusChanges(pending_change=change.model_copy(update={"dropped": ()})))
+        gate = self._gate.model_copy(update={"waiting": waiting.model_copy(update=fields)})
+        return self._report(outcome, gate, obstacles)
+
+    async def _record_waiting(self, desired: Desired, token: str) -> WaitingRelease:
+        """Stores the manifests and describes them, unless an earlier pass has done that."""
+        last, release = self._gate.waiting, self._describe(desired)
+        changes = await self._find_changes(desired)
+        entries = {"dropped": changes.dropped_entries, "children": changes.child_entries}
+        if last and last.token == token and last.release and await self._is_stored(last.release):
+            stored = last.release.model_dump(include={"secret", "digest", "message"})
+            return last.model_copy(update=entries | {"release": release.model_copy(update=stored)})
+        versions = await self._running.read_manifests(), await desired.prepare_stored(self._deadline)
+        lines = describe_changes(changes, desired.objects, [*desired.running_hooks], versions, self._component.redactor)
+        if self._gate.rules:
+            release = await self._store(release, desired)
+        waiting = WaitingRelease(processingDigest=self._inputs.digest, release=release, token=token, changes=lines)
+        return waiting.model_copy(update=entries)
+
+    async def _is_stored(self, release: GatedRelease) -> bool:
+        """A pass whose status was lost may have overwritten the Secret."""
+        if release.secret is None:
+            return release.message is not None or self._gate.rules is None
+        with suppress(FaultError):
+            return bool(await self._ports.history.read_packed(self._component, release.as_revision, self._deadline))
+        return False
+
+    async def _without_render(self, fault: Fault, apply: Apply) -> Outcome:
+        """A commit that cannot be rendered is an error, but it neither stops nor rolls back the running release."""
+        has_no_gate = self._gate.rules is None and self._holder is None
+        if has_no_gate or self._ports.client.is_preview:
+            return self._report(await apply(), without_waiting(self._gate))
+        outcome = await self._continue_running()
+        if self._holder:  # its release may bring what the templates lack
+            waiting = WaitingRelease(processingDigest=self._inputs.digest, heldBy=str(self._holder))
+            outcome = outcome.merge(StatusChanges(pending_change=PendingChange(processingDigest=self._inputs.digest)))
+            gate = self._gate.model_copy(update={"waiting": waiting})
+            return self._report(outcome, gate, Obstacles(holder=self._holder))
+        failure = fault_result(fault)
+        if outcome.state is State.READY or not outcome.message:
+            outcome = outcome._replace(state=failure.state, reason=failure.reason, message=outcome.kept_data)
+            outcome = outcome._replace(next_pass=outcome.next_pass._replace(after=failure.next_pass.after))
+        return self._report(outcome.with_sentences(before=failure.message), without_waiting(self._gate))
+
+    async def _continue_running(self) -> Outcome:
+        if self._running.operation is None:
+            at_rest = NextPass(self._component.requeue_interval.total_seconds())
+            return Outcome(State.PENDING, Reason.WAITING_FOR_APPROVAL, Message(), at_rest)
+        return await self._running.continue_running(self._inputs.source)
+
+    def _report(self, outcome: Outcome, gate: Gate, obstacles: Obstacles | None = None) -> Outcome:
+        return with_gate_status(outcome, self._component, gate, obstacles or Obstacles(), self._approval)
+
+    async def _find_changes(self, desired: Desired) -> ReleaseChanges:
+        return find_changes(desired.objects, self._component.status.inventory, await self._running.read_manifests())
+
+    def _describe(self, desired: Desired) -> GatedRelease:
+        source = self._inputs.source.status.artifact
+        return GatedRelease(operation=desired.operation, source=source, inputs=self._digest_inputs())
+
+    async def _store(self, release: GatedRelease, desired: Desired) -> GatedRelease:
+        """A release whose manifests cannot be stored still waits and passes. Only its plan is shorter."""
+        assert self._component.spec is not None, "the pass has checked the spec"
+        origin = describe_origin(self._component.spec, self._inputs)
+        manifests = await desired.prepare_stored(self._deadline)
+        try:
+            secret, digest = await self._ports.history.write_gated(
+                self._component, manifests, origin.values, self._deadline
+            )
+        except (FaultError, RequestFailed) as error:
+            if isinstance(error, RequestFailed) and not error.failure.permanent:
+                raise
+            return release.model_copy(update={"message": one_line(str(error), MAX_TEXT_LENGTH)})
+        return release.model_copy(update={"secret": secret, "digest": digest, "chart": origin.chart})
+
+    def _digest_inputs(self) -> str:
+        """Returns a digest of all inputs but the Secrets. Templates can also read the annotations."""
+        component, secrets, artifact = self._component, self._inputs.secrets, self._inputs.source.status.artifact
+        spec = {name: value for name, value in component.raw["spec"].items() if name not in _NOT_RENDERED_FROM}
+        own = (PREFIX, LAST_APPLIED)
+        annotations = {name: text for name, text in component.annotations.items() if not name.startswith(own)}
+        values = [content.hex() for origin, content in secrets.values if origin not in secrets.secret_origins]
+        variables = {name: text for name, text in secrets.variables.items() if name not in secrets.secret_variables}
+        return short_digest(spec, annotations, artifact and artifact.digest, values, variables)

@@ -1,0 +1,108 @@
+"""Continues the running release from its stored manifests, because the source has another one by now."""
+
+from hooks.common.deadline import Deadline
+from hooks.component.clusters.target import TargetCluster
+from hooks.component.controllers.desired.rendering import Desired, validate_stored
+from hooks.component.controllers.handover.takers import TakerReader
+from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.release import roll_out
+from hooks.component.controllers.rollback.history import record_revision
+from hooks.component.controllers.rollback.remediation import remediate
+from hooks.component.controllers.rollback.roll_back import apply_rollback
+from hooks.component.controllers.rollback.summary import Origin
+from hooks.component.controllers.stores.releases import Release
+from hooks.component.engine.decide.gate.passing import running_operation
+from hooks.component.engine.decide.rollback.history import digest_manifests, with_recovery_noted
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.report.outcome import Outcome, not_started
+from hooks.component.model.faults import FaultError, missing
+from hooks.component.model.status import Operation, OperationResult, OperationStage
+from hooks.component.sources.source import FetchedSource
+from hooks.component.stored.manifests import StoredManifests
+
+_NOT_STORED = "the running release is neither continued nor corrected, because its manifests are not stored"
+
+
+class RunningRelease:
+    """The running release of one pass. `operation` is None if nothing is installed."""
+
+    def __init__(
+        self, component: Component, release: Release, target: TargetCluster, ports: Ports, deadline: Deadline
+    ) -> None:
+        self._component = component
+        self._release = release
+        self._target = target
+        self._ports = ports
+        self._deadline = deadline
+        self._origin = Origin(None, None, {})
+        self._manifests: StoredManifests | None = None
+        self.operation = running_operation(component)
+
+    async def read_manifests(self) -> StoredManifests | None:
+        """A finished release prefers the manifests that were applied last, because they have followed the lookups."""
+        if self._manifests is None and self.operation is not None:
+            if self.operation.stage is OperationStage.DONE:
+                self._manifests = await self._read_applied() or await self._read_admitted(self.operation)
+            else:
+                self._manifests = await self._read_admitted(self.operation) or await self._read_complete(self.operation)
+        return self._manifests
+
+    async def _read_admitted(self, operation: Operation) -> StoredManifests | None:
+        gate = self._component.status.gate
+        admitted = gate.running if gate else None
+        if admitted is None or admitted.operation.revision != operation.revision:
+            return None
+        found = await self._ports.history.read_with_values(self._component, admitted.as_revision, self._deadline)
+        self._origin = Origin(admitted.source, admitted.chart, (found and found[1]) or {})
+        return found[0] if found else None
+
+    async def _read_applied(self) -> StoredManifests | None:
+        stored = self._component.status.release
+        digest = stored.target if stored else None
+        return await self._ports.releases.read_manifests(self._component, self._release, digest, self._deadline)
+
+    async def _read_complete(self, operation: Operation) -> StoredManifests | None:
+        """The release Secret has no Helm hooks, so it can only finish an operation that has none."""
+        applied = await self._read_applied()
+        if applied is None:
+            return None
+        objects, hooks = digest_manifests(applied.objects, applied.crds, applied.namespace)
+        found = OperationResult(values="", objects=objects, hooks=hooks or "")
+        return applied if found.has_manifests_of(operation.result) else None
+
+    async def continue_running(self, source: FetchedSource) -> Outcome:
+        """Finishes, repairs and corrects the release. Other Components that may take its objects have read `source`."""
+        component, operation, ports, deadline = self._component, self.operation, self._ports, self._deadline
+        assert operation is not None, "the caller has checked that a release is running"
+        if operation.rollback:
+            operation = with_recovery_noted(operation, component)
+            return await apply_rollback(component, operation, None, self._release, self._target, ports, deadline)
+        manifests = await self.read_manifests()
+        if manifests is None:
+            return not_started(missing(_NOT_STORED))
+        try:
+            desired = await validate_held(component, operation, manifests, self._release, self._target, deadline)
+        except FaultError as error:
+            return not_started(error.fault)
+        takers = TakerReader(component, source, ports, deadline)
+        outcome = await roll_out(component, desired, self._release, self._target, ports, deadline, takers.read)
+        await takers.wake_claimants()
+        if operation.stage is not OperationStage.DONE:
+            outcome = await record_revision(component, desired, lambda: self._origin, outcome, ports, deadline)
+        return await remediate(component, outcome, ports, deadline)
+
+
+async def validate_held(
+    component: Component,
+    operation: Operation,
+    manifests: StoredManifests,
+    release: Release,
+    target: TargetCluster,
+    deadline: Deadline,
+) -> Desired:
+    """Validates the stored manifests of a release. A finished one keeps its hooks as the release Secret has them."""
+    desired = await validate_stored(component, operation, manifests, release.private, target, deadline)
+    if operation.stage is not OperationStage.DONE:
+        return desired._replace(is_held=True)
+    recorded = frozenset((item.kind, item.name) for item in component.hooks)
+    return desired._replace(is_held=True, hooks_from_store=True, hook_names=recorded)

@@ -1,0 +1,87 @@
+"""Compares a new release with the running one, by names only. The result goes into the status."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from hooks.common.text import list_first, one_line
+from hooks.component.engine.decide.handover.progress import entry_of
+from hooks.component.engine.decide.handover.takers import without_replaced
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.report.diff import HiddenFields, changed_fields, mask_path
+from hooks.component.model.kinds import COMPONENT_KIND
+from hooks.component.model.redaction import Redactor
+from hooks.component.model.secret_fields import EVERYTHING, SecretFields, object_id
+from hooks.component.model.status import Item, Key
+from hooks.component.stored.manifests import StoredManifests
+
+MAX_LINES = 40
+_MAX_LINE_LENGTH = 300
+
+
+class ReleaseChanges(NamedTuple):
+    created: list[Key]
+    changed: dict[Key, list[str] | None]
+    """The paths of the fields that differ. They are unknown if the running manifests are not stored."""
+    dropped: list[Key]
+
+    @property
+    def dropped_entries(self) -> tuple[str, ...]:
+        return tuple(sorted(map(entry_of, self.dropped)))
+
+    @property
+    def child_entries(self) -> tuple[str, ...]:
+        return tuple(sorted(entry_of(key) for key in (*self.changed, *self.dropped) if key[:2] == COMPONENT_KIND))
+
+    @property
+    def could_be_rotation(self) -> bool:
+        """A Secret can have any values. Those that select other objects or images are a release like any other."""
+        if without_replaced(self.dropped, self.created) or without_replaced(self.created, self.dropped):
+            return False
+        return not any(paths is None or any(map(_is_image, paths)) for paths in self.changed.values())
+
+
+def _is_image(path: str) -> bool:
+    return "image" in path.split(".")
+
+
+def find_changes(
+    objects: Mapping[Key, Dependent], inventory: Sequence[Item], running: StoredManifests | None
+) -> ReleaseChanges:
+    digests = {item.key: item.digest for item in inventory if item.is_needed}
+    managed = {key: obj for key, obj in objects.items() if not obj.unmanaged}
+    bodies = running.bodies({key[:2] for key in managed if not key.namespace}) if running else {}
+    changed = {
+        key: changed_fields(bodies[key], obj.body) if key in bodies else None
+        for key, obj in managed.items()
+        if digests.get(key, obj.digest) != obj.digest
+    }
+    return ReleaseChanges(sorted(managed.keys() - digests.keys()), changed, sorted(digests.keys() - managed.keys()))
+
+
+def describe_changes(
+    changes: ReleaseChanges,
+    objects: Mapping[Key, Dependent],
+    hooks: Sequence[Key],
+    versions: tuple[StoredManifests | None, StoredManifests],
+    redactor: Redactor,
+) -> tuple[str, ...]:
+    """Returns one line for each object, beginning with the dropped ones. `versions` are the old and the new one."""
+
+    def describe() -> Iterator[str]:
+        yield from (f"drop {key}" for key in changes.dropped)
+        yield from (f"create {key}" for key in changes.created)
+        for key, paths in sorted(changes.changed.items()):
+            hidden = HiddenFields(*(_secret_fields(version, objects[key]) for version in versions))
+            fields = list_first([mask_path(path, redactor, hidden) for path in paths or ()])
+            yield f"update {key}: {fields}" if fields else f"update {key}"
+        yield from (f"run {key}" for key in hooks)
+
+    lines = list(describe())
+    shown = [one_line(redactor.redact_message(line), _MAX_LINE_LENGTH) for line in lines[:MAX_LINES]]
+    return (*shown, f"and {len(lines) - MAX_LINES} more") if len(lines) > MAX_LINES else tuple(shown)
+
+
+def _secret_fields(manifests: StoredManifests | None, obj: Dependent) -> SecretFields:
+    if manifests is None or manifests.secret_fields is None:
+        return EVERYTHING
+    return manifests.secret_fields.get(object_id(obj.body), SecretFields())

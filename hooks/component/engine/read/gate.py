@@ -1,0 +1,66 @@
+"""Reads the approval of a Component, and what waits at its gate."""
+
+from typing import NamedTuple
+
+from hooks.common.kube_types.confirmed_data import is_entry, is_list
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.tool_keys import ARGO_MANAGERS
+from hooks.component.model.advisor import split_tokens
+from hooks.component.model.names import APPROVE, SAP_OPERATOR_NAME
+from hooks.component.model.status import WaitingRelease
+
+NOW = "now"
+"""The word of an approval that passes a closed window."""
+_APPLYING_MANAGERS = (
+    SAP_OPERATOR_NAME,
+    "helm",
+    "helm-controller",
+    "kustomize-controller",
+    "kubectl-client-side-apply",
+    "kubectl-replace",
+    *ARGO_MANAGERS,
+)
+"""The field managers that write whole manifests, also without a server-side apply."""
+
+
+class Approval(NamedTuple):
+    """The words of the annotation `approve`."""
+
+    words: tuple[str, ...] = ()
+    is_ignored: bool = False
+    """The annotation comes from a manifest. Whoever can commit could otherwise approve."""
+
+    def covers(self, token: str | None) -> bool:
+        return token in self.words and not self.is_ignored
+
+    def passes_window(self, token: str) -> bool:
+        return self.covers(token) and NOW in self.words
+
+    @property
+    def consent(self) -> tuple[str, ...]:
+        """The tokens of the objects whose data may be deleted, and the list that limits them."""
+        return tuple(word for word in self.words if is_entry(word) or is_list(word))
+
+
+def read_approval(component: Raw) -> Approval:
+    words = tuple(split_tokens(dig(component, "metadata", "annotations", APPROVE) or ""))
+    entries = dig(component, "metadata", "managedFields") or ()
+    return Approval(words, is_ignored=bool(words) and not any(map(_is_annotation_by_hand, entries)))
+
+
+def _is_annotation_by_hand(entry: Raw) -> bool:
+    has_annotation = dig(entry, "fieldsV1", "f:metadata", "f:annotations", f"f:{APPROVE}") is not None
+    return has_annotation and entry.get("operation") == "Update" and entry.get("manager") not in _APPLYING_MANAGERS
+
+
+def waiting_release(component: Raw) -> WaitingRelease | None:
+    """Returns the release that is held back, if it is that of the inputs which the Component has read last."""
+    waiting = dig(component, "status", "gate", "waiting")
+    if not waiting or waiting.get("processingDigest") != dig(component, "status", "processingDigest"):
+        return None
+    return WaitingRelease.model_validate(waiting)
+
+
+def needs_approval(component: Raw) -> bool:
+    waiting = waiting_release(component)
+    return bool((waiting and waiting.needsApproval) or dig(component, "status", "gate", "loosening"))

@@ -1,0 +1,73 @@
+"""The reason and the message of a Component whose gate holds something back."""
+
+from datetime import datetime
+
+from hooks.component.engine.decide.gate.passing import Obstacles
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.gate import Approval
+from hooks.component.engine.report.outcome import Outcome, StatusChanges
+from hooks.component.model import remedies
+from hooks.component.model.messages import explain, sentences
+from hooks.component.model.names import APPROVE
+from hooks.component.model.source_revisions import short_revision
+from hooks.component.model.status import Artifact, Gate, Reason, State
+
+_LOOSENING = "The change of spec.release loosens the gate, so the earlier rules apply until somebody approves it"
+_IGNORED = f"The annotation {APPROVE} is ignored, because it was applied with a manifest"
+
+
+def with_gate_status(
+    outcome: Outcome, component: Component, gate: Gate, obstacles: Obstacles, approval: Approval
+) -> Outcome:
+    """Stores the gate, and says what waits. A problem of the running release remains the reason."""
+    needs_approval = obstacles.needs_approval or gate.loosening is not None
+    obstacles_with_rules = obstacles._replace(needs_approval=needs_approval)
+    gate = gate.model_copy(update={"waitsFor": ", ".join(_name_obstacles(obstacles_with_rules)) or None})
+    outcome = outcome.merge(StatusChanges(gate=gate))
+    if not any(obstacles_with_rules):
+        return outcome
+    source = gate.waiting.release.source if gate.waiting and gate.waiting.release else None
+    message = sentences(
+        describe_wait(_name_release(source), obstacles) if any(obstacles) else "",
+        _LOOSENING if gate.loosening else "",
+        _IGNORED if approval.is_ignored else "",
+    )
+    if needs_approval:
+        message = explain(message.cause, component.advisor.for_component(remedies.APPROVE_RELEASE))
+    elif obstacles.opens_at:
+        message = explain(message.cause, component.advisor.for_component(remedies.PASS_WINDOW))
+    if outcome.state is not State.READY and outcome.message:
+        return outcome.with_sentences(after=message)
+    return outcome._replace(reason=_reason_of(obstacles_with_rules)).with_sentences(before=message)
+
+
+def describe_wait(subject: str, obstacles: Obstacles) -> str:
+    parts = ["an approval"] if obstacles.needs_approval else []
+    if obstacles.opens_at:
+        parts.append(f"the window that opens at {_format_local(obstacles.opens_at)}")
+    if obstacles.holder:
+        parts.append(f"the release of Component {obstacles.holder}")
+    return f"{subject} waits for {' and for '.join(parts)}"
+
+
+def _name_release(source: Artifact | None) -> str:
+    return f"The release of {short_revision(source.revision)}" if source and source.revision else "A release"
+
+
+def _name_obstacles(obstacles: Obstacles) -> list[str]:
+    names = ["approval"] if obstacles.needs_approval else []
+    if obstacles.opens_at:
+        names.append(_format_local(obstacles.opens_at))
+    if obstacles.holder:
+        names.append(str(obstacles.holder))
+    return names
+
+
+def _format_local(time: datetime) -> str:
+    return time.strftime("%Y-%m-%d %H:%M %Z")
+
+
+def _reason_of(obstacles: Obstacles) -> Reason:
+    if obstacles.needs_approval:
+        return Reason.WAITING_FOR_APPROVAL
+    return Reason.WAITING_FOR_WINDOW if obstacles.opens_at else Reason.WAITING_FOR_RELEASE

@@ -1,0 +1,43 @@
+"""Runs the passes of a waiting release in a plan. It applies the manifests that the operator has stored at the gate."""
+
+from collections.abc import Sequence
+
+from hooks.common.deadline import Deadline
+from hooks.component.controllers.gate.running import validate_held
+from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.release import roll_out
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.report.outcome import Outcome, fault_result
+from hooks.component.model.faults import FaultError
+from hooks.component.model.status import Gate
+from hooks.component.planning.rollback import ReachedRun
+from hooks.component.planning.run import RunContext
+from hooks.component.stored.manifests import StoredManifests
+
+
+class ReleaseRun(ReachedRun):
+    """It reads neither the source nor the Secrets of the spec. `consent` is the data that the approval lists."""
+
+    def __init__(
+        self, component: Component, context: RunContext, stored: StoredManifests, consent: Sequence[str]
+    ) -> None:
+        gate = component.status.gate or Gate()
+        release = gate.waiting.release if gate.waiting else None
+        assert release is not None, "the caller has read the manifests of that release"
+        passed = Gate(rules=gate.rules, running=release, consent=tuple(consent))
+        status = component.raw["status"] | {"gate": passed.model_dump(mode="json", exclude_defaults=True)}
+        super().__init__(component.raw | {"status": status}, context, is_requested=True)
+        self._operation = release.operation
+        self._stored = stored
+
+    async def _apply(self, component: Component, ports: Ports, deadline: Deadline) -> Outcome:
+        component = component._replace(default_prune=ports.options().prune)
+        last = component.status.operation
+        operation = last if last and last.result == self._operation.result and not last.rollback else self._operation
+        try:
+            target = await ports.steps.resolve_cluster(component, deadline)
+            release = await ports.releases.load(component, deadline)
+            desired = await validate_held(component, operation, self._stored, release, target, deadline)
+            return await roll_out(component, desired, release, target, ports, deadline)
+        except FaultError as error:
+            return fault_result(error.fault)
