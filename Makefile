@@ -192,7 +192,7 @@ bench: $(VENV)/.test ## run the benchmarks and print NAME VALUE UNIT lines: make
 	@$(if $(METACONTROLLER),$(RUN) -m tests.e2e.programs $(REAL))
 	@$(RUN) -m benchmarks --only "$(ONLY)" $(if $(filter 1,$(WRITE)),--write)
 
-campaign: $(VENV)/.test ## run fault schedules on all cores: make campaign SEEDS=1000 [FIRST=5000] [OPERATOR=managed|groups|rebuild|turns|data|copies|together|schedules|component|previews|omissions|removals]
+campaign: $(VENV)/.test ## run fault schedules on all cores: make campaign SEEDS=1000 [FIRST=5000] [OPERATOR=managed|groups|rebuild|turns|data|copies|together|schedules|component|previews|gates|omissions|removals]
 	@$(RUN) -m tests.properties.campaign --operator $(OPERATOR) --seeds $(SEEDS) --first $(FIRST) $(IN_TURN)
 
 .PHONY: docs

@@ -8,7 +8,12 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.handover.progress import is_dropped, ready_reason
 from hooks.component.engine.decide.other_components.dependencies import ComponentName
-from hooks.component.engine.decide.other_components.parents import is_held_by_parent, must_wait_for_parent, parent_of
+from hooks.component.engine.decide.other_components.parents import (
+    is_held_by_parent,
+    is_undecided_at_gate,
+    must_wait_for_parent,
+    parent_of,
+)
 from hooks.component.engine.observe.ownership import owner_of
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import RETRY_DELAY, NextPass, Outcome, Progress, StatusChanges, retrying
@@ -40,7 +45,7 @@ async def wait_for_parent(component: Component, ports: Ports, deadline: Deadline
         return name
     waited = ports.clock.now() - status.revisedAt
     if not must_wait_for_parent(component.raw, parent, status.lastAttemptedDigest, waited, component.timeout):
-        return None
+        return name if is_undecided_at_gate(component.raw, parent, status.lastAttemptedDigest) else None
     cause = f"Waiting for Component {name}, which may change this Component from the same source"
     delay = min(max(waited.total_seconds() / 2, MIN_POLL_DELAY), RETRY_DELAY)
     return Outcome(State.PROCESSING, Reason.PROCESSING, Message(cause, objects=(name.object_name,)), NextPass(delay))

@@ -50,6 +50,7 @@ VARIANTS = {
     "releases": Variant("component_campaign.releases.seeds", "component_campaign.planted:RELEASE_FAULTS"),
     "incidents": Variant("component_campaign.incidents.seeds", "component_campaign.planted:INCIDENT_FAULTS"),
     "previews": Variant("preview_campaign.seeds", "preview_campaign.planted:FAULTS", range(1, 161)),
+    "gates": Variant("preview_campaign.gates.seeds", "preview_campaign.planted:GATE_FAULTS", range(1, 41)),
     "omissions": Variant("preview_campaign.omissions", "preview_campaign.planted:OMISSION_FAULTS", range(1, 41)),
     "removals": Variant("removal_campaign.seeds", "removal_campaign.planted:FAULTS", range(1, 33)),
 }

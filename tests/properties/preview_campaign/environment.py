@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Callable
 from contextlib import AsyncExitStack, asynccontextmanager
 from functools import partial
 from pathlib import Path
@@ -51,6 +51,8 @@ class Environment(NamedTuple):
     observer: Observer
     checkout: Path
     patience: Patience = Patience()
+    watch: Callable[[Callable[[str, Object | None, Object], None]], None] | None = None
+    """Registers a function that gets the verb, the old and the new object of each write."""
 
 
 @asynccontextmanager
@@ -66,7 +68,7 @@ async def simulated_environment(history: History, result: Result) -> AsyncIterat
             replicas.add()
         system = await _start_aruba(stack, history, cluster) if history.cloud_kinds else None
         observer = Observer(cluster.clock, system)
-        cluster.api._store.observers.insert(0, lambda _table, event: observer.record(event.verb, event.new))
+        _watch(cluster, lambda verb, _old, new: observer.record(verb, new))
         VolumeControllers(cluster.api, "default")
         traffic = Traffic(cluster.net)
         admin = cluster.user()
@@ -75,11 +77,15 @@ async def simulated_environment(history: History, result: Result) -> AsyncIterat
         user = await log_in(history, admin, client)
         commands = Commands(user, fake_host(cluster.net, user_environ(history, system)))
         checkout = Path(stack.enter_context(TemporaryDirectory())) / "repository"
-        yield Environment(admin, commands, flux, system, replicas, observer, checkout)
+        yield Environment(admin, commands, flux, system, replicas, observer, checkout, watch=partial(_watch, cluster))
         result.digest = traffic.digest
         result.check_operator_log(cluster.log)
         if system:
             result.check_operator_log(system.log)
+
+
+def _watch(cluster: Any, record: Callable[[str, Object | None, Object], None]) -> None:
+    cluster.api._store.observers.insert(0, lambda _table, event: record(event.verb, event.old, event.new))
 
 
 def _controllers(names: OperatorNames) -> list[Object]:

@@ -55,3 +55,4 @@ OMISSION_FAULTS = {
         "common.kube_types.confirmed_data:ConfirmedData.covers", always(True), 6, f"confirm: {Kind.UNNAMED_LOSS}"
     ),
 }
+GATE_FAULTS = {}

@@ -70,8 +70,8 @@ def must_wait_for_parent(child: Raw, parent: Raw, digest: str | None, waited: ti
     """Says whether the parent may still change or delete the child. `digest` is that of the child's new files."""
     if not follows_same_source(parent, child):
         return False
-    has_attempted = dig(parent, "status", "lastAttemptedDigest") == digest
-    if not (has_attempted and _has_decided(parent)):
+    if not _has_decided(parent, digest):
+        has_attempted = dig(parent, "status", "lastAttemptedDigest") == digest
         has_failed = has_attempted and dig(parent, "status", "state") == State.ERROR
         return not has_failed and waited < MAX_PARENT_WAIT
     record = _record_of(ComponentName.of(child), parent)
@@ -91,15 +91,22 @@ def is_held_by_parent(child: Raw, parent: Raw, digest: str | None) -> bool:
         return True
     if dig(child, "status", "gate", "waiting", "heldBy") != str(ComponentName.of(parent)):
         return False
-    if dig(parent, "status", "lastAttemptedDigest") != digest or not _has_decided(parent):
+    if not _has_decided(parent, digest):
         return True
     record = _record_of(name, parent)
     return bool(record) and record.get("digest") != applied_digest(child)
 
 
-def _has_decided(parent: Raw) -> bool:
-    """Says whether the status shows what the parent does with the inputs that it has read last."""
-    return has_rendered(parent) or waiting_release(parent) is not None
+def is_undecided_at_gate(child: Raw, parent: Raw, digest: str | None) -> bool:
+    """Says whether a parent with a gate has yet to render these files. Its failure must not let the child pass."""
+    has_gate = dig(parent, "status", "gate", "rules") is not None
+    return has_gate and follows_same_source(parent, child) and not _has_decided(parent, digest)
+
+
+def _has_decided(parent: Raw, digest: str | None) -> bool:
+    """Says whether the status shows what the parent does with the files that have this digest."""
+    has_attempted = dig(parent, "status", "lastAttemptedDigest") == digest
+    return has_attempted and (has_rendered(parent) or waiting_release(parent) is not None)
 
 
 def _record_of(child: ComponentName, parent: Raw) -> Raw:

@@ -1,0 +1,111 @@
+"""Checks each write against what the user has committed and approved, and against the clock."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from math import inf
+
+from hooks.common.clock import Clock
+from hooks.common.kube_types.objects import dig
+from tests.properties.driver.result import Result
+from tests.properties.preview_campaign.gates.repository import CHILD, NAME, VERSION
+from tests.support.types import Object
+
+WINDOW_PERIOD, FIRST_OPENING, WINDOW_LENGTH = 900, 300, 120
+"""Seconds. The clock begins at a full hour."""
+WINDOWS = [
+    {"schedule": f"{second // 60} * * * *", "duration": f"{WINDOW_LENGTH}s", "timeZone": "Europe/Rome"}
+    for second in range(FIRST_OPENING, 3600, WINDOW_PERIOD)
+]
+PASS_TIME = 5.0
+"""A pass that has read a commit can decide about it a moment after the next commit."""
+
+
+@dataclass
+class Candidacy:
+    """A time in which a version was the last commit."""
+
+    number: int
+    start: float
+    end: float = inf
+
+
+class Judge:
+    def __init__(self, clock: Clock, result: Result, rules: Object) -> None:
+        self.rules = rules
+        self.running: int | None = None
+        """The version whose release has begun last."""
+        self.has_rolled_back = False
+        self.volume_may_go = False
+        self._clock = clock
+        self._result = result
+        self._commits: list[Candidacy] = []
+        self._approved: dict[int, float] = {}
+        self._urgent: set[int] = set()
+        self._released: set[int] = set()
+        self._is_rolling_back = False
+
+    def committed(self, number: int) -> None:
+        now = self._clock.monotonic()
+        if self._commits:
+            self._commits[-1].end = now + PASS_TIME
+        self._commits.append(Candidacy(number, now))
+
+    def version_of_commit(self, position: int) -> int:
+        return self._commits[position].number
+
+    def approved(self, number: int, *, passes_window: bool) -> None:
+        self._approved.setdefault(number, self._clock.monotonic())
+        if passes_window:
+            self._urgent.add(number)
+
+    def record(self, verb: str, old: Object | None, obj: Object) -> None:
+        kind, name = obj["kind"], obj["metadata"]["name"]
+        if (kind, name) == ("Component", NAME):
+            self._is_rolling_back = dig(obj, "status", "operation", "rollback") is not None
+            self.has_rolled_back |= self._is_rolling_back
+        elif (kind, name) == ("ConfigMap", CHILD) and verb != "DELETED":
+            self._check_child(obj["data"]["text"])
+        elif (kind, name, verb) == ("PersistentVolumeClaim", "volume", "DELETED") and not self.volume_may_go:
+            self._fail("the volume was deleted, although no answer has listed it")
+        number = dig(obj, "metadata", "annotations", VERSION)
+        if number and verb != "DELETED" and number != dig(old, "metadata", "annotations", VERSION):
+            self._check_version(int(number), f"{kind} {name}")
+
+    def _check_version(self, number: int, subject: str) -> None:
+        if number == self.running:
+            return
+        is_rollback = self._is_rolling_back and number in self._released
+        if not (is_rollback or self._may_begin(number)):
+            self._fail(f"{subject} got version {number}, which has not passed the gate; {self.running} was running")
+        self._result.log(f"version {number} begins{' as a rollback' * is_rollback}")
+        self._result.counts["rollbacks" if is_rollback else "releases"] += 1
+        self.running = number
+        self._released.add(number)
+        if not is_rollback:
+            self._approved.pop(number, None)
+            self._urgent.discard(number)
+
+    def _may_begin(self, number: int) -> bool:
+        if number in self._urgent:
+            return True
+        since = self._approved.get(number, inf) if self.rules.get("approval") else 0.0
+        now = self._clock.monotonic()
+        periods = [(max(since, item.start), min(now, item.end)) for item in self._commits if item.number == number]
+        return any(start <= end and self._has_window(start, end) for start, end in periods)
+
+    def _has_window(self, start: float, end: float) -> bool:
+        since_opening = (start - FIRST_OPENING) % WINDOW_PERIOD
+        is_open = since_opening < WINDOW_LENGTH or since_opening + end - start >= WINDOW_PERIOD
+        return is_open or not self.rules.get("windows")
+
+    def _check_child(self, text: str) -> None:
+        """A rollback of the parent restores the child's spec but not its files, as it does without a gate."""
+        files, spec = re.findall(r"\d+", text)
+        if files != spec and not self.has_rolled_back:
+            self._fail(f"the child has applied {text}")
+
+    def _fail(self, problem: str) -> None:
+        self._result.log(f"VIOLATION {problem}")
+        self._result.problems.append(problem)

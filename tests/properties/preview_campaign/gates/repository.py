@@ -1,0 +1,60 @@
+"""A chart with waves, hooks, a volume and a child, in numbered versions."""
+
+from __future__ import annotations
+
+import json
+from typing import NamedTuple
+
+from tests.support.artifacts import Repository
+from tests.support.component.app import deployment
+from tests.support.component.rollbacks import claim
+from tests.support.component.runs import hook_job
+from tests.support.component.user import component, config_map
+from tests.support.rendering import chart, in_folder
+
+SOURCE = Repository("repo")
+NAME, CHILD = "shop", "web"
+VERSION = "component-operator.cs.sap.com/version"
+"""The annotation with the version of an object."""
+
+
+class Shape(NamedTuple):
+    """What all versions of one seed have."""
+
+    has_hooks: bool
+    has_child: bool
+    follows_operation: bool
+    """The templates use the number and the time of the release."""
+
+
+class Version(NamedTuple):
+    number: int
+    takes: str = "1s"
+    """The time in which its Deployment becomes ready, or `never`."""
+    has_volume: bool = False
+
+
+def files_of(shape: Shape, version: Version, unused: int = 0, *, is_broken: bool = False) -> dict[str, str]:
+    """`unused` changes the values and the files, but not the manifests."""
+    number = version.number
+    stamp = " {{ .Release.Revision }} {{ now | unixEpoch }}" if shape.follows_operation else ""
+    workload = deployment("server", ready_after=version.takes, apply_order=1, version=number)
+    templates = {
+        "first": config_map("first", text=f"v{number}.{stamp}", version=number, drift="correct"),
+        "password": config_map("password", text="is {{ .Values.password }}"),
+        "server": workload.replace("app:1", f"app:{number}"),
+        "last": config_map("last", version=number, apply_order=2),
+    }
+    if shape.has_hooks:
+        templates["before"] = hook_job("before", "pre-install,pre-upgrade", takes="8s", version=number)
+        templates["after"] = hook_job("after", "post-install,post-upgrade", takes="3s", version=number)
+    if version.has_volume:
+        templates["volume"] = claim("volume")
+    if shape.has_child:
+        templates["child"] = json.dumps(
+            component(CHILD, sourceRef=SOURCE.ref, path=CHILD, values={"number": number}), indent=1
+        )
+    if is_broken:
+        templates["broken"] = '{{ fail "a typo" }}'
+    files = in_folder(NAME, chart(**templates) | {"values.yaml": f"unused: {unused}"})
+    return files | {f"{CHILD}/a.yaml": config_map(CHILD, text=f"files {number}, spec {{{{ .number }}}}")}
