@@ -93,6 +93,7 @@ rules:
       - ocirepositories
       - buckets
       - helmcharts
+      - externalartifacts
     verbs:
       - get
       - list

@@ -139,6 +139,7 @@ rules:
     - ocirepositories
     - buckets
     - helmcharts
+    - externalartifacts
     verbs:
     - get
     - list
@@ -377,7 +378,8 @@ spec:
       [?object.?spec.?sourceRef.?fluxGitRepository].map(ref, {'group': dyn('source.toolkit.fluxcd.io'), 'resource': dyn('gitrepositories'), 'ref': ref}) +
       [?object.?spec.?sourceRef.?fluxOciRepository].map(ref, {'group': dyn('source.toolkit.fluxcd.io'), 'resource': dyn('ocirepositories'), 'ref': ref}) +
       [?object.?spec.?sourceRef.?fluxBucket].map(ref, {'group': dyn('source.toolkit.fluxcd.io'), 'resource': dyn('buckets'), 'ref': ref}) +
-      [?object.?spec.?sourceRef.?fluxHelmChart].map(ref, {'group': dyn('source.toolkit.fluxcd.io'), 'resource': dyn('helmcharts'), 'ref': ref}))
+      [?object.?spec.?sourceRef.?fluxHelmChart].map(ref, {'group': dyn('source.toolkit.fluxcd.io'), 'resource': dyn('helmcharts'), 'ref': ref}) +
+      [?object.?spec.?sourceRef.?fluxExternalArtifact].map(ref, {'group': dyn('source.toolkit.fluxcd.io'), 'resource': dyn('externalartifacts'), 'ref': ref}))
       .filter(source, !(source.ref.?namespace.orValue('') in ['', request.namespace]))
       .map(source, {
         'verb': string('get'),

@@ -7,5 +7,7 @@ options:
   artifactServers:
     - http://source-controller.flux-system.svc.cluster.local.
     - http://source-controller.flux-system.svc.cluster.local
+    - http://source-watcher.flux-system.svc.cluster.local.
+    - http://source-watcher.flux-system.svc.cluster.local
 rbac:
   aggregate: true

@@ -13,8 +13,11 @@ _UNITS = {"ns": 1e-9, "us": 1e-6, "µs": 1e-6, "ms": 1e-3, "s": 1.0, "m": 60.0, 
 _PART = re.compile(r"(\d+(?:\.\d*)?|\.\d+)(ns|us|µs|ms|s|m|h)")
 
 
-def parse_duration(text: str) -> timedelta:
-    """Parses a Go duration such as `10m`, `1h30m` or `500ms`. Raises ValueError for anything else, also for signs."""
+def parse_duration(text: str, limit: float = MAX_DURATION) -> timedelta:
+    """Parses a Go duration such as `10m`, `1h30m` or `500ms`. Raises ValueError for anything else, also for signs.
+
+    A longer duration counts as `limit` seconds, because users write a huge one to say "never".
+    """
     total, offset = 0.0, 0
     for part in _PART.finditer(text[:MAX_TEXT_LENGTH]):
         if part.start() != offset:
@@ -25,9 +28,7 @@ def parse_duration(text: str) -> timedelta:
         return timedelta()
     if not text or offset != len(text):
         raise ValueError(f"{text[:MAX_TEXT_LENGTH]!r} is not a duration: write it like 90s, 10m or 1h30m")
-    if total > MAX_DURATION:
-        raise ValueError(f"{text[:40]!r} is too long: use at most 8760h")
-    return timedelta(seconds=total)
+    return timedelta(seconds=min(total, limit))
 
 
 def format_duration(span: timedelta) -> str:

@@ -260,6 +260,7 @@ def component_rows(default_account: str, listed_url: str) -> Iterator[Row]:
 def _input_rows(listed_url: str) -> Iterator[Row]:
     sources = {"blueprint": "blueprints", "fluxGitRepository": "gitrepositories", "fluxBucket": "buckets"}
     sources |= {"fluxOciRepository": "ocirepositories", "fluxHelmChart": "helmcharts"}
+    sources |= {"fluxExternalArtifact": "externalartifacts"}
     for field, plural in sources.items():
         theirs = component(sourceRef={field: {"name": "theirs", "namespace": OTHER}})
         yield Row(f"another Namespace's {field}", theirs, f"may not read the source {plural}/theirs")
@@ -320,7 +321,7 @@ _USABLE = {
         }
     ],
 }
-_FLUX_KINDS = ("GitRepository", "OCIRepository", "Bucket", "HelmChart")
+_FLUX_KINDS = ("GitRepository", "OCIRepository", "Bucket", "HelmChart", "ExternalArtifact")
 
 
 class Table:

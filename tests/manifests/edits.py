@@ -16,7 +16,14 @@ Path = tuple[str | int, ...]
 """The steps to a field of the spec. The step 0 leads to the first item of a list."""
 
 NAMED = {"name": "other"}
-SOURCES = ("httpRepository", "fluxGitRepository", "fluxOciRepository", "fluxBucket", "fluxHelmChart")
+SOURCES = (
+    "httpRepository",
+    "fluxGitRepository",
+    "fluxOciRepository",
+    "fluxBucket",
+    "fluxHelmChart",
+    "fluxExternalArtifact",
+)
 NEEDED_BY_RULES: dict[str, Object] = {
     "BackupSchedule": {"template.spec.volumeReference": NAMED},
     "Component": {"sourceRef.blueprint": NAMED},

@@ -138,7 +138,7 @@ class FakeSourceController:
         self.releases: dict[Repository, dict[str, bytes]] = defaultdict(dict)
         self.down: set[Repository] = set()
         """The sources whose servers respond with an error."""
-        self._definitions = list(definitions or map(minimal_crd, KINDS))
+        self._definitions = list(definitions or [*map(minimal_crd, KINDS), crd_manifest(GROUP, "ExternalArtifact")])
         self._tags: dict[Repository, str | None] = {}
 
     async def install(self) -> FakeSourceController:

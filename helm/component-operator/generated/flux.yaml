@@ -60,3 +60,18 @@ source.toolkit.fluxcd.io/v1/HelmChart:
         webhook:
           url: /v2/components/wake
           timeout: 30s
+source.toolkit.fluxcd.io/v1/ExternalArtifact:
+  apiVersion: metacontroller.k8s.io/v1alpha1
+  kind: DecoratorController
+  metadata:
+    name: wake-externalartifacts.core.cs.sap.com
+  spec:
+    resources:
+      - apiVersion: source.toolkit.fluxcd.io/v1
+        resource: externalartifacts
+    hooks:
+      sync:
+        version: v2
+        webhook:
+          url: /v2/components/wake
+          timeout: 30s

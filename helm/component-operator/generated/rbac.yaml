@@ -91,6 +91,7 @@ metacontroller:
       - ocirepositories
       - buckets
       - helmcharts
+      - externalartifacts
     verbs:
       - get
       - list
@@ -170,6 +171,7 @@ narrow:
         - ocirepositories
         - buckets
         - helmcharts
+        - externalartifacts
       verbs:
         - get
     - apiGroups:

@@ -39,6 +39,17 @@ groups:
             To see the data and to answer, run: kubectl component confirm {{ $labels.name }} --namespace
             {{ $labels.namespace }}
           runbook_url: docs/troubleshooting.md#a-deletion-hangs
+      - alert: ComponentSourceStale
+        expr: max by (namespace, name) (component_source_stale) == 1
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            The source of Component {{ $labels.namespace }}/{{ $labels.name }} has been failing for 15 minutes, so new
+            versions are not deployed.
+          description: *why
+          runbook_url: docs/troubleshooting.md#new-commits-are-not-deployed
       - alert: ComponentOperatorNotWorking
         expr: >-
           absent(component_listing_success == 1)

@@ -42,7 +42,7 @@ class OwnSources:
     @staticmethod
     def _uses(objects: Iterable[CheckedObject]) -> Iterator[tuple[Key, str]]:
         for obj in (obj for obj in objects if is_component(obj.raw)):
-            if (source := source_of(obj)) and source.kind != "HelmChart":
+            if (source := source_of(obj)) and source.kind not in flux.BUILT_KINDS:
                 yield source, path_of_component(obj.raw)
 
 

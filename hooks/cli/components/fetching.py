@@ -7,6 +7,7 @@ from hooks.common.advice import Message, Subject
 from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.sources import flux
+from hooks.component.sources.flux_origins import ARTIFACT_GENERATOR
 
 
 class SourceState(NamedTuple):
@@ -20,18 +21,19 @@ class SourceState(NamedTuple):
 
 def fetch_state(source: Raw) -> SourceState:
     """Returns what Flux has fetched since the last request, or why there is nothing."""
-    subject = Subject.of(flux.GROUP, source["kind"], source["metadata"])
+    subject = _subject_of(source)
     if dig(source, "spec", "suspend"):
         resume = remedies.RESUME_SOURCE.advise(subject)
         return SourceState(message=Message(f"{subject.key} is suspended", (resume,)), failed=True)
     request = subject.annotations.get(flux.FETCH_REQUEST)
     is_handled = request in (None, dig(source, "status", "lastHandledReconcileAt"))
-    return last_result(source) if is_handled else _not_fetched(subject)
+    is_answered = source["kind"] != flux.EXTERNAL_ARTIFACT
+    return last_result(source) if is_handled or not is_answered else _not_fetched(subject)
 
 
 def last_result(source: Raw) -> SourceState:
     """Returns the result of Flux's last attempt with the present spec, even if a later request is open."""
-    subject = Subject.of(flux.GROUP, source["kind"], source["metadata"])
+    subject = _subject_of(source)
     ready = ready_condition(source)
     generation = source["metadata"].get("generation")
     is_current = ready.get("observedGeneration", generation) == generation
@@ -44,5 +46,12 @@ def last_result(source: Raw) -> SourceState:
     return SourceState(artifact.get("digest"), revision=str(artifact.get("revision") or ""))
 
 
+def _subject_of(source: Raw) -> Subject:
+    group = source["apiVersion"].partition("/")[0]
+    return Subject.of(group, source["kind"], source["metadata"])
+
+
 def _not_fetched(subject: Subject) -> SourceState:
+    if subject.key.kind in (flux.EXTERNAL_ARTIFACT, ARTIFACT_GENERATOR[1]):
+        return SourceState(message=Message(f"Flux's source-watcher has not processed {subject.key} yet"))
     return SourceState(message=Message(f"Flux's source controller has not fetched {subject.key} yet"))

@@ -12,8 +12,10 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, Patched
 from hooks.common.times import format_precise
 from hooks.component.model.source_revisions import matches_revision, short_revision
+from hooks.component.model.status import Key
 from hooks.component.sources import flux
 from hooks.component.sources.blueprints import revision_of
+from hooks.component.sources.flux_origins import FLUX_GROUPS, origins_of
 from hooks.kube.client import METADATA_ONLY
 
 
@@ -23,14 +25,18 @@ class SourceClient:
         self._cluster = objects.cluster
         self._resources: ApiResources | None = None
 
-    async def fetch(self, key: ObjectKey) -> SourceState:
-        """Makes Flux fetch a source, and a HelmChart's repository before it. Raises `CommandError`."""
+    async def fetch(self, key: ObjectKey, waiting: tuple[ObjectKey, ...] = ()) -> SourceState:
+        """Makes Flux fetch a source, and before it all that the source is built from. Raises `CommandError`.
+
+        `waiting` are the objects that are built from this one. Generators can form a cycle.
+        """
         live = await self._require(key)
-        repository = repository_of(key, live)
-        # Flux keeps no index of an OCI registry, and does not answer a request for one.
-        if repository and dig(await self._require(repository), "spec", "type") != "oci":
-            await self.fetch(repository)
-        if not dig(live, "spec", "suspend") and (refusal := await self.request_fetch(key)):
+        for origin in find_origins(key, live):
+            # Flux keeps no index of an OCI registry, and does not answer a request for one.
+            if origin not in waiting and dig(await self._require(origin), "spec", "type") != "oci":
+                await self.fetch(origin, (*waiting, key))
+        takes_requests = key.kind != flux.EXTERNAL_ARTIFACT and not dig(live, "spec", "suspend")
+        if takes_requests and (refusal := await self.request_fetch(key)):
             raise CommandError(refusal)
         clock = self._cluster.clock
         deadline = clock.monotonic() + self._objects.timeout
@@ -59,7 +65,7 @@ class SourceClient:
     async def get(self, key: ObjectKey) -> Raw | KubeFailure | None:
         """Reads only the metadata of a Blueprint, because its files can be large."""
         path = await self._path(key)
-        headers = None if key.group == flux.GROUP else METADATA_ONLY
+        headers = None if key.group in FLUX_GROUPS else METADATA_ONLY
         return await self._cluster.get(path, headers) if isinstance(path, str) else path
 
     async def _path(self, key: ObjectKey) -> str | KubeFailure | None:
@@ -84,12 +90,10 @@ def describe_source(key: ObjectKey, live: Raw | KubeFailure | None) -> SourceSta
     return fetch_state(live)
 
 
-def repository_of(key: ObjectKey, live: Raw) -> ObjectKey | None:
-    """Returns the source from which a HelmChart is built."""
-    if key.kind != "HelmChart":
-        return None
-    reference = live["spec"]["sourceRef"]
-    return key._replace(kind=reference["kind"], name=reference["name"])
+def find_origins(key: ObjectKey, live: Raw) -> list[ObjectKey]:
+    """Returns the objects from which Flux builds this one."""
+    origins = origins_of(Key(key.group, key.kind, key.namespace, key.name), live)
+    return [key._replace(**origin._asdict()) for origin in origins]
 
 
 async def fetch_sources(sources: SourceClient, components: list[ObjectView], wanted: str | None = None) -> None:

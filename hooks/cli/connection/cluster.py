@@ -19,6 +19,7 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.names import NAME
 from hooks.cli.connection.kubeconfigs import AccessError, ClusterAccess, resolve_access
+from hooks.cli.connection.throttling import RepeatingClient
 from hooks.cli.machine.host import Host, this_host
 from hooks.cli.output.formatting import report_failure
 from hooks.cli.output.progress import ProgressLine
@@ -45,15 +46,16 @@ PROGRESS_LABEL = "Objects read"
 class ApiClient:
     """Sends requests to any path. `namespace` is that of the kubeconfig's context. `progress` counts what it reads.
 
-    `host` has what a preview needs besides the cluster.
+    `host` has what a preview needs besides the cluster. Other clients of the same cluster build on `client`, so that
+    they also repeat a request after 429.
     """
 
     def __init__(self, client: AsyncClient, clock: Clock, namespace: str = "default", host: Host | None = None) -> None:
         self.host = host or this_host()
         self.progress = ProgressLine()
         self.namespace = namespace
-        self._transport = KubeTransport(client, clock, None)
-        self.client = client
+        self.client = RepeatingClient(client, clock)
+        self._transport = KubeTransport(self.client, clock, None)
         self.clock = clock
         self.server = str(client.base_url).rstrip("/")
 

@@ -30,6 +30,7 @@ from hooks.component.model.kinds import JOB
 from hooks.component.model.messages import without_advice
 from hooks.component.model.remedies import UNDO_ROLLBACK
 from hooks.component.model.status import Phase, Readiness, Reason, State
+from hooks.component.sources.flux import EXTERNAL_ARTIFACT
 
 
 async def diagnose(context: SearchContext, obj: ObjectView) -> Diagnosis:
@@ -151,7 +152,11 @@ async def _source_causes(context: SearchContext, obj: ObjectView) -> list[Cause]
         return [await context.diagnose_missing(key, "spec.sourceRef", obj.subject)]
     if isinstance(found, KubeFailure):
         return [unreadable_diagnosis(key, found)] if _is_about(obj, key) else []
-    return [] if _is_healthy(context, key, found) else [Candidate(key, found)]
+    source = Candidate(key, found)
+    if not _is_healthy(context, key, found):
+        return [source]
+    # An ExternalArtifact remains Ready while its generator, or a source of that, fails.
+    return await workload.find_failing_origins(context, source) if key.kind == EXTERNAL_ARTIFACT else []
 
 
 async def _parent_causes(context: SearchContext, key: ObjectKey) -> list[Cause]:

@@ -2,6 +2,7 @@
 
 import re
 
+from hooks.cli.components.sources import find_origins
 from hooks.cli.connection.cluster import meta
 from hooks.cli.diagnosis import finalizers, remedies
 from hooks.cli.diagnosis.diagnosis import NOT_FOUND, NOT_READY, OUTDATED, Candidate, Cause, Diagnosis, SearchContext
@@ -119,14 +120,25 @@ async def _find_causes(context: SearchContext, obj: Candidate) -> list[Cause] | 
         return await _replica_set_causes(context, obj)
     if kind in POD_OWNERS:
         return await _pod_causes(context, obj)
-    if kind == (flux.GROUP, "HelmChart") and isinstance(ref := dig(obj.raw, "spec", "sourceRef"), dict):
-        key = obj.key._replace(kind=ref.get("kind", ""), name=ref.get("name", ""))
-        found = await context.reader.get(key)
-        if found is None:
-            return [await context.diagnose_missing(key, "spec.sourceRef", obj.subject)]
-        if isinstance(found, dict) and not readiness_of(context, Candidate(key, found)).ready:
-            return [Candidate(key, found)]
-    return []
+    return await find_failing_origins(context, obj)
+
+
+async def find_failing_origins(context: SearchContext, source: Candidate) -> list[Cause]:
+    """Returns the nearest objects that Flux builds a source from, and that are missing or not ready."""
+    causes: list[Cause] = []
+    chain, visited = [source], {source.key}
+    for obj in chain:
+        field = "spec.sourceRef" if obj.key.group == flux.GROUP else "spec.sources"
+        for key in (key for key in find_origins(*obj) if key not in visited):
+            visited.add(key)
+            found = await context.reader.get(key)
+            if found is None:
+                causes.append(await context.diagnose_missing(key, field, obj.subject))
+            elif isinstance(found, dict) and readiness_of(context, Candidate(key, found)).ready:
+                chain.append(Candidate(key, found))
+            elif isinstance(found, dict):
+                causes.append(Candidate(key, found))
+    return causes
 
 
 async def _replica_set_causes(context: SearchContext, obj: Candidate) -> list[Cause] | KubeFailure:

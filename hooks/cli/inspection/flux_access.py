@@ -13,7 +13,7 @@ from hooks.cli.installation.workloads import Workload
 from hooks.common.kube_types.objects import dict_at
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
-from hooks.component.manifests.flux_policy import ARTIFACT_PORT, SOURCE_CONTROLLER_LABELS, flux_policy
+from hooks.component.manifests.flux_policy import ARTIFACT_PORT, ARTIFACT_SERVERS, flux_policy
 from hooks.component.names import FLUX_API_VERSION
 
 SUBJECT = "NetworkPolicies of Flux's source controller"
@@ -33,8 +33,7 @@ async def check_flux_access(
 
 def _is_source_controller(workload: Workload) -> bool:
     """The shards of a source controller differ in the label `app`, and older versions have only that label."""
-    has_component_label = workload.labels.get("app.kubernetes.io/component") == "source-controller"
-    return has_component_label or SOURCE_CONTROLLER_LABELS.items() <= workload.labels.items()
+    return any(workload.labels.get(label) in ARTIFACT_SERVERS for label in ("app.kubernetes.io/component", "app"))
 
 
 async def _check_controller(cluster: ApiClient, controller: Workload, operator: Workload | None) -> Finding:

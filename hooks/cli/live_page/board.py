@@ -57,6 +57,7 @@ class Board:
         self.served_kinds = self._catalog
         self.with_flags = with_flags
         self.cluster = ApiClient(kube, clock)
+        kube = self.cluster.client
         self._without_crd: list[Informer[_CloudEntry]] = []
         self._rows: list[BoardRow] | None = None
         self._cached_views: dict[str, tuple[tuple[str, str, bool], Raw]] = {}

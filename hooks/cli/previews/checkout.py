@@ -29,7 +29,7 @@ from hooks.component.planning.offline import ClusterFacts
 from hooks.component.planning.sources import LocalFiles
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import Worker, WorkerPool
-from hooks.component.sources.flux import FluxSource
+from hooks.component.sources.flux import BUILT_KINDS, FluxSource
 
 Documents = list[tuple[str, Raw]]
 """Objects, each with the name of its file."""
@@ -137,7 +137,7 @@ def _places_of(obj: CheckedObject) -> tuple[str, ...]:
 
 def _flux_source(component: Raw) -> FluxSource | None:
     source = source_of(CheckedObject(component, FileOrigin("")))
-    if source is None or source.kind == "HelmChart":
+    if source is None or source.kind in BUILT_KINDS:
         return None
     return FluxSource(source.namespace, source.name, source.kind)
 

@@ -14,6 +14,7 @@ from hooks.cli.checkout.source_folder import SourceFolder
 from hooks.cli.components.live_edits import LiveEditFinder, LiveEdits
 from hooks.cli.connection.cluster import ApiClient
 from hooks.cli.connection.permissions import read_team_permissions
+from hooks.cli.connection.throttling import RepeatingClient
 from hooks.cli.inspection.component_settings import read_installed_settings
 from hooks.cli.objects.component_lookup import component_path
 from hooks.cli.output.progress import ProgressLine
@@ -26,6 +27,8 @@ from hooks.cli.previews.output import PlanReport
 from hooks.cli.previews.rendered import RenderedObjects
 from hooks.cli.previews.root_pruning import RootPruning, find_root_pruning
 from hooks.cli.previews.suspended import read_cloud_objects
+from hooks.common.clock import Clock
+from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.settings import SettingsWatcher
@@ -46,6 +49,7 @@ from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import Worker, WorkerPool
 from hooks.component.settings import Settings
 from hooks.kube.config import untrusted_client
+from hooks.kube.kubeconfig import RestConfig
 
 _IGNORES_CHECKOUT = "this plan uses the commit that Flux has fetched: to preview a checkout, pass its folder without -f"
 _IGNORES_CLOUD = (
@@ -185,7 +189,7 @@ async def open_planner(
         settings = SettingsWatcher(Settings, config_dir, secret_dir, {**variables, **cluster.host.environ})
         if settings.current is None:
             raise CannotPlan(*settings.faults)
-        connect = partial(untrusted_client, user_agent=SAP_OPERATOR_NAME)
+        connect = partial(_connect_remote, clock=cluster.clock)
         planner = ComponentPlanner(settings.current, cluster.client, http, connect, workers, cluster.clock, download)
         planner.notes[:0] = notes
         async with aclosing(planner):
@@ -219,3 +223,8 @@ async def find_planned_edits(cluster: ApiClient, plans: Sequence[ComponentPlan])
             found = await finder.find(raw, plan.unchanged)
             edits[plan.name] = found.reverted_by({change.key for change in plan.changes})
     return edits
+
+
+def _connect_remote(config: RestConfig, clock: Clock) -> AsyncClient:
+    """Returns a client for the cluster in a Component's `spec.kubeConfig`."""
+    return RepeatingClient(untrusted_client(config, SAP_OPERATOR_NAME), clock)

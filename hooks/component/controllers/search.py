@@ -22,7 +22,7 @@ from hooks.component.model.names import DEPENDS_ON_PREFIX, HAS_DEPENDERS, OBJECT
 from hooks.component.model.options import Options
 from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.spec import SELECTABLE_NAMESPACES
+from hooks.component.model.spec import SELECTABLE_NAMES, SELECTABLE_NAMESPACES
 from hooks.component.model.status import Key
 from hooks.component.sources.blueprint_versions import BlueprintVersionId
 from hooks.kube.dynamic import ClusterClient
@@ -89,7 +89,7 @@ class ComponentSearch(NamedTuple):
             return (dig(ref, "namespace") or raw["metadata"]["namespace"], dig(ref, "name")) == source[1:]
 
         read, path = self.client.list if consistent else self.client.search, f"spec.sourceRef.{source.field}"
-        by_name = {f"{path}.name": source.name}
+        by_name = {f"{path}.name": source.name} if source.field in SELECTABLE_NAMES else {}
         queries = [(ALL_NAMESPACES, by_name)]
         # Many Namespaces can have a source of this name, so two narrow searches are cheaper. A consistent result needs
         # one list, because both searches could miss a Component that is edited between them.

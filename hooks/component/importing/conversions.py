@@ -172,12 +172,10 @@ def data_references(path: str) -> Conversion:
 
 
 def folder(item: Translated) -> Parts:
-    found = item.setup.folder_of(item.flux)
-    if found is None or found[0].kind not in _SOURCE_FIELDS:
-        text = "has no equivalent, unless an ArtifactGenerator copies whole folders of one source: use that source"
-        yield ImportNote(f"spec.sourceRef: an {item.flux.get('sourceRef.kind')} {text}", blocks=True)
+    source, path = item.setup.folder_of(item.flux)
+    if source.kind not in _SOURCE_FIELDS:
+        yield ImportNote(f"spec.sourceRef: the kind {source.kind} has no equivalent: use a GitRepository", blocks=True)
         return
-    source, path = found
     yield {"sourceRef": {_SOURCE_FIELDS[source.kind]: _reference(source, item.flux.key.namespace)}}
     yield {"skipTemplates": True, "postBuild": {"syntax": "Flux"}} | ({} if path == "." else {"path": path})
 
@@ -236,17 +234,18 @@ def chart_reference(item: Translated) -> Parts:
         return
     key = source_key(ref, item.flux.key.namespace)
     if key.kind not in _SOURCE_FIELDS:
-        yield ImportNote(f"spec.chartRef: an {key.kind} has no equivalent: use a HelmChart", blocks=True)
+        yield ImportNote(f"spec.chartRef: the kind {key.kind} has no equivalent: use a HelmChart", blocks=True)
         return
     spec = item.setup.objects.get(key, {}).get("spec", {})
-    yield from _chart_source(item.flux, key, spec.get("url") or spec.get("chart") or "")
+    address = spec.get("url") or spec.get("chart") or ""
+    yield from _chart_source(item.flux, key, address, item.setup.top_folder_of(key))
 
 
-def _chart_source(flux: FluxObject, source: Key, address: str) -> Parts:
+def _chart_source(flux: FluxObject, source: Key, address: str, known_folder: str | None = None) -> Parts:
     """An archive has the chart in a folder with its name. Usually, the chart's address ends with that name too."""
     yield {"sourceRef": {_SOURCE_FIELDS[source.kind]: _reference(source, flux.key.namespace)}}
     installed = (flux.get("history", "status") or [{}])[0].get("chartName")
-    if name := installed or posixpath.basename(posixpath.normpath(address)).strip("."):
+    if name := known_folder or installed or posixpath.basename(posixpath.normpath(address)).strip("."):
         yield {"path": name}
     else:
         yield ImportNote(f"the name of the chart in {source} is unknown: set spec.path to it", blocks=True)

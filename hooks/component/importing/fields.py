@@ -90,7 +90,7 @@ OF_KUSTOMIZATION = (
         f"sourceRef.{_REFERENCE} path",
         "sourceRef path",
         to.folder,
-        "An ExternalArtifact is replaced by the source from which it is generated",
+        "An ExternalArtifact that only copies whole folders of one source is replaced by that source",
         advice="Name the source in the field for its kind, such as spec.sourceRef.fluxGitRepository.name",
     ),
     _copied("interval", "requeueInterval", "reapplyInterval"),

@@ -14,8 +14,8 @@ from hooks.component.model.flux import APPLIED_KINDS, HELM_RELEASE, KUSTOMIZATIO
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Key
 from hooks.component.sources import flux as sources
+from hooks.component.sources.flux_origins import artifacts_of
 
-ARTIFACT_GENERATOR = "source.extensions.fluxcd.io", "ArtifactGenerator"
 ALERT = "notification.toolkit.fluxcd.io", "Alert"
 RECEIVER = "notification.toolkit.fluxcd.io", "Receiver"
 IMAGE_AUTOMATION = "image.toolkit.fluxcd.io", "ImageUpdateAutomation"
@@ -77,17 +77,30 @@ class FluxSetup:
             found[kind] = dict(pairwise(words)).get(_ACCOUNT_FLAG, "")
         return found
 
-    def folder_of(self, flux: FluxObject) -> tuple[Key, str] | None:
-        """Returns the source and the path of a Kustomization. An ExternalArtifact is traced back to its own source."""
+    def folder_of(self, flux: FluxObject) -> tuple[Key, str]:
+        """Returns the source and the path of a Kustomization.
+
+        If possible, an ExternalArtifact is traced back to its own source, for which `check` and `plan` have the files.
+        """
         source = source_key(flux.get("sourceRef"), flux.key.namespace)
         path = posixpath.normpath((flux.get("path") or "").strip("/"))
-        if source.kind != "ExternalArtifact":
-            return source, path
-        for key, generator in self.objects.items():
-            if key[:3] == (*ARTIFACT_GENERATOR, source.namespace):
-                for artifact in generator["spec"]["artifacts"]:
-                    if artifact["name"] == source.name:
-                        return _original_folder(generator, artifact["copy"], path)
+        generated = self._find_generator(source)
+        original = _original_folder(*generated, path) if generated else None
+        return original or (source, path)
+
+    def top_folder_of(self, artifact: Key) -> str | None:
+        """Returns the one folder into which a generator copies the files of an ExternalArtifact."""
+        generated = self._find_generator(artifact)
+        targets = [copy["to"].removeprefix("@artifact/") for copy in generated[1]] if generated else []
+        folders = {target.partition("/")[0] for target in targets if "/" in target}
+        return folders.pop() if len(folders) == 1 else None
+
+    def _find_generator(self, artifact: Key) -> tuple[Raw, list[Raw]] | None:
+        """Returns the generator of an ExternalArtifact, and its copy operations for that artifact."""
+        if artifact.kind == sources.EXTERNAL_ARTIFACT:
+            for key, raw in self.objects.items():
+                if entry := artifacts_of(key, raw).get(artifact):
+                    return raw, entry["copy"]
         return None
 
 

@@ -33,6 +33,7 @@ from hooks.component.render.files import KUSTOMIZATION_FILES, entry_folder, sele
 from hooks.component.render.flux_substitution import substitute_as_flux
 from hooks.component.render.kustomize_paths import UsedFiles
 from hooks.component.render.substitution import has_opted_out
+from hooks.component.sources.flux import EXTERNAL_ARTIFACT
 
 MAX_ROUNDS = 20
 """Limits how deeply Kustomizations may be nested."""
@@ -95,7 +96,7 @@ class Repository:
 
     def _find_own_source(self, setup: FluxSetup) -> Key | None:
         """Returns the source that stands for these files. Other sources often have folders with the same path."""
-        folders = list(_folders(setup).values())
+        folders = [(source, path) for source, path in _folders(setup).values() if source.kind != EXTERNAL_ARTIFACT]
         present = [source for source, path in folders if path == "." or select_path(self._files, path)]
         return next((source for source, _ in folders if source[2:] == _BOOTSTRAP_SOURCE), next(iter(present), None))
 
@@ -155,8 +156,8 @@ def _folders(setup: FluxSetup) -> dict[Key, tuple[Key, str]]:
     found = {}
     for key, flux in setup.applied.items():
         with suppress(*MALFORMED):  # the translation reports it
-            if flux.kind is KUSTOMIZATION and (folder := setup.folder_of(flux)):
-                found[key] = folder
+            if flux.kind is KUSTOMIZATION:
+                found[key] = setup.folder_of(flux)
     return found
 
 

@@ -1,19 +1,18 @@
 """The NetworkPolicy that lets the operator download artifacts from Flux's source controller."""
 
-from types import MappingProxyType
-
 from hooks.common.kube_types.objects import Raw
 from hooks.component.names import NAME, NAMESPACE
 from hooks.manifests.yaml_writer import banner, render_manifest
 
 FOLDER = "component-operator/flux"
 FLUX_NAMESPACE = "flux-system"
-SOURCE_CONTROLLER_LABELS = MappingProxyType({"app": "source-controller"})
+ARTIFACT_SERVERS = ("source-controller", "source-watcher")
+"""The label `app` of the controllers that serve artifacts. The second one serves ExternalArtifacts."""
 ARTIFACT_PORT = "http"
 """The name of the source controller's container port."""
 NAMESPACE_LABEL = "kubernetes.io/metadata.name"
 _NOTES = (
-    "Lets the Component operator download artifacts from Flux's source controller.",
+    "Lets the Component operator download artifacts from Flux's source controller and source-watcher.",
     "The second peer is for Flux's own controllers, which would lose their access if this were the only policy.",
 )
 
@@ -30,7 +29,7 @@ def flux_policy(namespace: str, flux_namespace: str) -> Raw:
         "kind": "NetworkPolicy",
         "metadata": {"name": f"allow-{NAME}", "namespace": flux_namespace},
         "spec": {
-            "podSelector": {"matchLabels": dict(SOURCE_CONTROLLER_LABELS)},
+            "podSelector": {"matchExpressions": [{"key": "app", "operator": "In", "values": list(ARTIFACT_SERVERS)}]},
             "policyTypes": ["Ingress"],
             "ingress": [{"from": [operator, flux_controllers], "ports": [{"port": ARTIFACT_PORT, "protocol": "TCP"}]}],
         },

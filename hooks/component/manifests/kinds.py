@@ -6,9 +6,8 @@ from hooks.common.kube_types.objects import Raw
 from hooks.component.manifests import samples
 from hooks.component.model.blueprint import BlueprintSpec, BlueprintStatus, BlueprintVersionSpec
 from hooks.component.model.names import GROUP, VERSION
-from hooks.component.model.spec import SELECTABLE_NAMESPACES, ComponentSpec
+from hooks.component.model.spec import SELECTABLE_NAMES, SELECTABLE_NAMESPACES, ComponentSpec
 from hooks.component.model.status import ComponentStatus
-from hooks.component.sources.registry import SOURCE_TYPES
 from hooks.manifests import ServedKind, custom_resource_definition
 from hooks.manifests.schema import Schema, strip_keyword, structural_schema
 from hooks.manifests.served_kind import printer_column
@@ -39,7 +38,7 @@ def served_kinds() -> tuple[ServedKind, ...]:
         status=_component_status(),
         samples=samples.COMPONENTS,
         selectable=[
-            *(f".spec.sourceRef.{source.field}.name" for source in SOURCE_TYPES if source.kind),
+            *(f".spec.sourceRef.{field}.name" for field in SELECTABLE_NAMES),
             *(f".spec.sourceRef.{field}.namespace" for field in SELECTABLE_NAMESPACES),
             ".status.sourceRef.artifact.url",
         ],

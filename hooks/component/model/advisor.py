@@ -5,6 +5,7 @@ redactor can omit advice with a secret name.
 """
 
 import json
+import re
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 from types import MappingProxyType
@@ -47,7 +48,7 @@ class Advisor(NamedTuple):
 
     @property
     def _annotation_place(self) -> str:
-        """A chart must not set the operator's annotations itself."""
+        """A chart usually belongs to somebody else."""
         return "spec.postBuild.patches" if self.is_chart else "the source"
 
     def has_same_files(self, other: Mapping[str, Any]) -> bool:
@@ -105,6 +106,14 @@ class Advisor(NamedTuple):
             advice = (remedies.ANNOTATE_MANIFEST.advise(goal=goal, place=self._annotation_place, **values), *advice)
         return Message(advice=advice, objects=tuple(key.object_name for key in keys))
 
+    def annotate_in_files(self, keys: Sequence[Key], annotation: str, value: str, goal: str) -> Message:
+        """Returns advice to annotate manifests, without a command. The manifests of a rollback cannot be changed."""
+        if self.has_stored_manifests:
+            return Message()
+        objects = ", ".join(map(str, keys[:MAX_LISTED]))
+        values = {"objects": objects, "annotation": f"{annotation}={value}", "place": self._annotation_place}
+        return Message(advice=(remedies.ANNOTATE_MANIFEST.advise(goal=goal, **values),))
+
     def change_wave(self, which: str, candidates: Sequence[Key], order: int, now: datetime) -> Message:
         """Returns advice for a wait that may be a deadlock. Most end by themselves, so commands follow the timeout."""
         if self.timeout_at is None or now < self.timeout_at:
@@ -123,7 +132,7 @@ class Advisor(NamedTuple):
         """
         is_default = key.namespace == (self._spec.get("namespace") or self._subject.key.namespace)
         namespaces = dict.fromkeys((key.namespace, "default") if is_default else (key.namespace,))
-        target = key._asdict() | {"namespace": "|".join(namespaces), "name": key.name.replace(".", "[.]")}
+        target = key._asdict() | {"namespace": "|".join(namespaces), "name": _as_pattern(key.name)}
         path = f"/metadata/annotations/{annotation.replace('/', '~1')}"
         patch = f'- {{op: add, path: {path}, value: "{value}"}}'
         return {"target": {field: text for field, text in target.items() if text}, "patch": patch}
@@ -132,6 +141,12 @@ class Advisor(NamedTuple):
 def split_tokens(annotation: str) -> list[str]:
     """Returns the values of the annotation `confirm`, which commas or blanks separate."""
     return annotation.replace(",", " ").split()
+
+
+def _as_pattern(name: str) -> str:
+    """Returns a regular expression for exactly this name. Brackets are easier to read than backslashes in JSON."""
+    escaped = re.sub(r"[\\^\[\]]", r"\\\g<0>", name)
+    return re.sub(r"[.+*?(){}|$]", r"[\g<0>]", escaped)
 
 
 def _is_of_step(token: str) -> bool:

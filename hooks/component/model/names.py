@@ -86,6 +86,22 @@ WATCHES_DELETION = f"{PREFIX}watches-deletion"
 STORED_FOR = f"{PREFIX}stored-for"
 """Label of the Leases that the operator keeps for a Component: the hashed name of that Component."""
 DISABLE_SUBSTITUTION = f"{PREFIX}disableSubstitution"
+MANIFEST_ANNOTATIONS = (
+    ADOPTION_POLICY,
+    RECONCILE_POLICY,
+    UPDATE_POLICY,
+    DELETE_POLICY,
+    APPLY_ORDER,
+    DELETE_ORDER,
+    PURGE_ORDER,
+    REAPPLY_INTERVAL,
+    STATUS_HINT,
+    MOVED,
+    DRIFT,
+    RESTART_POLICY,
+    DISABLE_SUBSTITUTION,
+)
+"""The annotations with which a manifest says how its own object is treated."""
 FLUX_SUBSTITUTE = "kustomize.toolkit.fluxcd.io/substitute"
 """An object is not substituted if this label or annotation has the value `disabled`."""
 DISABLE_EVENTS = f"{PREFIX}disable-events"

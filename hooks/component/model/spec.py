@@ -81,6 +81,8 @@ def _require_exactly_one(schema: dict[str, Any]) -> None:
     schema["x-kubernetes-validations"] = [{"rule": rule, "message": message}]
 
 
+SELECTABLE_NAMES = ("blueprint", "fluxGitRepository", "fluxOciRepository", "fluxHelmChart", "fluxExternalArtifact")
+"""The sources by whose name the API server can select Components. Buckets are left out, because they are the rarest."""
 SELECTABLE_NAMESPACES = ("blueprint", "fluxGitRepository")
 """The sources by whose Namespace the API server can select Components. A CRD has at most eight selectable fields."""
 
@@ -102,6 +104,8 @@ class SourceRef(ApiModel):
     """A Flux Bucket."""
     fluxHelmChart: ObjectRef | None = None
     """A Flux HelmChart."""
+    fluxExternalArtifact: ObjectRef | None = None
+    """A Flux ExternalArtifact, such as one that an ArtifactGenerator has composed from several sources."""
 
 
 class Decryption(ApiModel):

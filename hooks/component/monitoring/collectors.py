@@ -99,6 +99,8 @@ class StateCollector(Collector):
         suspended = _gauge("suspended", "Whether the Component is suspended.", "namespace", "name")
         unconfirmed_help = "Deletions that wait for a confirmation, or data that waits for another Component."
         unconfirmed = _gauge("unconfirmed", unconfirmed_help, "namespace", "name")
+        stale_help = "Whether the source is failing, so that the Component continues with its last version."
+        stale = _gauge("source_stale", stale_help, "namespace", "name")
         for summary in self._summaries or ():
             labels = (CONTROLLER, COMPONENT.group, COMPONENT.kind, *summary["names"])
             for state in State:
@@ -107,7 +109,8 @@ class StateCollector(Collector):
             unready.add_metric(labels, summary["unready"])
             suspended.add_metric(summary["names"], summary["suspended"])
             unconfirmed.add_metric(summary["names"], summary["unconfirmed"])
-        yield from (listed, states, dependents, unready, suspended, unconfirmed)
+            stale.add_metric(summary["names"], summary["stale"])
+        yield from (listed, states, dependents, unready, suspended, unconfirmed, stale)
 
 
 def _gauge(name: str, text: str, *labels: str) -> GaugeMetricFamily:
@@ -123,6 +126,7 @@ def _summarize(component: Raw) -> Raw:
         "dependents": len(inventory),
         "unconfirmed": len(status.get("unconfirmed") or ()) or _count_held_data(status),
         "unready": sum(item.get("phase") not in (Phase.READY, Phase.COMPLETED) for item in inventory),
+        "stale": bool(status.get("staleSource")),
         "suspended": bool((component.get("spec") or {}).get("suspend")) and not meta.get("deletionTimestamp"),
     }
 

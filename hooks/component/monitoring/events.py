@@ -23,6 +23,8 @@ from hooks.kube.transport import KubeTransport
 
 REPEAT_AFTER = 300.0
 """Seconds until an error that lasts is recorded again. Kubernetes forgets Events after an hour."""
+STALE_SOURCE = "StaleSource"
+"""The reason of the Warning for a Component that continues with the last version of a failing source."""
 CACHE_SIZE = 10_000
 MAX_REPAIR_EVENTS = 20
 """Events about repairs that one Component gets in `REPEAT_AFTER` seconds."""
@@ -51,7 +53,7 @@ class ComponentEventRecorder:
         announcement = find_announcement(stored, status)
         is_routine = announcement is None or announcement.only_for_commit
         if is_due and self._all_events() and is_routine:
-            announcement = Announcement(is_failure=content.warning)
+            announcement = Announcement(is_failure=status.get("state") == State.ERROR)
         wants_event = (is_due and content.warning) or (announcement is not None and not announcement.only_for_commit)
         if not wants_event and announcement is None:
             return
@@ -92,6 +94,9 @@ def _event_content(uid: str, status: Raw) -> tuple[EventContent, dict[str, str]]
     """Returns the Event for a status, and its annotations. By the token, Flux tells rollouts of a revision apart."""
     ready = conditions_by_type(status.get("conditions")).get("Ready", {})
     content = EventContent(status.get("state") == State.ERROR, ready.get("reason", ""), ready.get("message", ""))
+    # A rollout has a new message at each step, so it repeats no warning about its source.
+    if status.get("staleSource") and status.get("state") in (State.READY, State.PENDING):
+        content = content._replace(warning=True, reason=STALE_SOURCE)
     token = f"{uid}:{status.get('processingDigest') or ''}"
     return content, {f"{GROUP}/revision": status.get("lastAttemptedRevision") or "", f"{GROUP}/token": token}
 

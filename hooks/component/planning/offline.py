@@ -16,6 +16,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import or_failure
 from hooks.common.times import format_time
 from hooks.component.clusters.target import check_service_account
+from hooks.component.controllers.desired.completeness import refuse_unread_files
 from hooks.component.controllers.desired.damaged_text import refuse_damaged_text
 from hooks.component.controllers.desired.rendering import build_job, wants_tests
 from hooks.component.engine.decide.order import is_within_waves
@@ -183,6 +184,8 @@ class OfflineComponent(NamedTuple):
         self, result: RenderResult, dependents: Sequence[Dependent], hooks: HooksByEvent, defaults: DependentDefaults
     ) -> Fault | None:
         """Without a cluster, all objects count as new."""
+        if fault := refuse_unread_files(self.spec.path, result):
+            return fault
         if fault := check_argo_hooks((), dependents, result.crds is not None, defaults):
             return fault
         written = (obj.key for group in (dependents, *hooks.values()) for obj in group if not obj.unmanaged)

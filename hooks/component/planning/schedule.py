@@ -30,7 +30,7 @@ from hooks.component.planning.rollback import ReachedRun, RollbackRun
 from hooks.component.planning.run import ComponentRun, RunContext
 from hooks.component.planning.shadow import ShadowWrite
 from hooks.component.planning.sources import PlannedSources
-from hooks.component.sources import flux
+from hooks.component.sources.flux_origins import FLUX_GROUPS
 from hooks.component.stored.manifests import StoredManifests
 
 ProgressCallback = Callable[[str, int, int], None]
@@ -104,13 +104,13 @@ class Schedule:
 
     async def add_users(self, keys: Iterable[Key], *, is_requested: bool = False) -> None:
         """Adds the Components that get their files or values from these objects."""
-        inputs = [key for key in keys if key[:2] in INPUT_KINDS or key.group == flux.GROUP]
+        inputs = [key for key in keys if key[:2] in INPUT_KINDS or key.group in FLUX_GROUPS]
         if not inputs:
             return
         live = await self.list_live()
         for name in (name for key in inputs for name in self._users[key]):
             await self._add_by_name(name, is_requested=is_requested)
-        if any(key.group == flux.GROUP for key in inputs):
+        if any(key.group in FLUX_GROUPS for key in inputs):
             for name, raw in live.items():
                 if await self._has_new_source(raw, only_unknown=True):
                     await self._add_by_name(name)

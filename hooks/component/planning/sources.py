@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure, or_failure
+from hooks.common.kube_types.results import KubeFailure
 from hooks.common.parsing.documents import read_map
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.text import list_first
@@ -18,7 +18,8 @@ from hooks.component.model.status import Key
 from hooks.component.planning.offline import Files
 from hooks.component.planning.remote_charts import ChartAddress, DownloadChart, find_chart_address, repository_of
 from hooks.component.planning.shadow import ShadowCluster
-from hooks.component.sources.flux import GROUP, FluxSource
+from hooks.component.sources.flux import EXTERNAL_ARTIFACT, GROUP, FluxSource
+from hooks.component.sources.flux_origins import artifacts_of, origins_of
 from hooks.component.sources.interface import Source
 from hooks.component.sources.registry import find_source
 
@@ -98,6 +99,8 @@ class PlannedSources:
         is_local = await self.is_local(namespace, spec, deadline)
         if is_local and not (self.local and self.local.is_whole_checkout):
             return None
+        if source.kind == EXTERNAL_ARTIFACT and (cause := await self._explain_new_artifact(source, deadline)):
+            return cause
         live, planned = await self._read(source, deadline)
         if planned is None:
             return None
@@ -138,6 +141,24 @@ class PlannedSources:
             return f"Flux builds {source} from this commit"
         return None
 
+    async def _explain_new_artifact(self, source: FluxSource, deadline: Deadline) -> str | None:
+        """An ExternalArtifact can change with its generator, and with each source that the generator reads."""
+        artifact = _key_of(source)
+        written = self._own.state.objects
+        chain = [artifact, *(key for key, raw in written.items() if raw and artifact in artifacts_of(key, raw))]
+        for key in chain:
+            live, planned = await self._read_key(key, deadline)
+            if planned is None:
+                continue
+            if key != artifact and live is None:
+                return f"{source} comes from {key}, which is new"
+            if key != artifact and live and (fields := _changed_fields(live, planned)):
+                return f"{source} comes from {key}, which changes in {list_first(fields)}"
+            if self.local and await self._stands_for(FluxSource(key.namespace, key.name, key.kind), deadline):
+                return f"Flux builds {source} from this commit"
+            chain += [origin for origin in origins_of(key, planned) if origin not in chain]
+        return None
+
     async def _stands_for(self, source: Source, deadline: Deadline) -> bool:
         """Teams often have a GitRepository of their own for the same branch."""
         if source in self._sources:
@@ -152,16 +173,21 @@ class PlannedSources:
         return dig((await self._read(source, deadline)).planned, "spec") or {}
 
     async def _read(self, source: FluxSource, deadline: Deadline) -> _Versions:
-        """A source that cannot be read counts as missing. Resolving it reports the cause."""
-        key = Key(GROUP, source.kind, source.namespace, source.name)
+        return await self._read_key(_key_of(source), deadline)
+
+    async def _read_key(self, key: Key, deadline: Deadline) -> _Versions:
+        """An object that cannot be read counts as missing. Resolving the source reports the cause."""
         if key not in self._live:
             real = self._own.real
-            resource = await or_failure(source.find_kind(real, deadline))
-            found = None
-            if resource and not isinstance(resource, KubeFailure):
-                found = await real.get(resource, source.namespace, source.name, deadline)
+            resources = await real.resources(deadline)
+            resource = None if isinstance(resources, KubeFailure) else resources.find(key.group, key.kind)
+            found = await real.get(resource, key.namespace, key.name, deadline) if resource else None
             self._live[key] = found if isinstance(found, dict) else None
         return _Versions(self._live[key], self._own.state.objects.get(key, self._live[key]))
+
+
+def _key_of(source: FluxSource) -> Key:
+    return Key(GROUP, source.kind, source.namespace, source.name)
 
 
 def _changed_fields(live: Raw, planned: Raw) -> list[str]:

@@ -157,6 +157,7 @@ class RenderContext:
         self.queries: dict[Query, None] = {}
         self.expires: float | None = None
         self.blank = False
+        self.unread: list[str] = []
         self.unavailable: list[str] = []
         self.api_groups: set[str] | None = set()
         """The API groups that the templates have asked about; None if they have read the list of all APIs."""

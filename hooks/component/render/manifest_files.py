@@ -37,6 +37,15 @@ def find_resources(files: Mapping[str, bytes], flux: bool = False) -> list[str]:
     return sorted(name for name in {*names, *bases} if not any(name.startswith(f"{base}/") for base in bases))
 
 
+def find_unread(files: Mapping[str, bytes], flux: bool = False) -> list[str]:
+    """Returns the files of a folder that are no manifests, except hidden ones and those beside a kustomization."""
+    if any(name in files for name in KUSTOMIZATION_FILES):
+        return []
+    resources = find_resources(files, flux)
+    visible = (name for name in files if not is_hidden(name))
+    return sorted(name for name in visible if not any(is_inside(resource, name) for resource in resources))
+
+
 def _flux_manifests(files: Mapping[str, bytes]) -> list[str]:
     """Flux reads no JSON files. It reads hidden files, except those of other tools, which its sources leave out."""
     names = (name for name in files if name.endswith(YAML_SUFFIXES))

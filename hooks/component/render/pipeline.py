@@ -36,7 +36,7 @@ from hooks.component.render.helm.charts import chart_files, find_pending_apis, r
 from hooks.component.render.helm.engine import HelmEngine
 from hooks.component.render.job import AskServer, Checks, RenderContext, RenderJob, values_digest
 from hooks.component.render.kustomize_paths import UsedFiles
-from hooks.component.render.manifest_files import suggest_folder
+from hooks.component.render.manifest_files import find_unread, suggest_folder
 from hooks.component.render.password_text import find_lost_backslashes, find_unrendered_calls
 from hooks.component.render.renewal import renew_triggers
 from hooks.component.render.sops.ciphertext_check import check_objects_decrypted, check_values_decrypted
@@ -72,6 +72,7 @@ def run_job(
         details["api_groups"] = None if context.api_groups is None else sorted(context.api_groups)
         details |= {"follows_operation": context.follows_operation, "defaults": context.defaults}
         details["warnings"] = sorted(context.warnings)
+        details["unread"] = context.unread if context.blank else []
         data = reply(objects=objects, values=context.values, notes=context.notes, **details)
     except BadInput as fault:
         text = text if len(text := str(fault)) <= MAX_FAULT_LENGTH else f"{text[:MAX_FAULT_LENGTH]}…"
@@ -312,6 +313,8 @@ def _render_folder(templates: FolderRenderer, values: dict[str, Any], used: Used
             raise BadInput(f"{fault}. List the files of other tools in {ignore}, or set spec.path") from None
         raise
     templates.context.blank = not objects and not templates.is_switched_off()
+    if templates.context.blank:
+        templates.context.unread = find_unread(files_below(tree, job.folder), job.flux_syntax)
     return objects
 
 

@@ -80,6 +80,8 @@ class RenderResult(NamedTuple):
     """Set if a template has declared `fault` temporary: the seconds until the next attempt, or 0 for the default."""
     follows_operation: bool = False
     """The templates may use the number, the type or the time of the operation, or a random function."""
+    unread: tuple[str, ...] = ()
+    """The files of a blank folder, which are no manifests. A folder that is empty on purpose has none."""
 
 
 class WorkerStopped(NamedTuple):
@@ -274,6 +276,7 @@ def read_reply(reply: bytes) -> RenderResult | WorkerQuery:
             result = result._replace(follows_operation=bool(message.get("follows_operation")))
             result = result._replace(defaults=str(message.get("defaults", "")))
             result = result._replace(warnings=tuple(_read_warning(*item) for item in message.get("warnings", ())))
+            result = result._replace(unread=tuple(map(str, message.get("unread", ()))))
             if (seconds := message.get("retry_after")) is not None:
                 result = result._replace(retry_after=float(seconds))
             if "generated" in message:

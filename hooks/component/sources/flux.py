@@ -25,6 +25,10 @@ from hooks.component.sources.untrusted_http import is_allowed, is_url
 from hooks.kube.dynamic import ClusterClient
 
 GROUP = FLUX_SOURCE_GROUP
+EXTERNAL_ARTIFACT = "ExternalArtifact"
+"""Another controller than the source controller writes such a source. It answers no request to fetch."""
+BUILT_KINDS = ("HelmChart", EXTERNAL_ARTIFACT)
+"""Flux builds these kinds from other sources, so their paths are not those of a repository."""
 FETCH_REQUEST = "reconcile.fluxcd.io/requestedAt"
 """Each new value of this annotation makes Flux fetch at once."""
 SOURCE_IGNORE = ".sourceignore"
@@ -50,6 +54,7 @@ KINDS = (
     FluxKind("fluxOciRepository", "OCIRepository", "ocirepositories", has_packaged_chart=None),
     FluxKind("fluxBucket", "Bucket", "buckets"),
     FluxKind("fluxHelmChart", "HelmChart", "helmcharts", has_packaged_chart=True),
+    FluxKind("fluxExternalArtifact", EXTERNAL_ARTIFACT, "externalartifacts", has_packaged_chart=None),
 )
 
 
@@ -85,7 +90,8 @@ class FluxSource(Source):
     ) -> CurrentVersion:
         resource = await self.find_kind(request.access.client, request.deadline, fresh)
         if resource is None:
-            return missing(f"the cluster has no kind {self.kind} in {GROUP}: install Flux, or change spec.sourceRef")
+            flux = "Flux 2.7 or later" if self.kind == EXTERNAL_ARTIFACT else "Flux"
+            return missing(f"the cluster has no kind {self.kind} in {GROUP}: install {flux}, or change spec.sourceRef")
         live = await request.access.client.get(resource, self.namespace, self.name, request.deadline)
         if isinstance(live, KubeFailure) and not fresh and not live.throttled:
             # The kind, or this version of it, may have been removed a moment ago.
@@ -104,9 +110,10 @@ class FluxSource(Source):
             )
         # Flux lets the role edit write the status of a source, and serves all artifacts without credentials.
         if (folder := self.own_folder(url)) is None:
+            writer = "source-watcher" if self.kind == EXTERNAL_ARTIFACT else "source controller"
             return refused(
-                f"{self}: status.artifact.url is not in the folder of this source, {self._folder}: let Flux's source "
-                "controller write that status"
+                f"{self}: status.artifact.url is not in the folder of this source, {self._folder}: let Flux's "
+                f"{writer} write that status"
             )
         address = ArchiveAddress(url, artifact.digest or "", allowed=(folder,))
         return await download_archive(self, request, version, address, str(self))

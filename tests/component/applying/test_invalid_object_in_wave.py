@@ -5,6 +5,7 @@ import json
 import pytest
 import yaml
 
+from hooks.component.engine.read.gitops_annotations import FLUX_SSA
 from tests.support.component.app import WIDGET_GROUP, deployment, manifest
 from tests.support.component.rollbacks import config_map_text
 from tests.support.component.user import config_map, crd_manifest
@@ -43,3 +44,20 @@ async def test_the_status_names_the_changes_that_an_invalid_object_holds_back(us
     message = await user.until_status("Error", "Cannot update Widget default/orders")
     assert "The other changes of the same wave are held back: ConfigMap default/a" in message
     assert await config_map_text(user) == "old"
+
+
+@pytest.mark.quick
+async def test_the_advice_to_skip_an_invalid_object_lets_the_other_changes_pass_and_keeps_the_object(user):
+    await user.install(crd_with("size"), config_map("a", text="old"), widget(size="1"))
+    before = await user.live("Widget", "orders")
+    invalid = yaml.safe_load(widget(size="1", ttl="5m"))
+    await user.set_manifests(crd_with("size"), config_map("a", text="new"), yaml.safe_dump(invalid))
+    await user.until_status("Error", f"annotate Widget default/orders with {FLUX_SSA}=Ignore")
+    invalid["metadata"]["annotations"] = {FLUX_SSA: "Ignore"}
+    await user.set_manifests(crd_with("size"), config_map("a", text="new"), yaml.safe_dump(invalid))
+    await user.until_status("Ready")
+    assert await config_map_text(user) == "new"
+    await user.set_manifests(crd_with("size"), config_map("a", text="new"), widget(size="2"))
+    await user.until_ready(revision=4)
+    after = await user.live("Widget", "orders")
+    assert (after["metadata"]["uid"], after["spec"]["size"]) == (before["metadata"]["uid"], "2")

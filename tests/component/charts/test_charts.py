@@ -10,7 +10,6 @@ from itertools import cycle
 import pytest
 from cryptography import x509
 
-from hooks.component.model.names import APPLY_ORDER
 from tests.support.component.app import deployment, job
 from tests.support.component.rollbacks import claim, config_map_text
 from tests.support.component.running import HOOKS
@@ -71,11 +70,12 @@ async def test_capabilities_are_those_of_the_cluster(user) -> None:
 
 
 @pytest.mark.component_scenario(28)
-async def test_annotations_of_the_operator_may_come_from_a_post_build_patch_but_not_from_a_chart(user) -> None:
-    await user.deploy_files(chart(a=config_map("a", apply_order=3)))
-    await user.until_status("Error", f"ConfigMap a: a chart must not set the annotation {APPLY_ORDER}")
-    await user.deploy_files(chart(a=config_map("a")), postBuild={"patches": [wave_patch(wave=3, kind="ConfigMap")]})
-    await user.until_status("Ready")
+async def test_annotations_of_the_operator_may_come_from_a_chart_and_a_patch_overrides_them(user) -> None:
+    files = chart(a=config_map("a", apply_order=2))
+    await user.install_files(files)
+    assert (await user.inventory_entry("a"))["applyOrder"] == 2
+    await user.deploy_files(files, postBuild={"patches": [wave_patch(wave=3, kind="ConfigMap")]})
+    await user.until_ready(revision=2)
     assert (await user.inventory_entry("a"))["applyOrder"] == 3
 
 

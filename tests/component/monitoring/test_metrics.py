@@ -11,8 +11,9 @@ import yaml
 from hooks.component.monitoring.collectors import LISTING_TTL  # seconds for which scrapes share a list
 from tests.support.alerts import check_names, queries
 from tests.support.component.app import deployment
-from tests.support.component.git_team import child, folder, git_team
-from tests.support.component.monitoring import metric_values, scrape
+from tests.support.component.git_team import REPOSITORY, child, folder, git_team
+from tests.support.component.monitoring import events, metric_values, scrape
+from tests.support.component.pipeline import running_pipeline
 from tests.support.component.rollbacks import claim
 from tests.support.component.running import HOOKS, running_components
 from tests.support.component.user import blueprint, component, config_map
@@ -44,6 +45,20 @@ async def test_data_that_waits_for_a_suspended_component_counts_as_unconfirmed(t
             await team.merge(repository(suspend=suspend))
             await asyncio.sleep(70)
             assert metric_values(await scrape(team.cluster, HOOKS), "component_unconfirmed", name="shop") == [waiting]
+
+
+@pytest.mark.quick
+async def test_a_source_that_has_stopped_delivering_gives_a_warning_and_a_metric() -> None:
+    async with running_pipeline(folder("apps", config_map("a"))) as pipeline:
+        for is_down in (True, False):
+            pipeline.flux.down = {REPOSITORY} if is_down else set()
+            await pipeline.merge(folder("apps", config_map("a", text="unsigned")))
+            assert (await pipeline.status("root"))["state"] == "Ready"
+            assert metric_values(await scrape(pipeline.cluster, HOOKS), "component_source_stale") == [is_down]
+            last = (await events(pipeline.user, "Component"))[-1]
+            assert (last["type"], last["reason"]) == (("Warning", "StaleSource") if is_down else ("Normal", "Ready"))
+            causes = await pipeline.run.root_causes("component why root")
+            assert list(causes) == (["GitRepository/repo"] if is_down else [])
 
 
 async def test_an_idle_replica_reports_the_same_components_and_drops_deleted_ones(cluster, user) -> None:

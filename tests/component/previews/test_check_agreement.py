@@ -175,9 +175,7 @@ MISTAKES = {
     "object-name": Case(app(objects=config_map(name=f"my_settings {MARK}")), "metadata.name"),
     "object-label": Case(app(objects=config_map(f"labels:\n  chart: app-1.0+build {MARK}")), "a valid label must be"),
     "capital-suffix": Case(app() | {"app/more.YAML": config_map(name=f"a_b {MARK}")}, "metadata.name"),
-    "annotation-in-chart": Case(
-        chart(config_map(annotated(f"{OURS}/apply-order: '1' {MARK}"))), "a chart must not set"
-    ),
+    "annotation-in-chart": Case(chart(config_map(annotated(f"{OURS}/confirm: all {MARK}"))), "a chart must not set"),
     "hook": Case(chart(config_map(HOOK, body=f"data:\n  port: 80 {MARK}")), "write the value in quotes"),
     "test-hook": Case(
         chart(config_map(annotated("helm.sh/hook: test"), body=f"data:\n  port: 80 {MARK}"), "runTests: true"),

@@ -8,6 +8,7 @@ import pytest
 
 from hooks.component.model.names import CONFIRM  # the annotation that confirms a step that loses something
 from tests.support.component.app import confirm_as_advised
+from tests.support.component.git_team import child, folder, git_team
 from tests.support.component.plans import plan
 from tests.support.component.user import blueprint, component, config_map, crd_manifest
 from tests.support.rendering import build_render_job, chart, in_folder, run_render_job
@@ -84,3 +85,70 @@ async def test_values_may_switch_a_whole_chart_off(user) -> None:
     await user.install_files(chart(a=CONDITIONAL_TEMPLATE), values={"on": True})
     await user.apply(component("app", values={"on": False}))
     await user.until_status("Ready", "no objects")
+
+
+MANIFEST_AS_JSON = '{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a"}}'
+JSONNET = {"app/main.jsonnet": "{apiVersion: 'v1', kind: 'ConfigMap', metadata: {name: 'app'}}"}
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize(
+    ("files", "unread"),
+    [
+        ({"README.md": "Hello"}, ["README.md"]),
+        ({"a.cue": "a: 1", "lib/b.libsonnet": "{}", ".gitkeep": ""}, ["a.cue", "lib/b.libsonnet"]),
+        ({"a.yaml.txt": config_map("a"), "b.yaml": "# later"}, ["a.yaml.txt"]),
+        ({"package.json": "{}"}, ["package.json"]),
+        ({".gitkeep": "", ".github/notes.md": ""}, []),
+        ({"a.yaml": "# later"}, []),
+        ({"README.md": "Hello", ".component-ignore": "README.md"}, []),
+        ({"README.md": "Hello", "kustomization.yaml": "resources: []"}, []),
+        ({"README.md": "Hello", "Kustomization": "resources: []"}, []),
+        ({"a/README.md": "Hello", "a/kustomization.yaml": "resources: []\nnamespace: a"}, []),
+        ({"README.md": "Hello", "a.yaml": config_map("a")}, []),
+        ({"README.md": "Hello"} | SWITCHED_OFF["a template"], []),
+    ],
+)
+@pytest.mark.parametrize("flux_syntax", [False, True])
+def test_the_files_of_a_folder_without_manifests_are_named_unless_it_is_empty_on_purpose(files, unread, flux_syntax):
+    result = run_render_job(build_render_job(files)._replace(flux_syntax=flux_syntax))
+    assert (result.fault, list(result.unread)) == ("", unread)
+
+
+@pytest.mark.quick
+def test_a_json_manifest_is_unread_with_the_syntax_of_flux():
+    assert run_render_job(build_render_job({"a.json": MANIFEST_AS_JSON})._replace(flux_syntax=True)).unread == (
+        "a.json",
+    )
+
+
+@pytest.mark.quick
+async def test_a_first_installation_from_a_folder_without_manifests_fails(user) -> None:
+    await user.deploy_files(JSONNET, path="app", profile="recommended-v1")
+    await user.until_status("Error", 'spec.path "app" of the source has no manifest, only main.jsonnet')
+    await user.deploy_files(JSONNET | {"app/.component-ignore": "*"}, path="app", profile="recommended-v1")
+    await user.until_status("Ready", "no objects")
+
+
+@pytest.mark.quick
+async def test_a_running_component_loses_nothing_to_such_a_folder_until_that_is_confirmed(user) -> None:
+    await user.install_files({"app/a.yaml": config_map("data")}, path="app")
+    await user.deploy_files(JSONNET, path="app")
+    message = await user.until_status("Error", "only main.jsonnet, so ConfigMap default/data would be removed")
+    await user.clock.sleep(60)
+    assert await user.get("ConfigMap", "data")
+    await confirm_as_advised(user, message)
+    await user.until_gone("ConfigMap", "data")
+
+
+@pytest.mark.quick
+def test_check_reports_a_folder_without_manifests(run_check) -> None:
+    errors, _ = run_check(JSONNET | {"app.yaml": child("app")})
+    assert ["has no manifest, only main.jsonnet" in error for error in errors] == [True]
+
+
+@pytest.mark.quick
+async def test_plan_reports_a_new_folder_without_manifests(tmp_path) -> None:
+    async with git_team(tmp_path, folder("apps", config_map("a"))) as team:
+        output = await team.plan(folder("apps", config_map("a"), child("app")) | JSONNET)
+        assert (output.code, output.says("has no manifest, only main.jsonnet")) == (1, True)

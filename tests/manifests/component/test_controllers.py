@@ -44,5 +44,5 @@ def test_metacontroller_writes_only_our_kinds_and_watches_workloads():
     assert writable == {"components", "components/status", "blueprints", "blueprints/status", "events"}
     for workload in (("apps", "deployments"), ("apps", "statefulsets"), ("apps", "daemonsets"), ("batch", "jobs")):
         assert allowed[workload] == {"get", "list", "watch"}
-    for source in ("gitrepositories", "ocirepositories", "buckets", "helmcharts"):
+    for source in ("gitrepositories", "ocirepositories", "buckets", "helmcharts", "externalartifacts"):
         assert allowed["source.toolkit.fluxcd.io", source] == {"get", "list", "watch"}

@@ -10,7 +10,15 @@ from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.model.spec import ComponentSpec
 from tests.manifests.component.local_api import component, component_api, create, custom_object
 
-SOURCES = ("blueprint", "httpRepository", "fluxGitRepository", "fluxOciRepository", "fluxBucket", "fluxHelmChart")
+SOURCES = (
+    "blueprint",
+    "httpRepository",
+    "fluxGitRepository",
+    "fluxOciRepository",
+    "fluxBucket",
+    "fluxHelmChart",
+    "fluxExternalArtifact",
+)
 
 
 async def refusals(*resources: dict[str, Any]) -> list[str]:

@@ -30,7 +30,7 @@ class SourceFiles:
         self.fixed = [password, *([core_object("ConfigMap", f"{owner}-optional", {})] if self._chart else [])]
 
     def adapt(self, manifest: Object) -> None:
-        """Removes the operator's annotations, which a chart must not set, and sets Helm's own to keep an object."""
+        """Removes the operator's annotations, as most charts have none, and sets Helm's own to keep an object."""
         if self._chart:
             own = {name: value for name, value in manifest["metadata"]["annotations"].items() if PREFIX not in name}
             manifest["metadata"]["annotations"] = own | ({RESOURCE_POLICY: "keep"} if is_kept(manifest) else {})

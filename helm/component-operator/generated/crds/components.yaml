@@ -23,8 +23,8 @@ spec:
         - jsonPath: .spec.sourceRef.blueprint.name
         - jsonPath: .spec.sourceRef.fluxGitRepository.name
         - jsonPath: .spec.sourceRef.fluxOciRepository.name
-        - jsonPath: .spec.sourceRef.fluxBucket.name
         - jsonPath: .spec.sourceRef.fluxHelmChart.name
+        - jsonPath: .spec.sourceRef.fluxExternalArtifact.name
         - jsonPath: .spec.sourceRef.blueprint.namespace
         - jsonPath: .spec.sourceRef.fluxGitRepository.namespace
         - jsonPath: .status.sourceRef.artifact.url
@@ -144,11 +144,25 @@ spec:
                           type: string
                       required:
                         - name
+                    fluxExternalArtifact:
+                      description: A Flux ExternalArtifact, such as one that an ArtifactGenerator has composed from several
+                        sources.
+                      type: object
+                      properties:
+                        name:
+                          description: Name of the object.
+                          type: string
+                        namespace:
+                          description: 'Namespace of the object. Default: the Component''s Namespace.'
+                          type: string
+                      required:
+                        - name
                   x-kubernetes-validations:
-                    - message: Exactly one of blueprint, httpRepository, fluxGitRepository, fluxOciRepository, fluxBucket
-                        and fluxHelmChart must be set
+                    - message: Exactly one of blueprint, httpRepository, fluxGitRepository, fluxOciRepository, fluxBucket,
+                        fluxHelmChart and fluxExternalArtifact must be set
                       rule: '[has(self.blueprint), has(self.httpRepository), has(self.fluxGitRepository), has(self.fluxOciRepository),
-                        has(self.fluxBucket), has(self.fluxHelmChart)].exists_one(given, given)'
+                        has(self.fluxBucket), has(self.fluxHelmChart), has(self.fluxExternalArtifact)].exists_one(given,
+                        given)'
                 path:
                   description: 'Folder with the manifests. Default: the root of the source.'
                   type: string

@@ -48,6 +48,7 @@ from hooks.component.render.files import is_inside, read_values_files
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.renderer import Renderer
 from hooks.component.sources.blueprints import blueprint_of
+from hooks.component.sources.flux_origins import artifacts_of
 from hooks.component.sources.secrets import referenced_objects
 
 
@@ -139,8 +140,9 @@ class RepositoryReader:
     def _find_unmatched(self, charts: Iterable[str]) -> Iterator[CheckFinding]:
         """Yields the sources that the files lack, and the charts that no Component uses."""
         components = [obj for obj in self.objects if is_component(obj.raw)]
+        generated = {artifact for key, raw in self._known.items() for artifact in artifacts_of(key, raw)}
         for component in components:
-            if (source := source_of(component)) and source not in self._known:
+            if (source := source_of(component)) and source not in self._known and source not in generated:
                 yield self._report_source(source, component)
         used = {path_of_component(obj.raw) for obj in components}
         for chart in (chart for chart in charts if chart not in used and self.is_complete):
@@ -221,6 +223,8 @@ class RepositoryReader:
             if chart := self._find_chart(component):
                 return await self._render_remote_chart(component, chart)
             text = "it is not rendered, because its source is not this repository, or lacks the folder in spec.path"
+            if "fluxExternalArtifact" in spec["sourceRef"]:
+                text = "it is not rendered, because only the cluster has the files of an ExternalArtifact"
             return await self._check_without_source(component, unchecked(text, component))
         if "decryption" not in spec:
             return await self._preview(component, spec, None if has_blueprint else self._files)

@@ -14,6 +14,7 @@ from typing import NamedTuple
 from hooks.cli.commands.completion.candidates import NameQuery
 from hooks.cli.connection.kubeconfigs import find_kubeconfigs, merge_kubeconfigs, resolve_access
 from hooks.cli.connection.local_cluster import select_cluster
+from hooks.cli.connection.throttling import RepeatingClient
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw
@@ -52,7 +53,7 @@ async def find_names(query: NameQuery) -> list[str]:
     access = resolve_access(kubeconfig, query.context, environ, SystemClock())
     if access.plugin and access.plugin.may_interact:  # even without a terminal, it may open a browser
         return []
-    async with access.client("aruba-hooks-completion") as client:
+    async with RepeatingClient(access.client("aruba-hooks-completion"), SystemClock()) as client:
         if query.subject == "NAMESPACE":
             return await _list_names(client, "/api/v1/namespaces")
         if query.subject == "KIND":

@@ -32,6 +32,7 @@ from hooks.cli.usage.import_ import STDOUT
 from hooks.common.advice import Message
 from hooks.common.kube_types.tool_keys import FLUX_KEPT_MANAGER
 from hooks.component.importing.flux_setup import FluxSetup
+from hooks.component.importing.resource_sets import list_left_out
 from hooks.component.importing.result import ImportedComponent
 from hooks.component.importing.switch import import_flux, switch_order
 from hooks.component.model.flux import HELM_RELEASE, FluxObject
@@ -85,10 +86,11 @@ def _translate(setup: FluxSetup, namespace: str, args: Namespace) -> list[Import
     selected = select((key for key in setup.applied if namespace in ("", key.namespace)), args.resource)
     if isinstance(selected, str):
         return selected
-    if not selected:
+    left_out = [] if args.resource else list(list_left_out(setup, namespace))
+    if not selected and not left_out:
         place = f"in the namespace {namespace}: pass another one, or -A" if namespace else "to import"
         return f"there is no Kustomization and no HelmRelease {place}"
-    return import_flux(setup, selected)
+    return [*import_flux(setup, selected), *left_out]
 
 
 def _steps(setup: FluxSetup, results: Sequence[ImportedComponent], args: Namespace) -> Iterator[SwitchStep]:

@@ -15,12 +15,14 @@ from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.importing.conversions import optional_references
-from hooks.component.importing.flux_setup import ALERT, ARTIFACT_GENERATOR, IMAGE_AUTOMATION, RECEIVER, FluxSetup
+from hooks.component.importing.flux_setup import ALERT, IMAGE_AUTOMATION, RECEIVER, FluxSetup
+from hooks.component.importing.resource_sets import note_resource_set
 from hooks.component.model.flux import APPLIED_KINDS, KUSTOMIZATION, FluxObject
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Key
 from hooks.component.sources import flux as sources
+from hooks.component.sources.flux_origins import ARTIFACT_GENERATOR
 from hooks.component.sources.secrets import KINDS
 from hooks.kube.transport import path_of
 
@@ -49,7 +51,8 @@ async def read_cluster(cluster: ApiClient, namespace: str) -> FluxSetup | str:
     parents = {key: parent for key, raw in applied.items() if (parent := _parent_of(raw))}
     optional = {key for raw in applied.values() for key in optional_references(FluxObject(raw))}
     absent = [key for key in optional if namespace in ("", key.namespace) and await _is_absent(cluster, key)]
-    return FluxSetup(objects, parents, frozenset(absent))
+    notes = {key: list(note_resource_set(raw)) for key, raw in applied.items()}
+    return FluxSetup(objects, parents, frozenset(absent), notes)
 
 
 async def check_downloads(cluster: ApiClient) -> list[Message]:

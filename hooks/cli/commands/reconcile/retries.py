@@ -7,7 +7,7 @@ only when it next reads the repository's index. A new HelmChart also fails until
 from typing import NamedTuple
 
 from hooks.cli.components.fetching import SourceState, last_result
-from hooks.cli.components.sources import SourceClient, describe_source, repository_of
+from hooks.cli.components.sources import SourceClient, describe_source, find_origins
 from hooks.cli.objects.views import ObjectKey
 from hooks.common.advice import Message
 from hooks.common.clock import Clock
@@ -46,6 +46,8 @@ class SourceRetries:
         if not isinstance(live, dict) or key.group != flux.GROUP or dig(live, "spec", "suspend"):
             return describe_source(key, live)
         state = last_result(live)
+        if key.kind == flux.EXTERNAL_ARTIFACT:
+            return state
         if state.failed:
             self._failing_since.setdefault(key, self._clock.monotonic())
             state = await self._refresh_repository(key, live) or await self._fetch_once(key, live)
@@ -61,7 +63,7 @@ class SourceRetries:
 
     async def _refresh_repository(self, key: ObjectKey, live: Raw) -> SourceState | None:
         """Returns why a HelmChart waits for its repository or fails with it. None means that the chart is next."""
-        repository_key = repository_of(key, live)
+        repository_key = next(iter(find_origins(key, live)), None)
         if repository_key is None:
             return None
         repository = await self._sources.get(repository_key)

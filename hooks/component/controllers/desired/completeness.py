@@ -23,6 +23,10 @@ def check_complete(
     hook_names: Container[tuple[str, str]],
 ) -> Fault | None:
     """Refuses a source without manifests, and changes that may be caused by an unavailable API group."""
+    path = component.spec.path if component.spec else None
+    # With objects, the question below protects them, and a confirmed removal must be able to finish.
+    if not component.status.inventory and (fault := refuse_unread_files(path, rendered)):
+        return fault
     needed = [item for item in component.status.inventory if item.is_needed]
     dropped = [item for item in needed if item.key not in desired and (item.kind, item.name) not in hook_names]
     # A chart without templates still has its folder crds.
@@ -30,9 +34,7 @@ def check_complete(
         written = sorted((item.key, str(item.lastAppliedAt)) for item in dropped)
         confirmation = Confirmation("empty", [component.uid, component.status.lastAppliedRevision, written])
         if not confirmation.is_given(component):
-            path = component.spec.path if component.spec else None
-            subject = f'spec.path "{path}" of the source' if path else "the source"
-            cause = f"{subject} has no manifest, so {_format_keys(dropped)} would be removed"
+            cause = f"{_describe_blank(path, rendered)}, so {_format_keys(dropped)} would be removed"
             confirm = confirmation.advise(component, remedies.CONFIRM_DELETION, objects="the objects")
             return refused(explain(cause, component.advisor.for_component(remedies.RESTORE_FILES), confirm))
     changed = [item for item in needed if item.key in desired and desired[item.key].digest != item.digest]
@@ -43,6 +45,23 @@ def check_complete(
             f"{_format_keys([*dropped, *changed])}: repair or delete the APIService"
         )
     return None
+
+
+def refuse_unread_files(path: str | None, rendered: RenderResult) -> Fault | None:
+    """Refuses a folder that has files but no manifest, because its application would be managed by nobody."""
+    if not rendered.unread:
+        return None
+    return refused(
+        f"{_describe_blank(path, rendered)}: correct spec.path, or add manifests in files that end in .yaml. If the "
+        "folder is meant to be empty, list its files in .component-ignore"
+    )
+
+
+def _describe_blank(path: str | None, rendered: RenderResult) -> str:
+    subject = f'spec.path "{path}" of the source' if path else "the source"
+    if rendered.unread:
+        return f"{subject} has no manifest, only {list_first(rendered.unread)}"
+    return f"{subject} has no manifest"
 
 
 def _format_keys(items: Sequence[Item]) -> str:

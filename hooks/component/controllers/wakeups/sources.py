@@ -1,8 +1,8 @@
 """Wakes the Components that use a source when it has changed.
 
-The Component's CRD has a selectable field for each kind of source, with which the users are searched. A CRD has at most
-eight such fields, so only Blueprints and GitRepositories are also selected by their Namespace. The searches read the
-API server's cache, because some API servers would otherwise decode all Components from etcd.
+The users are searched with the selectable fields of the Component's CRD. A CRD has at most eight such fields, so only
+Blueprints and GitRepositories are also selected by their Namespace, and the search for a Bucket reads all Components.
+The searches read the API server's cache, because some API servers would otherwise decode all Components from etcd.
 
 Each change of a Flux source costs two webhook calls with a search each, also if no Component uses it. Avoiding that
 would need a label on the source, or a watch of Components in each replica.

@@ -19,6 +19,7 @@ from hooks.component.engine.decide.applying.new_schemas import find_ready_crds, 
 from hooks.component.engine.decide.pruning.admission_rules import find_corrections
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step
 from hooks.component.engine.observe.concurrency import run_concurrently
+from hooks.component.engine.read.gitops_annotations import FLUX_SSA
 from hooks.component.model.status import Key
 from hooks.kube.dynamic import HELD_BY_PREDECESSOR
 
@@ -54,12 +55,13 @@ class WaveChecker:
         return valid if 0 < len(valid) < len(plan.steps) else plan.steps
 
     def describe_held_back(self, plan: Plan, snapshot: Snapshot) -> Message:
-        """Names the changes that `select_steps` has left out because of an invalid object."""
+        """Names the changes that `select_steps` has left out because of an invalid object, and says how to skip it."""
         invalid = {step.item.key for step in self._find_final_refusals(plan, snapshot)}
         others = sorted(str(step.item.key) for step in plan.changes if step.item.key not in invalid)
         if not (invalid and others):
             return Message()
-        return Message(f"The other changes of the same wave are held back: {list_first(others)}")
+        skip = snapshot.advisor.annotate_in_files(sorted(invalid), FLUX_SSA, "Ignore", "apply these changes first")
+        return skip.with_cause(f"The other changes of the same wave are held back: {list_first(others)}")
 
     def _find_final_refusals(self, plan: Plan, snapshot: Snapshot) -> list[Step]:
         """Returns the changes that stay invalid whatever else the wave writes."""

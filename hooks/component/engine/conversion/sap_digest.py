@@ -28,6 +28,8 @@ _FIELD_ORDER = {
 _REFERENCE_FIELDS = "namespace name key"
 _VERBATIM_FIELDS = ("values", "substitute", "additionalManagedTypes")
 _DURATIONS = ("requeueInterval", "retryInterval", "timeout", "reapplyInterval")
+_MAX_GO_DURATION = 2**63 / 1e9
+"""In seconds."""
 _POINTER_FIELDS = ("values", "postBuild", "target")
 """Fields that Go also writes if they are empty."""
 _REFERENCE_PATHS = {"source": "spec.sourceRef", "spec.kubeConfig": "spec.clientSpec.kubeConfig.secretRef"}
@@ -62,6 +64,6 @@ def _as_go_value(field: str, value: Any) -> Any:
         return GoStruct({key: _as_go_value(key, value[key]) for key in names if value[key] or key in _POINTER_FIELDS})
     if field in _DURATIONS:
         with suppress(ValueError):
-            span = parse_duration(value)
+            span = parse_duration(value, _MAX_GO_DURATION)
             return f"{span / timedelta(milliseconds=1):g}ms" if 0 < span.total_seconds() < 1 else format_duration(span)
     return value

@@ -97,4 +97,4 @@ def read_interval(text: str) -> timedelta | None:
     try:
         return parse_duration(text) or None
     except ValueError:
-        raise ValueError("expected a duration such as 90s, 10m or 1h30m, at most 8760h") from None
+        raise ValueError("expected a duration such as 90s, 10m or 1h30m") from None

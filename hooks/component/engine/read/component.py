@@ -218,5 +218,5 @@ def _parse_interval(text: str | None, default: timedelta) -> timedelta:
     """Reads a duration whose pattern the CRD has checked. Zero means the default."""
     try:
         return max(parse_duration(text) or default, MIN_INTERVAL) if text else default
-    except ValueError:  # longer than a year, or stored before the CRD had the pattern
+    except ValueError:  # stored before the CRD had the pattern
         return default

@@ -251,22 +251,29 @@ def _without_rejecting_keywords(schema: Any, has_names: bool = False) -> Any:
 def translate_annotations(
     objects: list[dict[str, Any]], rollback_hooks: bool, test_hooks: bool = False, argo_order: bool = False
 ) -> list[dict[str, Any]]:
-    """Drops the Helm hooks that cannot run, and sets the delete policy. Helm also skips unknown events."""
+    """Drops the Helm hooks that cannot run, and sets the delete policy. Helm also skips unknown events.
+
+    Where a chart has both, Helm's annotation wins over the operator's, so that the chart behaves as it does with Helm.
+    """
     result, runnable = [], EVENTS.union(ROLLBACK_EVENTS if rollback_hooks else (), TEST_EVENTS if test_hooks else ())
     for item in objects:
         meta = item.get("metadata")
         if isinstance(meta, dict) and isinstance(annotations := meta.get("annotations"), dict):
-            for name in annotations:
-                if name.startswith(names.PREFIX) and name not in (names.DISABLE_SUBSTITUTION, names.MOVED):
-                    raise BadInput(
-                        f"{item['kind']} {meta.get('name')}: a chart must not set the annotation {name}: "
-                        "add it with spec.postBuild.patches"
-                    )
+            _check_annotations(f"{item['kind']} {meta.get('name')}", annotations)
             events = annotation_values(item, names.HOOK)
             is_for_argo = argo_order and names.ARGO_HOOK in annotations
             if events and not is_for_argo and (events.isdisjoint(runnable) or events - _KNOWN_EVENTS):
                 continue
+            if events and not is_for_argo:
+                annotations.pop(names.APPLY_ORDER, None)
             if "keep" in annotation_values(item, names.RESOURCE_POLICY):
                 annotations[names.DELETE_POLICY] = "orphan"
         result.append(item)
     return result
+
+
+def _check_annotations(subject: str, annotations: Mapping[str, Any]) -> None:
+    """Refuses the operator's own records, and the answers and requests with which a person controls a Component."""
+    for name in annotations:
+        if name.startswith(names.PREFIX) and name not in names.MANIFEST_ANNOTATIONS:
+            raise BadInput(f"{subject}: a chart must not set the annotation {name}: remove it from the chart")

@@ -140,7 +140,7 @@ def draw_volume(name: str, is_chart: bool, rng: Random) -> Volume:
         return volume._replace(replicas=rng.randint(1, 3), when_deleted=when_deleted, when_scaled=when_scaled)
     if is_chart and rng.random() < 0.5:
         return Volume(name, kind, hidden_by=rng.choice(("itself", LOOKUP_TARGET)))
-    annotations = KEEP_ANNOTATIONS[1:] if is_chart else KEEP_ANNOTATIONS  # a chart must not set the operator's own
+    annotations = KEEP_ANNOTATIONS[1:] if is_chart else KEEP_ANNOTATIONS  # these charts have only Helm's own
     return volume._replace(keep=rng.choice(annotations) if rng.random() < 0.3 else None)
 
 

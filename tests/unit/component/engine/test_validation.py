@@ -13,6 +13,8 @@ from datetime import timedelta
 import pytest
 
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.component.engine.conversion.sap_digest import sap_digest
+from hooks.component.engine.read.annotations import read_interval
 from hooks.component.engine.read.validation import MAX_OBJECTS, check_pruning, read_defaults
 from hooks.component.model.faults import invalid
 from hooks.component.model.names import DIGEST, OWNER_ID, PREFIX
@@ -125,7 +127,7 @@ def test_an_object_without_annotations_gets_the_default_policies():
 def test_an_invalid_reapply_interval_of_the_component_is_refused():
     spec = ComponentSpec.model_validate({"sourceRef": {}, "reapplyInterval": "soon"})
     assert read_defaults(spec, "home", component_digest="") == invalid(
-        'spec.reapplyInterval is "soon": expected a duration such as 90s, 10m or 1h30m, at most 8760h'
+        'spec.reapplyInterval is "soon": expected a duration such as 90s, 10m or 1h30m'
     )
 
 
@@ -151,7 +153,7 @@ def test_invalid_orders_are_refused(order, name):
         ("reconcile-policy", "one of on-object-change, on-object-or-component-change, once"),
         ("update-policy", "one of recreate, replace, ssa-merge, ssa-override"),
         ("delete-policy", "one of delete, orphan, orphan-on-apply, orphan-on-delete"),
-        ("reapply-interval", "a duration such as 90s, 10m or 1h30m, at most 8760h"),
+        ("reapply-interval", "a duration such as 90s, 10m or 1h30m"),
     ],
 )
 def test_invalid_policies_are_refused(name, expected):
@@ -365,3 +367,11 @@ def test_string_data_of_a_custom_kind_named_secret_is_kept():
     known = ApiResources([*SERVED, ApiResource("x.io", "v1", "Secret", "secrets", namespaced=True)])
     (found,) = valid_dependents(manifest("Secret", "s", "x.io/v1", stringData={"a": 1}), cluster=known)
     assert found.body["stringData"] == {"a": 1}
+
+
+def test_a_huge_duration_counts_as_a_year_but_keeps_its_value_in_the_digest_of_sap():
+    assert read_interval("87600h") == timedelta(days=365)
+    digests = [
+        sap_digest({"metadata": {}, "spec": {"timeout": text}}, {}) for text in ("87600h", "87600h0m0s", "8760h")
+    ]
+    assert digests[0] == digests[1] != digests[2]

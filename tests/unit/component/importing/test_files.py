@@ -6,6 +6,7 @@ import pytest
 import yaml
 
 from hooks.__main__ import main
+from hooks.component.importing.resource_sets import note_resource_set
 from tests.support.component.flux_objects import flux_object
 
 CHART_TEMPLATE = {"spec": {"chart": "web", "sourceRef": {"kind": "HelmRepository", "name": "charts"}}}
@@ -90,3 +91,33 @@ def test_the_steps_follow_a_warning_that_the_network_policies_were_not_checked(r
     _, messages = run({"cluster/a.yaml": release()})
     warning = messages.index("warning: NetworkPolicies of Flux's source controller not checked")
     assert warning < messages.index("kubectl component doctor") < messages.index("1. Suspend")
+
+
+def test_the_objects_in_a_resource_set_are_named_as_left_out(run):
+    template = """
+<<- range $input := inputs.list >>
+---
+apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata:
+  name: "infra"
+  namespace: << $input.tenant >>
+<<- end >>
+"""
+    source = {"apiVersion": "source.toolkit.fluxcd.io/v1", "kind": "OCIRepository", "metadata": {"name": "files"}}
+    steps = [{"name": "last", "resources": [release()]}]
+    spec = {"resources": [source, kustomization("apps")], "resourcesTemplate": template, "steps": steps}
+    resource_set = {"apiVersion": "fluxcd.controlplane.io/v1", "kind": "ResourceSet", "metadata": {"name": "all"}}
+    specs, messages = run({"cluster/a.yaml": resource_set | {"spec": spec}, "cluster/b.yaml": release("plain")}, code=1)
+    assert list(specs) == ["plain"]
+    for name in ("Kustomization default/apps", "Kustomization << $input.tenant >>/infra", "HelmRelease default/web"):
+        assert name in messages
+    assert "it is a template in ResourceSet default/all" in messages
+    assert "1 of 4 can be switched" in messages
+
+
+def test_a_live_object_of_a_resource_set_gets_a_note():
+    labels = {f"resourceset.fluxcd.controlplane.io/{key}": "all" for key in ("name", "namespace")}
+    [note] = note_resource_set({"metadata": {"labels": labels}})
+    assert note.text.startswith("ResourceSet all/all generates it")
+    assert not list(note_resource_set(release()))

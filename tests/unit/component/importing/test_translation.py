@@ -156,8 +156,8 @@ def test_a_field_of_flux_is_translated_or_gets_a_note(kind, spec, expected, note
         (KUSTOMIZATION, {"decryption": {"provider": "sops"}}, "needs a secretRef"),
         (
             KUSTOMIZATION,
-            {"sourceRef": {"kind": "ExternalArtifact", "name": "a"}},
-            "an ExternalArtifact has no equivalent",
+            {"sourceRef": {"kind": "HelmRepository", "name": "a"}},
+            "the kind HelmRepository has no equivalent",
         ),
         (KUSTOMIZATION, {"dependsOn": ["a"]}, "spec.dependsOn is incomplete"),
         (KUSTOMIZATION, {"sourceRef": None}, "spec.sourceRef or spec.path is incomplete"),
@@ -218,7 +218,20 @@ def test_an_external_artifact_is_replaced_by_its_source_only_if_it_keeps_the_fol
     result = import_results(
         generator, flux_object(KUSTOMIZATION, path="prod", sourceRef={"kind": "ExternalArtifact", "name": "apps"})
     )
-    assert (result["app"].component or {"spec": {}})["spec"].get("path") == path
+    spec = result["app"].component["spec"]
+    replaced = {"fluxGitRepository": {"name": "all"}}, path
+    kept = {"fluxExternalArtifact": {"name": "apps"}}, "prod"
+    assert (spec["sourceRef"], spec["path"]) == (replaced if path else kept)
+
+
+def test_a_chart_in_an_external_artifact_is_in_the_folder_that_its_generator_fills():
+    copies = [{"from": "@chart/", "to": "@artifact/"}, {"from": "@git/a.yaml", "to": "@artifact/shop/values.yaml"}]
+    spec = {"artifacts": [{"name": "composed", "copy": copies}]}
+    generator = CHART | {"apiVersion": "source.extensions.fluxcd.io/v1beta1", "kind": "ArtifactGenerator", "spec": spec}
+    release = flux_object(HELM_RELEASE, chartRef={"kind": "ExternalArtifact", "name": "composed"})
+    spec = import_results(generator, release)["app"].component["spec"]
+    assert (spec["sourceRef"], spec["path"]) == ({"fluxExternalArtifact": {"name": "composed"}}, "shop")
+    assert "set spec.path" in notes(import_results(release)["app"])
 
 
 @pytest.mark.parametrize("arguments", [["--default-service-account=team"], ["--default-service-account", "team"]])

@@ -1,0 +1,65 @@
+"""The commands repeat a request that the API server has refused with 429."""
+
+import pytest
+
+from hooks.cli.connection.cluster import ApiClient
+from hooks.common.deadline import Deadline
+from hooks.common.http import AsyncBaseTransport, AsyncClient, Response
+from hooks.common.kube_types.results import KubeFailure, Patched
+from hooks.component.planning.shadow import dry_run_client
+from hooks.kube.dynamic import DynamicClient
+from tests.support.time import LoopClock
+
+
+class BusyServer(AsyncBaseTransport):
+    """Refuses the first requests for each URL."""
+
+    def __init__(self, refusals=1, retry_after="2", status=429):
+        self.clock = LoopClock()
+        self.requests = []
+        self._refusals = refusals
+        self._headers = {"Retry-After": retry_after} if retry_after else {}
+        self._status = status
+
+    async def handle_async_request(self, request):
+        self.requests.append((request.url, await request.aread()))
+        if sum(url == request.url for url, _ in self.requests) <= self._refusals:
+            return Response(self._status, headers=self._headers, text="Too many requests")
+        return Response(200, json={"kind": "APIGroupDiscoveryList", "items": [], "gitVersion": "v1.34.0"})
+
+    def connect(self):
+        return ApiClient(AsyncClient(base_url="http://kube.test", transport=self), self.clock)
+
+
+@pytest.mark.parametrize(("retry_after", "seconds"), [("2", 2), ("", 1), ("soon", 1)])
+async def test_a_write_is_repeated_with_its_body_after_the_requested_wait(retry_after, seconds):
+    server = BusyServer(retry_after=retry_after)
+    began = server.clock.monotonic()
+    assert isinstance(await server.connect().patch("/a", {"spec": {}}, "me"), Patched)
+    assert [body for _, body in server.requests] == [b'{"spec": {}}'] * 2
+    assert server.clock.monotonic() - began == pytest.approx(seconds)
+
+
+@pytest.mark.parametrize(
+    ("retry_after", "status", "tries"), [("1", 429, 10), ("6", 429, 3), ("60", 429, 1), ("1", 500, 1)]
+)
+async def test_the_refusal_is_reported_after_ten_tries_or_when_the_time_would_run_out(retry_after, status, tries):
+    server = BusyServer(100, retry_after, status)
+    failure = await server.connect().get("/a")
+    assert (failure.code, len(server.requests)) == (status, tries)
+
+
+async def test_discovery_is_repeated():
+    assert not isinstance(await BusyServer().connect().discover_resources(), KubeFailure)
+
+
+async def test_a_watch_is_repeated():
+    async with BusyServer().connect().client.stream("GET", "/a?watch=true") as watch:
+        assert (watch.status_code, b"items" in await watch.aread()) == (200, True)
+
+
+async def test_the_client_of_a_plan_repeats_too():
+    cluster = BusyServer().connect()
+    client = DynamicClient(dry_run_client(cluster.client), cluster.clock, "me")
+    version = await client.version(Deadline(cluster.clock.monotonic() + 10))
+    assert version["gitVersion"] == "v1.34.0"
