@@ -29,7 +29,13 @@ from hooks.component.render.files import (
 )
 from hooks.component.render.helm import ignore
 from hooks.component.render.kustomize_paths import OutsideSourceError, kustomization_in, named_paths
-from hooks.component.render.manifest_files import MANIFEST_SUFFIXES, find_manifests, find_resources, suggest_folder
+from hooks.component.render.manifest_files import (
+    MANIFEST_SUFFIXES,
+    find_manifests,
+    find_resources,
+    is_hidden,
+    suggest_folder,
+)
 from hooks.component.render.templates import CONFIG_FILE, IGNORE_FILE
 from hooks.component.sources.blueprint_archive import MAX_UNPACKED_BYTES
 
@@ -62,7 +68,7 @@ def pack_files(location: Path, templates: bool | None, values_files: Collection[
         if is_kustomization or _mixes_manifests_and_kustomizations(manifests):
             source = _pack_with_bases(reader.root, unignored)
         else:
-            source = _pack_manifests(location, manifests)
+            source = _pack_manifests(location, manifests, unignored)
         reason = "because no kustomization refers to them" if is_kustomization else "because they are not manifests"
         candidates = [name for name in unignored if name != IGNORE_FILE]
         notes += _note_omitted(reason, candidates, files_below(source.files, source.path))
@@ -121,7 +127,8 @@ def _mixes_manifests_and_kustomizations(files: Mapping[str, bytes]) -> bool:
     return not has_chart and {name in files for name in resources} == {True, False}
 
 
-def _pack_manifests(location: Path, files: Mapping[str, bytes]) -> PackedFiles:
+def _pack_manifests(location: Path, files: Mapping[str, bytes], all_names: Collection[str] = ()) -> PackedFiles:
+    """`all_names` are the files of the folder, including those that cannot be manifests."""
     if advice := suggest_folder(files, str(location)):
         raise BadInput(advice.replace("set spec.path to", "deploy"))
     selected = {name: files[name] for name in find_manifests(files)}
@@ -134,6 +141,8 @@ def _pack_manifests(location: Path, files: Mapping[str, bytes]) -> PackedFiles:
         raise BadInput(*errors, *hint)
     if not objects:
         missing = f"no {CHART_FILE}, no {KUSTOMIZATION_FILES[0]} and no Kubernetes objects"
+        if visible := sorted(name for name in all_names if not is_hidden(name)):
+            missing += f", only {list_first(visible)}"
         raise BadInput(f"{location} has {missing}: specify another folder")
     return PackedFiles("plain manifests", selected, literal=True, objects=objects)
 

@@ -49,7 +49,7 @@ def run(args: Namespace) -> int:
         _print_stderr(f"cannot read {error.filename}: {error.strerror}" if isinstance(error, OSError) else str(error))
         return 2
     if isinstance(result, Fault):
-        _print_stderr(*result.details, *map(str, result.advice))
+        _print_stderr(*(result.details or [result.text]), *map(str, result.advice))
         return 1
     _print_stderr(*(f"note: {note}" for note in result.notes))
     if not result.objects:

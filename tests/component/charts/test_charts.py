@@ -8,8 +8,10 @@ from datetime import timedelta
 from itertools import cycle
 
 import pytest
+import yaml
 from cryptography import x509
 
+from hooks.component.model.names import DELETE_POLICY
 from tests.support.component.app import deployment, job
 from tests.support.component.rollbacks import claim, config_map_text
 from tests.support.component.running import HOOKS
@@ -67,6 +69,17 @@ async def test_the_release_object_in_templates_has_the_name_and_the_revision_of_
 @pytest.mark.component_scenario(27)
 async def test_capabilities_are_those_of_the_cluster(user) -> None:
     await capabilities_come_from_cluster(user)  # asserts the Kubernetes version and the APIs in `.Capabilities`
+
+
+@pytest.mark.quick
+async def test_a_chart_cannot_consent_to_a_loss_for_which_the_component_wants_a_question(user) -> None:
+    volume = yaml.safe_load(claim("data"))
+    volume["metadata"]["annotations"] = {DELETE_POLICY: "delete"}
+    await user.install_files(chart(a=config_map("a"), b=yaml.safe_dump(volume)), profile="recommended-v1")
+    await user.deploy_files(chart(a=config_map("a")), profile="recommended-v1")
+    await user.until_ready(revision=2)
+    assert (await user.status())["unconfirmed"]
+    assert "deletionTimestamp" not in (await user.live("PersistentVolumeClaim", "data"))["metadata"]
 
 
 @pytest.mark.component_scenario(28)

@@ -25,7 +25,8 @@ from tests.support.component.monitoring import (
 from tests.support.component.user import component, config_map, crd_manifest
 from tests.support.pages import steps
 
-SOURCE_KINDS = {"HelmRepository", *(kind.name for kind in flux.KINDS)}
+SOURCE_KINDS = {"HelmRepository", *(kind.name for kind in flux.KINDS)} - {flux.EXTERNAL_ARTIFACT}
+"""The kinds that an Alert accepts in all supported versions of Flux."""
 
 
 @pytest.mark.component_scenario(89)

@@ -85,6 +85,17 @@ async def test_a_new_artifact_wakes_its_component():
         assert "[latest@sha256:" in await pipeline.run("component tree shop")
 
 
+async def test_a_bucket_still_wakes_its_component_although_the_crd_cannot_select_it():
+    async with running_shop() as pipeline:
+        for text in ("one", "two"):
+            archive = pack({"a.yaml": config_map("files", text=text)})
+            source = await pipeline.flux.publish("files", archive, tag=text, kind="Bucket")
+            await pipeline.user.apply(component("files", sourceRef=source))
+            await asyncio.sleep(2)
+            assert (await pipeline.user.live("ConfigMap", "files"))["data"]["text"] == text
+            await asyncio.sleep(60)
+
+
 async def test_an_artifact_in_the_folder_of_another_source_is_refused():
     async with running_shop() as pipeline:
         await generate(pipeline.flux, "text: two", place="externalartifact/other/shop")

@@ -243,7 +243,7 @@ def test_a_kustomization_is_packed_with_its_bases_and_nothing_else(deploy):
     ("files", "folder", "expected"),
     [
         ({}, "app", "cannot read app: No such file"),
-        ({"app/notes.txt": ""}, "app", "no Kubernetes objects"),
+        ({"app/notes.txt": ""}, "app", "no Kubernetes objects, only notes.txt"),
         (CHART, ".", "app has a Chart.yaml: deploy"),
         (CHART, "app/Chart.yaml", "its folder, app"),
         ({"a.tgz": pack({"a.yaml": ""})}, "a.tgz", "is not a chart archive"),

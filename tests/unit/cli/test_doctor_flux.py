@@ -135,6 +135,16 @@ async def test_the_default_policies_of_flux_block_the_operator_until_ours_is_add
     assert finding.level is Level.OK
 
 
+async def test_the_server_of_external_artifacts_is_checked_and_admits_the_operator_with_our_policy():
+    watcher = source_controller("flux", app="source-watcher")
+    watcher["spec"]["template"]["metadata"]["labels"]["app.kubernetes.io/component"] = "source-watcher"
+    paths = {installed.DEPLOYMENTS: {"items": [watcher, OPERATOR.raw]}}
+    (finding,) = await check(*flux_policies("flux"), paths=paths)
+    assert finding.level is Level.WARN
+    (finding,) = await check(*flux_policies("flux"), flux_policy("ops", "flux"), paths=paths)
+    assert finding.level is Level.OK
+
+
 async def test_policies_for_other_pods_or_only_for_egress_restrict_nothing():
     egress = network_policy("egress", "flux", policyTypes=["Egress"])
     other_pods = network_policy("other", "flux", podSelector=expression("app", "NotIn", "source-controller"))

@@ -52,6 +52,12 @@ def test_a_misspelled_kind_gets_a_suggestion(tmp_path, capsys):
     assert "did you mean Component?" in capsys.readouterr().err
 
 
+def test_a_folder_without_manifests_is_an_error_that_names_its_files(tmp_path, capsys):
+    write_files(tmp_path, {"app/main.cue": "a: 1", "component.json": json.dumps(component())})
+    assert main(["render", "-f", str(tmp_path / "component.json"), "--files", str(tmp_path / "app")]) == 1
+    assert "has no manifest, only main.cue" in capsys.readouterr().err
+
+
 def test_the_options_reach_the_templates(tmp_path, capsys):
     has_calls = " ".join(f'(.Capabilities.APIVersions.Has "{name}")' for name in ("a.io/v1", "b.io/v1/B", "c.io/v1"))
     options = "--kube-version=1.31", "--api-versions=a.io/v1,b.io/v1/B", "--revision=3"
