@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from typing import NamedTuple
 
+from hooks.component.model.names import PREFIX
 from tests.support.artifacts import Repository
 from tests.support.component.app import deployment
 from tests.support.component.rollbacks import claim
@@ -14,7 +15,7 @@ from tests.support.rendering import chart, in_folder
 
 SOURCE = Repository("repo")
 NAME, CHILD = "shop", "web"
-VERSION = "component-operator.cs.sap.com/version"
+VERSION = "example.org/version"
 """The annotation with the version of an object."""
 
 
@@ -56,5 +57,6 @@ def files_of(shape: Shape, version: Version, unused: int = 0, *, is_broken: bool
         )
     if is_broken:
         templates["broken"] = '{{ fail "a typo" }}'
+    templates = {name: text.replace(f"{PREFIX}version", VERSION) for name, text in templates.items()}
     files = in_folder(NAME, chart(**templates) | {"values.yaml": f"unused: {unused}"})
     return files | {f"{CHILD}/a.yaml": config_map(CHILD, text=f"files {number}, spec {{{{ .number }}}}")}
