@@ -11,7 +11,7 @@ import yaml
 from comparisons.switching import cases
 from comparisons.switching.cases import APP, Case, Commit, helm_release, kustomization, manifest
 from comparisons.switching.generated_charts import CHART, cluster_role, generated_chart, small_chart, widget_definition
-from comparisons.switching.generated_folders import FROM_CONFIG_MAP, RBAC, Folder
+from comparisons.switching.generated_folders import FROM_CONFIG_MAP, KEY, KEY_SECRET, RBAC, Folder
 from tests.support.types import Object
 
 T = TypeVar("T")
@@ -57,8 +57,9 @@ class _Generator:
         applied = [kustomization(APP, home, "./app", **first.spec, **settings)]
         applied += [kustomization(_DEPENDENCY, home, _DEPENDENCY)] * ("dependsOn" in settings)
         variables = manifest("v1", "ConfigMap", "variables", home, data=FROM_CONFIG_MAP)
+        keys = manifest("v1", "Secret", KEY_SECRET, home, stringData={"a.agekey": KEY.private.decode()})
         commits = [Commit(files | base, {}) for files in versions]
-        return self._flux_case(cases.KUSTOMIZE, commits, applied, [variables], tuple(first.edits))
+        return self._flux_case(cases.KUSTOMIZE, commits, applied, [variables, keys], tuple(first.edits))
 
     def with_helm_release(self) -> Case:
         home, settings = self._home, self._common_settings()

@@ -4,12 +4,15 @@ from __future__ import annotations
 
 import posixpath
 import random
+from base64 import b64encode
 from collections.abc import Callable
+from functools import cache
 
 import yaml
 
 from comparisons.switching.cases import Edit, Files, manifest
 from tests.e2e.flux import controller
+from tests.support.sops import Key, age_key, encrypted
 from tests.support.types import Object
 
 FLUX = "kustomize.toolkit.fluxcd.io"
@@ -17,6 +20,14 @@ RBAC = "rbac.authorization.k8s.io/v1"
 STORAGE = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
 VARIABLES = {"quote": '"', "ID": "012345", "REPLICAS": "2", "TAG": "v1"}
 FROM_CONFIG_MAP = {"REGION": "eu-\nsouth\n", "TAG": "overridden"}
+KEY, OTHER_KEY = age_key(), age_key()
+KEY_SECRET = "sops-keys"
+
+
+@cache
+def _encrypt_once(name: str, text: str, key: Key, *options: str) -> str:
+    """Each encryption gives another ciphertext, which would be a change in every commit."""
+    return encrypted(name, text, key, *options).decode()
 
 
 class Folder:
@@ -129,17 +140,56 @@ class Folder:
         volumes = [{"name": "a", "configMap": {"name": "settings"}}, {"name": "b", "secret": {"secretName": "keys"}}]
         spec = self._workload("worker")
         spec["template"]["spec"]["volumes"] = volumes
-        kustomization = {
-            "namePrefix": "sub-",
-            "namespace": self._namespace(),
-            "resources": ["worker.yaml"],
-            "configMapGenerator": [{"name": "settings", "literals": ["tag=tag-${TAG}", f"version={self.version}"]}],
-            "secretGenerator": [{"name": "keys", "literals": ["key=example"]}],
+        files = {
+            "worker.yaml": yaml.safe_dump(manifest("apps/v1", "Deployment", "worker", spec=spec)),
+            "unused.yaml": yaml.safe_dump(manifest("v1", "ConfigMap", "unused")),
         }
-        self.bases.append("sub")
-        self.files["sub/kustomization.yaml"] = yaml.safe_dump(kustomization)
-        self.files["sub/worker.yaml"] = yaml.safe_dump(manifest("apps/v1", "Deployment", "worker", spec=spec))
-        self.files["sub/unused.yaml"] = yaml.safe_dump(manifest("v1", "ConfigMap", "unused"))
+        self._add_base(
+            "sub",
+            files,
+            namePrefix="sub-",
+            resources=["worker.yaml"],
+            configMapGenerator=[{"name": "settings", "literals": ["tag=tag-${TAG}", f"version={self.version}"]}],
+            secretGenerator=[{"name": "keys", "literals": ["key=example"]}],
+        )
+
+    def add_encrypted_manifests(self) -> None:
+        password = f"example-{self.version}-${{ID}}"
+        edited = self._encrypt_secret("edited", {"password": password})
+        whole_file = b64encode(
+            self._encrypt("values.yaml", f"# note\nlogin: {{password: '{password}', pin: 1a}}\n").encode()
+        )
+        holder = manifest("v1", "Secret", "whole-file", self._namespace())
+        holder["data"] = dict.fromkeys(("values.yaml", "values.json"), whole_file.decode())
+        files = {
+            "edited.yaml": edited.replace("metadata:\n", "metadata:\n    labels: {team: shop}\n", 1),
+            "disabled.yaml": self._encrypt_secret("disabled", {"password": "example"}, {f"{FLUX}/decrypt": "Disabled"}),
+            "whole-file.yaml": yaml.safe_dump(holder),
+        }
+        self._add_base("encrypted", files, namePrefix="sops-", resources=list(files))
+
+    def add_encrypted_inputs(self) -> None:
+        settings = f"db:\n  users: [a, b]\n  password: '*{self.version}'\n  key: |\n    one\n    two\n"
+        files = {
+            "settings.yaml": self._encrypt("a.yaml", settings, f"--indent={self.rng.choice((2, 4))}"),
+            "for-app.yaml": self._encrypt("a.yaml", "password: example\n"),
+            "login.env": self._encrypt("a.env", f"USER=admin\nPASSWORD={self.version}\n"),
+            "registry.enc": self._encrypt("a.json", '{"auths": {"example.org": {"auth": "a&b"}}}'),
+            "app.ini": self._encrypt("a.ini", "[db]\npassword=example\n"),
+            "token": self._encrypt("token", f"example-{self.version}\n"),
+            "patch.yaml": self._encrypt_secret("patched", {"added": self.version}),
+            "patched.yaml": yaml.safe_dump(manifest("v1", "Secret", "patched", self._namespace())),
+            "other-cluster.yaml": _encrypt_once("a.yaml", "password: example\n", OTHER_KEY),
+        }
+        inputs = ["settings.yaml", "app.ini", "token", ".dockerconfigjson=registry.enc"]
+        self._add_base(
+            "inputs",
+            files,
+            resources=["patched.yaml"],
+            patches=[{"path": "patch.yaml"}],
+            secretGenerator=[{"name": "inputs", "files": inputs, "envs": ["login.env"]}],
+            configMapGenerator=[{"name": "for-app", "files": ["for-app.yaml"]}],
+        )
 
     def add_files_that_flux_skips(self) -> None:
         self.files["extra.json"] = '{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "from-json"}}'
@@ -163,6 +213,21 @@ class Folder:
         self._add("v1", "ConfigMap", "paused", data={"state": self.version})
         patch = {"metadata": {"annotations": {f"{FLUX}/reconcile": "disabled"}}, "data": {"state": "hotfix"}}
         self.edits.append(Edit("v1", "ConfigMap", "paused", patch))
+
+    def _add_base(self, folder: str, files: dict[str, str], **kustomization: object) -> None:
+        self.bases.append(folder)
+        files = files | {"kustomization.yaml": yaml.safe_dump({"namespace": self._namespace(), **kustomization})}
+        self.files |= {f"{folder}/{name}": text for name, text in files.items()}
+
+    def _encrypt(self, name: str, text: str, *options: str) -> str:
+        self.spec["decryption"] = {"provider": "sops", "secretRef": {"name": KEY_SECRET}}
+        return _encrypt_once(name, text, KEY, *options)
+
+    def _encrypt_secret(self, name: str, data: dict[str, str], annotations: dict[str, str] | None = None) -> str:
+        secret = manifest("v1", "Secret", name, self._namespace(), stringData=data)
+        if annotations:
+            secret["metadata"]["annotations"] = annotations
+        return self._encrypt("a.yaml", yaml.safe_dump(secret), "--encrypted-regex=^stringData$")
 
     def _workload(self, name: str) -> Object:
         container = {

@@ -37,9 +37,9 @@ def encrypted(name: str, content: str | bytes, key: Key | None, *options: str, c
     return _sops(["--encrypt", *recipient, *options], name, content, key, config)
 
 
-def decrypted(name: str, content: bytes, key: Key) -> bytes:
+def decrypted(name: str, content: bytes, key: Key, *options: str) -> bytes:
     """Decrypts with an age key."""
-    return _sops(["--decrypt"], name, content, key, config="")
+    return _sops(["--decrypt", *options], name, content, key, config="")
 
 
 def _sops(words: list[str], name: str, content: str | bytes, key: Key | None, config: str) -> bytes:

@@ -19,6 +19,7 @@ from typing import NamedTuple
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.component.importing.conversions import Translated
+from hooks.component.importing.encryption import note_encrypted_objects
 from hooks.component.importing.flux_setup import FluxSetup
 from hooks.component.importing.patches import Patch, find_patches_in_files, note_patches
 from hooks.component.importing.result import ImportNote
@@ -115,6 +116,7 @@ class Repository:
             if isinstance(built := self._builds[build], BadInput):
                 notes[key].append(ImportNote(f"its folder cannot be built: {built}", blocks=True))
                 continue
+            notes[key] += note_encrypted_objects(built.objects if last.applied[key].get("decryption") else ())
             variables = _Variables.of(post_build, key, last)
             for raw in variables.substitute(self._with_namespace(built.objects), key, notes):
                 child = Key.of(raw)

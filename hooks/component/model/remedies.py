@@ -281,6 +281,13 @@ CONFIRM_TAKEOVER = Remedy(
     annotations=_CONFIRMATION,
     once=True,
 )
+CONFIRM_DECRYPTION = Remedy(
+    "confirm-decryption",
+    "An earlier version of the operator has decrypted other files than Flux, and running objects would now change.",
+    "To apply these objects as Flux would, if your applications can use them",
+    annotations=_CONFIRMATION,
+    once=True,
+)
 KEEP_NEEDED = Remedy(
     "keep-needed",
     "A deletion is blocked by an object that cannot be deleted, for example because it is protected.",

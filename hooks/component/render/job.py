@@ -2,10 +2,12 @@
 
 import hmac
 import json
+import posixpath
 from collections.abc import Callable, Iterable
 from hashlib import sha256
 from typing import Any, NamedTuple
 
+from hooks.component.archive import CHART_FILE
 from hooks.component.render.fault import BadInput
 from hooks.component.render.generated.calls import GeneratedValues
 from hooks.component.render.generated.seeds import Seeds
@@ -100,10 +102,21 @@ class RenderJob(NamedTuple):
     """Values of live objects that are to replace results, each after the position of its call."""
     decoy: SecretInputs | None = None
     """If set, the job is a decoy render, which replaces these and all other secret inputs."""
+    decrypts_all_files: bool = False
+    """Neither Flux's syntax nor an annotation keeps a file encrypted (`desired.earlier_decryption`)."""
     time_limit: float = 0.0
     """The seconds that the worker has. The pool sets them."""
     ends_at: float | None = None
     """When the pass stops waiting for this job, on the event loop's clock."""
+
+    @property
+    def is_chart(self) -> bool:
+        return posixpath.join(self.folder, CHART_FILE) in self.files
+
+    @property
+    def decrypts_as_flux(self) -> bool:
+        """Flux has no rule for charts, because it does not decrypt them."""
+        return self.flux_syntax and not self.decrypts_all_files and not self.is_chart
 
 
 def health_check_job(

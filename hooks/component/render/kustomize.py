@@ -21,6 +21,8 @@ from hooks.component.render.files import KUSTOMIZATION_FILES, files_below
 from hooks.component.render.job import IN_KUSTOMIZE, TRACE_FILE
 from hooks.component.render.kustomize_paths import FileCollector, LoadFiles, UsedFiles, check_patches, kustomization_in
 from hooks.component.render.manifest_files import find_resources
+from hooks.component.render.sops import Keyring
+from hooks.component.render.sops.flux import decrypt_objects, decrypt_sources
 
 _YAML_ERROR = re.compile(r"MalformedYAMLError: yaml: line (?P<line>\d+): (?P<text>.*?) in File: (?P<file>[^']+)")
 _BASE_IN_ERROR = re.compile(r"recursed accumulation of path '([^']+)'")
@@ -63,6 +65,7 @@ def build_as_flux(
     changes: dict[str, Any],
     trace: bool,
     used: UsedFiles | None = None,
+    keyring: Keyring | None = None,
 ) -> list[dict[str, Any]]:
     """Returns the objects of a folder as Flux builds it: always with kustomize, and with `changes` in that run."""
     generated, components = kustomization_in(tree, folder) is None, changes.get("components", ())
@@ -72,7 +75,10 @@ def build_as_flux(
     check_patches("spec.postBuild", changes)
     collected[file] = _to_yaml(_add_post_build(read_map(file, collected[file]), changes))
     _write_trace(trace)
-    return _build_objects(collected, folder, f'the folder "{folder or "."}"' if generated else file)
+    origin = f'the folder "{folder or "."}"' if generated else file
+    if keyring is None:
+        return _build_objects(collected, folder, origin)
+    return decrypt_objects(keyring, _build_objects(decrypt_sources(keyring, collected, folder), folder, origin))
 
 
 def _collect_files(

@@ -54,13 +54,13 @@ def kustomization_in(tree: Mapping[str, bytes], folder: str) -> str | None:
 
 def named_paths(file: str, text: bytes) -> Iterator[str]:
     """Yields the files and bases that a kustomization names. Raises BadInput."""
-    entries = _field_entries(read_map(file, text), (*_BASE_FIELDS, *_PLUGIN_FIELDS, *_FILE_FIELDS))
+    entries = field_entries(read_map(file, text), (*_BASE_FIELDS, *_PLUGIN_FIELDS, *_FILE_FIELDS))
     return (entry.split("=", 1)[-1] for _, entry in entries if not _INLINE.search(entry))
 
 
 def check_patches(origin: str, content: Any, fields: tuple[str, ...] = _PATCH_FIELDS) -> None:
     """Raises BadInput if an inline patch has excessive or circular aliases."""
-    for field, patch in _field_entries(content, fields):
+    for field, patch in field_entries(content, fields):
         check_aliases(f"{origin}, {field}", patch)
 
 
@@ -92,9 +92,9 @@ class FileCollector(NamedTuple):
             check_patches(file, content)
             self._collect_files(file, content, _FILE_FIELDS)
             for field in _PLUGIN_FIELDS:
-                if entries := [entry for _, entry in _field_entries(content, (field,))]:
+                if entries := [entry for _, entry in field_entries(content, (field,))]:
                     self._check_plugins(file, field, entries, (*parents, file))
-            for field, entry in _field_entries(content, _BASE_FIELDS):
+            for field, entry in field_entries(content, _BASE_FIELDS):
                 path = self._load_entry(file, field, entry)
                 if path in self.tree:
                     check_separators(path, self.tree[path])
@@ -110,7 +110,7 @@ class FileCollector(NamedTuple):
                 self.collect(base)
 
     def _collect_files(self, file: str, content: Any, fields: tuple[str, ...]) -> None:
-        for field, entry in _field_entries(content, fields):
+        for field, entry in field_entries(content, fields):
             # Kustomize takes a patch that it cannot read for a path.
             harmless = not _URL.match(entry) and resolve_path(posixpath.dirname(file), entry) is not None
             if not (field in ("patchesStrategicMerge", "paths") and harmless and _INLINE.search(entry)):
@@ -185,7 +185,7 @@ class FileCollector(NamedTuple):
         raise BadInput(f"{place} {problem}") if problem else OutsideSourceError(place)
 
 
-def _field_entries(content: Any, fields: tuple[str, ...]) -> Iterator[tuple[str, str]]:
+def field_entries(content: Any, fields: tuple[str, ...]) -> Iterator[tuple[str, str]]:
     return ((field, entry) for field in fields for entry in _strings_at(content, field.casefold().split(".")))
 
 

@@ -15,10 +15,9 @@ from typing import Any
 from hooks.common.parsing.assignments import assign_one
 from hooks.common.parsing.documents import merge_values
 from hooks.common.parsing.errors import REQUIRED
-from hooks.component.archive import CHART_FILE
-from hooks.component.render import kustomize, sops
+from hooks.component.render import kustomize
 from hooks.component.render.argo_hooks import with_argo_phases
-from hooks.component.render.decoy import DecoyContext, disguise_decrypted, disguise_files, disguise_job
+from hooks.component.render.decoy import DecoyContext, disguise_job
 from hooks.component.render.documents import read_values
 from hooks.component.render.fault import BadInput
 from hooks.component.render.file_finder import FileFinder
@@ -39,7 +38,12 @@ from hooks.component.render.kustomize_paths import UsedFiles
 from hooks.component.render.manifest_files import suggest_folder
 from hooks.component.render.password_text import find_lost_backslashes, find_unrendered_calls
 from hooks.component.render.renewal import renew_triggers
-from hooks.component.render.sops.ciphertext_check import check_objects_decrypted, check_values_decrypted
+from hooks.component.render.sops.ciphertext_check import (
+    check_objects_decrypted,
+    check_values_decrypted,
+    without_unknown_metadata,
+)
+from hooks.component.render.sops.source_files import SourceFiles, build_keyring
 from hooks.component.render.substitution import substitute
 from hooks.component.render.templates import IGNORE_FILE, FolderRenderer
 from hooks.component.render.text_markers import Markers, find_affected_objects, without_broken_documents
@@ -94,11 +98,8 @@ def _evaluate_checks(checks: Checks) -> list[dict[str, Any]]:
 def _render_objects(
     job: RenderJob, context: RenderContext, engine: HelmEngine, budget: TrialBudget
 ) -> list[dict[str, Any]]:
-    decrypt = partial(_decrypt, job, context)
-
     def load(*query: str) -> dict[str, bytes]:
-        used_files.update(found := decrypt(context.ask(*query)))
-        return found
+        return source.decrypt(context.ask(*query))
 
     def render(job: RenderJob, seeds: Seeds) -> list[dict[str, Any]]:
         objects = _render_once(job, used_files if is_chart else None, values, seeds, context, engine, load)
@@ -108,15 +109,16 @@ def _render_objects(
 
     def render_first(job: RenderJob) -> Kept:
         seeds = Seeds(stored, throw_away=None if job.decoy is None else frozenset())
-        return Kept(render(job, seeds), seeds)
+        render_again = partial(_render_with_contents, job, values, stored, context, engine, load)
+        return Kept(source.render_checked(partial(render, job, seeds), render_again), seeds)
 
     # The number of trial renders depends on the time that is left, so their warnings must not reach the status.
     context_by_render: dict[int, RenderContext] = {}
     stored = read_table(job.calls or {})
-    plain = decrypt(dict(job.values_files))
-    values = combine_values(job, [(path, plain[path]) for path, _ in job.values_files])
-    job = job._replace(files=decrypt(job.files))
-    is_chart = posixpath.join(job.folder, CHART_FILE) in job.files
+    source = SourceFiles(job, context)
+    values = combine_values(job, source.decrypt_values_files())
+    job = job._replace(files=source.decrypt_folder())
+    is_chart = job.is_chart
     context.values = values_digest(values)
     if is_chart:
         used_files = chart_files(job)
@@ -125,9 +127,8 @@ def _render_objects(
         find_apis = partial(find_pending_apis, final_job, used_files, values, context, engine)
         kept = _render_with_own_apis(partial(render_first, final_job), find_apis, context)
     else:
-        job = job._replace(files={path: content for path, content in job.files.items() if path not in plain})
         # Only the render shows which other folders are used, so the time of the last operation is tried first.
-        used_files, first_job = dict(job.files), _continue_operation(job, None)
+        used_files, first_job = source.plain_files, _continue_operation(job, None)
         kept = render_first(first_job)
         context.inputs = _inputs_digest(job, values, used_files)
         final_job = _continue_operation(job, context.inputs)
@@ -149,13 +150,26 @@ def _render_objects(
     generated = describe_values(kept, stored, drawn)
     context.generated = with_unsupplied(generated, objects, [values, job.variables, context.found_data()])
     _check_decrypted(objects, values, job)
-    return objects
+    return list(map(without_unknown_metadata, objects))
 
 
-def _decrypt(job: RenderJob, context: RenderContext, files: Mapping[str, bytes]) -> dict[str, bytes]:
-    if job.decoy is not None:
-        return sops.decrypt(disguise_files(files, job.decoy[2]), job.keys, replace=disguise_decrypted)
-    return sops.decrypt(files, job.keys, context.secrets)
+def _render_with_contents(
+    job: RenderJob,
+    values: dict[str, Any],
+    stored: Mapping[str, Any],
+    context: RenderContext,
+    engine: HelmEngine,
+    load: Callable[..., Mapping[str, bytes]],
+    contents: Mapping[str, bytes],
+) -> list[dict[str, Any]]:
+    """Renders for a comparison, with other contents in some files."""
+
+    def replace(files: Mapping[str, bytes]) -> dict[str, bytes]:
+        return {path: contents.get(path, content) for path, content in files.items()}
+
+    job = job._replace(files=replace(job.files))
+    chart = chart_files(job) if job.is_chart else None
+    return _render_once(job, chart, values, Seeds(stored), copy(context), engine, lambda *query: replace(load(*query)))
 
 
 def _find_warnings(
@@ -301,7 +315,9 @@ def _render_folder(templates: FolderRenderer, values: dict[str, Any], used: Used
         if templates.markers:
             tree = without_broken_documents(tree)
         if job.flux_syntax:
-            objects = kustomize.build_as_flux(tree, job.folder, templates.load_verbatim, job.changes, job.trace, used)
+            keyring = build_keyring(job, templates.context) if job.decrypts_as_flux else None
+            load = templates.load_verbatim
+            objects = kustomize.build_as_flux(tree, job.folder, load, job.changes, job.trace, used, keyring)
         else:
             objects = kustomize.build(tree, job.folder, templates.load_verbatim, job.trace, used)
     except BadInput as fault:

@@ -12,10 +12,12 @@ from hooks.cli.installation.workloads import list_workloads
 from hooks.cli.output.formatting import print_stderr
 from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.importing.conversions import optional_references
+from hooks.component.importing.encryption import note_private_keys
 from hooks.component.importing.flux_setup import ALERT, ARTIFACT_GENERATOR, IMAGE_AUTOMATION, RECEIVER, FluxSetup
+from hooks.component.importing.result import ImportNote
 from hooks.component.model.flux import APPLIED_KINDS, KUSTOMIZATION, FluxObject
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.resources import COMPONENT
@@ -49,7 +51,16 @@ async def read_cluster(cluster: ApiClient, namespace: str) -> FluxSetup | str:
     parents = {key: parent for key, raw in applied.items() if (parent := _parent_of(raw))}
     optional = {key for raw in applied.values() for key in optional_references(FluxObject(raw))}
     absent = [key for key in optional if namespace in ("", key.namespace) and await _is_absent(cluster, key)]
-    return FluxSetup(objects, parents, frozenset(absent))
+    selected = {key: raw for key, raw in applied.items() if namespace in ("", key.namespace)}
+    return FluxSetup(objects, parents, frozenset(absent), await _note_keys(cluster, selected))
+
+
+async def _note_keys(cluster: ApiClient, applied: dict[Key, Raw]) -> dict[Key, list[ImportNote]]:
+    """Checks the types of the keys for decryption. A user who may not read a Secret gets no note about it."""
+    names = {key: dig(raw, "spec", "decryption", "secretRef", "name") for key, raw in applied.items()}
+    paths = {key: path_of("/api/v1", "secrets", key.namespace, name) for key, name in names.items() if name}
+    secrets = {path: await cluster.get(path) for path in set(paths.values())}
+    return {key: note_private_keys(secret) for key, path in paths.items() if isinstance(secret := secrets[path], dict)}
 
 
 async def check_downloads(cluster: ApiClient) -> list[Message]:

@@ -67,7 +67,7 @@ async def check_text(
     concerned = _find_concerned(warnings, (obj.key for obj in (*objects, *hooks)), desired.namespace)
 
     records = {item.key: item for item in component.status.inventory}
-    unknown = [obj for obj in objects if obj.key in concerned and not _was_applied(obj, records.get(obj.key))]
+    unknown = [obj for obj in objects if obj.key in concerned and not was_applied(obj, records.get(obj.key))]
     runs = component.hooks
     unknown += (hook for hook in hooks if hook.key in concerned and not any(is_run_of(run, hook) for run in runs))
     if _repeats_restored_release(component, desired, release):  # the backup may lack the objects themselves
@@ -87,7 +87,7 @@ def _without_confirmed(desired: Desired) -> Iterator[TextWarning]:
             yield warning
 
 
-def _was_applied(dependent: Dependent, record: Item | None) -> bool:
+def was_applied(dependent: Dependent, record: Item | None) -> bool:
     """A digest can end with that of the Component, which says nothing about the content."""
     if record is None or record.phase is Phase.SCHEDULED_FOR_APPLICATION:
         return False

@@ -114,6 +114,8 @@ class Desired(NamedTuple):
     """The manifests that the chart renders if its lookups see its own writes. Empty if no write is hidden."""
     confirmed_holders: frozenset[HolderName] = frozenset()
     """The objects whose generated values the user has agreed to replace with other text."""
+    notice: Message = Message()
+    """What the status says about these objects, whatever the result of the pass."""
 
     @property
     def running_hooks(self) -> dict[Key, Dependent]:
@@ -133,6 +135,8 @@ class RenderRequest(NamedTuple):
     """The render is not for the operation that the status implies, so it must not be cached as that."""
     decoy: SecretInputs | None = None
     """See `RenderJob.decoy`."""
+    decrypts_all_files: bool = False
+    """See `RenderJob.decrypts_all_files`."""
 
 
 async def render_and_validate(
@@ -327,6 +331,7 @@ async def _render_source(
     variants = {"live": view is None, "hidden": is_hidden is not None, "found": bool(request.found_values)}
     variants[f"as revision {dig(raw, 'status', 'operation', 'revision')}"] = request.is_comparison
     variants["decoy"] = request.decoy is not None
+    variants["all files"] = request.decrypts_all_files
     cache_key = "/".join((component.uid, *(name for name, applies in variants.items() if applies)))
     read_missing = partial(_read_missing_secret, component, owner, request.release, ports, deadline)
     results_key = cache_key, target.location.server
@@ -335,6 +340,7 @@ async def _render_source(
         job = build_job(raw, source.files, secrets, now)
         calls, found = plain_table(request.release.private.calls), tuple(sorted(request.found_values.items()))
         job = job._replace(calls=calls, found_values=found, decoy=request.decoy)
+        job = job._replace(decrypts_all_files=request.decrypts_all_files)
         release = (job.namespace, job.name) if posixpath.join(job.folder, "Chart.yaml") in source.files else None
         access = target, ports, deadline, request.read_seed, component.redactor
         crds = {item.key for item in component.status.inventory if item.chartCrd}

@@ -11,6 +11,7 @@ from hooks.common.deadline import Deadline
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.completeness import check_complete
 from hooks.component.controllers.desired.damaged_text import check_text
+from hooks.component.controllers.desired.earlier_decryption import keep_earlier_decryption
 from hooks.component.controllers.desired.existing_values import read_existing_values
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.own_objects import lookups_of
@@ -67,7 +68,7 @@ async def render_or_ask(
 
 async def _render_checked(renders: _Renders, component: Component) -> Desired | Question:
     try:
-        desired = await renders.render_operation()
+        desired = await keep_earlier_decryption(component, renders.render_operation)
         desired = await renders.render_as_successor(desired)
         desired = await renders.render_with_trusted_values(desired)
     except FaultError as error:
@@ -105,6 +106,7 @@ class _Renders:
         stored_status, attempt = component.raw["status"], Attempt(inputs.digest, inputs.source.status)
         self._status = stored_status | attempt_fields(stored_status, attempt, ports.clock.now())
         self._continued: Operation | None = None
+        self._decrypts_all_files = False
         self._holder = component
         """The Component whose release has the values."""
         self.seed = self._new_seed()
@@ -129,9 +131,11 @@ class _Renders:
         request = RenderRequest(
             self._inputs, self._release, self.seed.read, found_values, is_comparison or self._compared_as is not None
         )
+        request = request._replace(decrypts_all_files=self._decrypts_all_files)
         return await render_and_validate(for_templates, request, self._target, self._ports, self._deadline)
 
-    async def render_operation(self) -> Desired:
+    async def render_operation(self, decrypts_all_files: bool) -> Desired:
+        self._decrypts_all_files = decrypts_all_files
         if self._compared_as:
             return await self._render(self._compared_as)
         if last := last_operation(self._component.status):

@@ -9,7 +9,7 @@ The stored `rulesVersion` is never raised, because a release that does not know 
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.read.workloads import values_at
-from hooks.component.model.status import ConvertedOperation, OperationStage, Reason, State
+from hooks.component.model.status import ConvertedOperation, Operation, OperationStage, Reason, State
 
 _FACTS_BELOW_VERSION = {
     "keepsRandomTriggers": 1,
@@ -23,6 +23,11 @@ _FACTS_BELOW_VERSION = {
 
 def _list_facts(version: int) -> dict[str, bool]:
     return {name: True for name, limit in _FACTS_BELOW_VERSION.items() if version < limit}
+
+
+def has_decrypted_all_files(operation: Operation) -> bool:
+    """Says whether the operation began when neither Flux's syntax nor an annotation kept a file encrypted."""
+    return operation.rulesVersion < 5
 
 
 def convert_helm_release() -> ConvertedOperation:

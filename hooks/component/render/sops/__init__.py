@@ -1,43 +1,33 @@
-"""Decrypts the SOPS documents among the files of a source.
+"""Decrypts SOPS documents.
 
-`pipeline` calls `decrypt` below. Read `formats` next.
+There are two rules for what is decrypted. `source_files` has that of SAP's operator, and `flux` that of Flux's
+kustomize-controller. Both import `formats` only when they need it, because most workers never need its large libraries.
 """
 
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
-from hooks.component.render.fault import BadInput
+from hooks.common.kube_types.objects import dig
 
-_MARKER = b"ENC[AES256_GCM,data:"
+DECRYPT = "kustomize.toolkit.fluxcd.io/decrypt"
 Replace = Callable[[Any, tuple[str, ...]], Any]
 
 
 class Keyring(NamedTuple):
     keys: Mapping[str, bytes]
+    """The data of the Secret of `spec.decryption`."""
     plaintexts: list[str]
     """Collects each decrypted value, for the redactor."""
     replace: Replace | None = None
     """Returns what is written in place of a decrypted value, given that value and its path."""
+    obeys_annotation: bool = True
+    """A document that `stays_encrypted` is left as it is."""
 
 
-def decrypt(
-    files: Mapping[str, bytes],
-    keys: Mapping[str, bytes] | None,
-    plaintexts: list[str] | None = None,
-    replace: Replace | None = None,
-) -> dict[str, bytes]:
-    """Returns all files, SOPS documents as plain text. `keys` is the data of the Secret. Raises BadInput."""
-    if keys is None:
-        return dict(files)
-    ring = Keyring(keys, [] if plaintexts is None else plaintexts, replace)
-    encrypted = (name for name, content in files.items() if _MARKER in content.replace(b"\0", b""))  # also in UTF-16
-    return {**files, **{name: _decrypt_file(name, files[name], ring) for name in encrypted}}
+def has_ciphertext(content: bytes) -> bool:
+    return b"ENC[AES256_GCM,data:" in content.replace(b"\0", b"")  # also in UTF-16
 
 
-def _decrypt_file(name: str, content: bytes, keys: Keyring) -> bytes:
-    from hooks.component.render.sops import formats  # noqa: PLC0415 - most workers never need its large libraries
-
-    try:
-        return formats.decrypt_document(name, content, keys)
-    except BadInput as fault:
-        raise BadInput(f"{name}: {fault}") from None
+def stays_encrypted(obj: object) -> bool:
+    """Says whether an object has Flux's annotation that turns its decryption off."""
+    return str(dig(obj, "metadata", "annotations", DECRYPT)).lower() == "disabled"

@@ -1,12 +1,13 @@
-"""Decrypts the values of one SOPS document, and checks the MAC over them."""
+"""Decrypts the values of one SOPS document.
 
-import hashlib
-import hmac
+Like Flux and SAP's operator, it does not verify the MAC over the whole document, which a new label or Namespace breaks.
+Each encrypted value is authenticated by itself, together with its key path.
+"""
+
 import re
 from base64 import b64decode
-from collections.abc import Iterable, Iterator, Mapping
-from decimal import Decimal
-from typing import Any, Self
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from typing import Any
 
 from cryptography.exceptions import InvalidTag
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
@@ -20,7 +21,13 @@ KeyPath = tuple[str, ...]
 Scalar = str | bool | int | float | None
 
 _ENCRYPTED = re.compile(r"ENC\[AES256_GCM,data:([^,]*),iv:([^,]+),tag:([^,]+),type:(\w+)\]")
-_MAC_ERROR = "the MAC does not match, so the file was changed after encryption; restore it, and edit it only with sops"
+_RULES: dict[str, tuple[bool, Callable[[str, str], bool]]] = {
+    "unencrypted_suffix": (False, str.endswith),
+    "encrypted_suffix": (True, str.endswith),
+    "unencrypted_regex": (False, lambda key, pattern: re.search(pattern, key) is not None),
+    "encrypted_regex": (True, lambda key, pattern: re.search(pattern, key) is not None),
+}
+"""For each setting in the metadata: whether SOPS encrypts the values below the keys that match, and what matches."""
 
 
 class Comment(str):
@@ -39,43 +46,38 @@ def to_bytes(text: str) -> bytes:
 
 
 class DocumentCipher:
-    """A context in which `decrypt_value` must see all values in the order of the file. Leaving it checks the MAC."""
+    """With `allows_plain`, a plain value may stand where SOPS encrypts, because kustomize may have added it."""
 
-    def __init__(self, metadata: Mapping[str, Any], keys: Keyring) -> None:
+    def __init__(self, metadata: Mapping[str, Any], keys: Keyring, allows_plain: bool = False) -> None:
         self._metadata = dict(pair for name, value in metadata.items() for pair in _flatten(name, value))
         self._aes = AESGCM(decrypt_data_key(self._metadata, keys.keys))
         self._plaintexts = keys.plaintexts
         self._replace = keys.replace
-        self._only_encrypted = self._metadata.get("mac_only_encrypted", "").lower() == "true"
-        # SOPS starts differently in this mode, so that nobody can switch it on afterwards.
-        self._digest = hashlib.sha512(hashlib.sha256(b"sops").digest() if self._only_encrypted else b"")
-
-    def __enter__(self) -> Self:
-        return self
-
-    def __exit__(self, failure: type[BaseException] | None, *_: object) -> None:
-        if failure is None:
-            stored = self._try_decrypt(self._metadata.get("mac", ""), self._metadata.get("lastmodified", ""))
-            if not hmac.compare_digest(_mac_input(stored), self._digest.hexdigest().upper().encode()):
-                raise BadInput(_MAC_ERROR)
+        self._allows_plain = allows_plain
 
     def decrypt_value(self, stored: Scalar, path: KeyPath) -> Scalar:
-        """Returns the plain value.
-
-        Its form shows whether it is encrypted. The suffixes and patterns in the metadata would add no safety,
-        because the MAC does not cover them.
-        """
-        if isinstance(stored, str) and _ENCRYPTED.fullmatch(stored):
-            plain = self._try_decrypt(stored, _additional_data(path))
-            if plain is not None:
-                self._digest.update(_mac_input(plain))
-                self._plaintexts.append(str(plain))
-                return self._replace(plain, path) if self._replace and not isinstance(plain, Comment) else plain
-            if self._only_encrypted:  # otherwise the MAC decides whether this is a text that only looks encrypted
-                raise BadInput(_MAC_ERROR)
-        if not self._only_encrypted:
-            self._digest.update(_mac_input(stored))
+        """Returns the plain value. Raises BadInput."""
+        plain = self._try_decrypt(stored, _additional_data(path)) if isinstance(stored, str) else None
+        if plain is not None:
+            self._plaintexts.append(str(plain))
+            return self._replace(plain, path) if self._replace and not isinstance(plain, Comment) else plain
+        is_accepted = stored in (None, "") or (self._allows_plain and "ENC[" not in str(stored))
+        if not is_accepted and self._must_be_encrypted(path):
+            raise BadInput(
+                f"{'.'.join(path)} cannot be decrypted, because it was added, moved or changed after the encryption; "
+                "restore it, and edit encrypted values only with sops"
+            )
         return stored
+
+    def _must_be_encrypted(self, path: KeyPath) -> bool:
+        """Returns False also if that is unknown: comments can decide it, and Go has patterns that Python lacks."""
+        for name, (encrypts, matches) in _RULES.items():
+            if setting := self._metadata.get(name):
+                try:
+                    return any(matches(key, setting) for key in path) == encrypts
+                except re.error:
+                    return False
+        return not any(name.endswith("_comment_regex") for name in self._metadata)
 
     def decrypt_comment(self, stored: str, paths: Iterable[KeyPath]) -> str:
         """Decrypts a comment that belongs to one of the paths. Other comments stay as they are."""
@@ -110,16 +112,6 @@ def _convert(text: str, kind: str) -> Scalar:
         case "comment":
             return Comment(text)
     return text
-
-
-def _mac_input(value: Scalar) -> bytes:
-    """Returns what a value adds to the MAC. Numbers are written as in Go, without an exponent."""
-    if value is None or isinstance(value, Comment):
-        return b""
-    if isinstance(value, float):
-        digits = format(Decimal(repr(value)).normalize(), "f")
-        return {"Infinity": "+Inf", "-Infinity": "-Inf"}.get(digits, digits).encode()
-    return to_bytes(str(value))
 
 
 def _flatten(name: str, value: Any) -> Iterator[tuple[str, str]]:

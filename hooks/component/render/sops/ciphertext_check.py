@@ -7,13 +7,18 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from typing import Any
 
+from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.component.model.names import GROUP
 from hooks.component.render.fault import BadInput
+from hooks.component.render.sops import stays_encrypted
 
 _CIPHERTEXT = re.compile(r"ENC\[AES256_GCM,data:[\w+/=]*+(?:,iv:[\w+/=]{40}|[,iv:]*[\w+/=]*\s*\Z)|\AENC\[A[\w,]*\Z")
 """A value, also one that is cut off. An example with dots in place of the data does not match."""
 _MAC = re.compile(r"(?:\b|sops_)mac\W{1,8}ENC\[AES256_GCM,")
 _BASE64_FIELDS = ("data", "binaryData")
+_RESTORE_METADATA = (
+    "restore the end of its file, with the metadata of SOPS, and do not let kustomize copy or rename an encrypted value"
+)
 _PASS_THROUGH_KINDS = ("Blueprint", "BlueprintVersion", "Component")
 """They pass files and values on to a render, which checks them."""
 
@@ -22,20 +27,34 @@ def check_objects_decrypted(objects: Sequence[dict[str, Any]], decrypts: bool) -
     """Raises BadInput for ciphertext. A SopsSecret, or a whole encrypted file in a value, is meant for other tools."""
     for item in objects:
         group = str(item.get("apiVersion")).rpartition("/")[0]
-        if group == GROUP and item.get("kind") in _PASS_THROUGH_KINDS:
+        if (group == GROUP and item.get("kind") in _PASS_THROUGH_KINDS) or stays_encrypted(item):
             continue
+        if decrypts and item.get("kind") == "ConfigMap" and "sops_mac" in dict_at(item, "data"):
+            continue  # a generator has read an encrypted dotenv file, which Flux passes on too
         meta = item.get("metadata")
         subject = f"{item.get('kind')} {meta.get('name') if isinstance(meta, dict) else ''}"
-        if "sops" in item and ("." not in group or group.endswith(".k8s.io")):
+        if "sops" in item and _is_built_in(item):
             raise BadInput(f"{subject} is still encrypted with SOPS: set spec.decryption")
         if item.keys().isdisjoint(_BASE64_FIELDS) and "ENC[" not in json.dumps(item):
             continue  # this is much faster than the search, which visits each field of a large CRD
         for field, _ in _find_ciphertexts(item, ""):
-            advice = "restore the end of its file, with the metadata of SOPS" if decrypts else "set spec.decryption"
+            advice = _RESTORE_METADATA if decrypts else "set spec.decryption"
             raise BadInput(
                 f"{subject}: {field} is still encrypted with SOPS: {advice}. "
                 "If the value comes from a Secret or from the spec, store it there as plain text"
             )
+
+
+def without_unknown_metadata(obj: Raw) -> Raw:
+    """Removes the field `sops` from an object that stays encrypted, if its kind has no such field. So does Flux."""
+    if "sops" in obj and stays_encrypted(obj) and _is_built_in(obj):
+        return {name: value for name, value in obj.items() if name != "sops"}
+    return obj
+
+
+def _is_built_in(obj: Raw) -> bool:
+    group = str(obj.get("apiVersion")).rpartition("/")[0]
+    return "." not in group or group.endswith(".k8s.io")
 
 
 def check_values_decrypted(values: dict[str, Any], objects: Sequence[dict[str, Any]]) -> None:

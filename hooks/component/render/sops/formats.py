@@ -1,17 +1,22 @@
 """Recognises the format of a SOPS document by its content, and decrypts JSON, dotenv and INI.
 
 The function of a format returns None if the text has no SOPS metadata, and raises ValueError if it is malformed.
+Unless it is `literal`, a document that has only the text `data` stands for a file that was encrypted as a whole.
 """
 
 import json
 import re
+from collections.abc import Callable
+from functools import partial
 from typing import Any
 
+from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.text import decode_text
 from hooks.component.render.fault import BadInput
-from hooks.component.render.sops import Keyring, yaml_files
+from hooks.component.render.sops import Keyring, stays_encrypted, yaml_files
 from hooks.component.render.sops.cipher import Comment, DocumentCipher, KeyPath, is_metadata, to_bytes
 
+_MALFORMED = "the SOPS document is malformed; restore it, and edit it only with sops"
 _INI_ENTRY = re.compile(
     r"""\s*(?: [;\#][ ]*(?P<comment>.*)
              | \[(?P<section>.*)\]
@@ -34,17 +39,45 @@ def decrypt_document(name: str, content: bytes, keys: Keyring) -> bytes:
                 return to_bytes(plain)
         except (ValueError, RecursionError):
             if name.endswith(suffixes):  # any other file may be a page that shows an example
-                raise BadInput("the SOPS document is malformed; restore it, and edit it only with sops") from None
+                raise BadInput(_MALFORMED) from None
     return content
 
 
-def _decrypt_json(text: str, keys: Keyring) -> str | None:
+def decrypt_format(content: bytes, file_format: str, keys: Keyring) -> str:
+    """Returns the plain text of a document whose format is known. An annotation in it has no meaning."""
+    readers: dict[str, Callable[[str, Keyring], str | None]] = {
+        "json": partial(_decrypt_json, literal=True),
+        "yaml": partial(yaml_files.decrypt_yaml, literal=True),
+        "ini": _decrypt_ini,
+        "dotenv": _decrypt_dotenv,
+    }
+    try:
+        plain = readers[file_format](decode_text(content).replace("\r\n", "\n"), keys._replace(obeys_annotation=False))
+    except (ValueError, RecursionError):
+        plain = None
+    if plain is None:
+        raise BadInput(_MALFORMED)
+    return plain
+
+
+def decrypt_object(obj: Raw, keys: Keyring) -> Raw:
+    """Decrypts an object that kustomize has built."""
+    try:
+        cipher = DocumentCipher(obj["sops"], keys, allows_plain=True)
+    except ValueError:
+        raise BadInput(_MALFORMED) from None
+    return {name: _decrypt_tree(value, (name,), cipher) for name, value in obj.items() if name != "sops"}
+
+
+def _decrypt_json(text: str, keys: Keyring, literal: bool = False) -> str | None:
     tree = json.loads(text)
-    if not is_metadata(tree.get("sops")):
+    if not isinstance(tree, dict) or not is_metadata(tree.get("sops")):
         return None
-    with DocumentCipher(tree.pop("sops"), keys) as cipher:
-        plain = _decrypt_tree(tree, (), cipher)
-    if list(plain) == ["data"] and isinstance(plain["data"], str):
+    if keys.obeys_annotation and stays_encrypted(tree):
+        return None
+    cipher = DocumentCipher(tree.pop("sops"), keys)
+    plain = _decrypt_tree(tree, (), cipher)
+    if list(plain) == ["data"] and isinstance(plain["data"], str) and not literal:
         return plain["data"]
     written = json.dumps(plain, indent=2, ensure_ascii=False)
     # A YAML parser may read this, and it rejects or changes these characters.
@@ -65,14 +98,14 @@ def _decrypt_dotenv(text: str, keys: Keyring) -> str:
     fields = dict(line.split("=", 1) for line in lines if not line.startswith("#"))
     metadata = {key.removeprefix("sops_"): value for key, value in fields.items() if key.startswith("sops_")}
     plain = []
-    with DocumentCipher(metadata, keys) as cipher:
-        for line in lines:
-            if line.startswith("#"):
-                plain.append("#" + cipher.decrypt_comment(line[1:], [()]))
-            elif not line.startswith("sops_"):
-                key, stored = line.split("=", 1)
-                value = cipher.decrypt_value(stored.replace("\\n", "\n"), (key,))
-                plain.append(f"{key}={value}")
+    cipher = DocumentCipher(metadata, keys)
+    for line in lines:
+        if line.startswith("#"):
+            plain.append("#" + cipher.decrypt_comment(line[1:], [()]))
+        elif not line.startswith("sops_"):
+            key, stored = line.split("=", 1)
+            value = cipher.decrypt_value(stored.replace("\\n", "\n"), (key,))
+            plain.append(f"{key}={value}")
     return "".join(line.replace("\n", "\\n") + "\n" for line in plain)
 
 
@@ -84,18 +117,18 @@ def _decrypt_ini(text: str, keys: Keyring) -> str | None:
         return None
     sections = {(section,) for section, _ in entries}
     plain = []
-    with DocumentCipher(metadata, keys) as cipher:
-        for section, entry in entries:
-            if section == "sops":
-                continue
-            line = entry[0]
-            if entry["comment"]:
-                comment = re.sub(r"\n(?![;#])", "\n; ", cipher.decrypt_comment(entry["comment"], sections))
-                line = line.removesuffix(entry["comment"] + "\n") + comment + "\n"
-            elif entry["key"]:
-                value = cipher.decrypt_value(_unquote(entry["value"]), (section, _unquote(entry["key"])))
-                line = line.removesuffix(entry["value"] + "\n") + _quote_ini(str(value)) + "\n"
-            plain.append(line)
+    cipher = DocumentCipher(metadata, keys)
+    for section, entry in entries:
+        if section == "sops":
+            continue
+        line = entry[0]
+        if entry["comment"]:
+            comment = re.sub(r"\n(?![;#])", "\n; ", cipher.decrypt_comment(entry["comment"], sections))
+            line = line.removesuffix(entry["comment"] + "\n") + comment + "\n"
+        elif entry["key"]:
+            value = cipher.decrypt_value(_unquote(entry["value"]), (section, _unquote(entry["key"])))
+            line = line.removesuffix(entry["value"] + "\n") + _quote_ini(str(value)) + "\n"
+        plain.append(line)
     return "".join(plain)
 
 

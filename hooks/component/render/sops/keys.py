@@ -10,6 +10,7 @@ from pysequoia.packet import PacketPile, Tag
 
 from hooks.common.parsing.text import normalize_bytes
 from hooks.component.render.fault import BadInput
+from hooks.component.render.sops.key_types import ADD_SUPPORTED_KEY, has_supported_key, name_unsupported_keys
 
 _ENCRYPTED_KEY_FIELD = re.compile(r"(key_groups__list_\d+__map_|)(\w+?)__list_\d+__map_enc")
 _PGP_KEY = re.compile(rb"-{5}BEGIN PGP PRIVATE KEY BLOCK-{5}.*?-{5}END PGP PRIVATE KEY BLOCK-{5}", re.DOTALL)
@@ -35,11 +36,16 @@ def decrypt_data_key(metadata: Mapping[str, str], keys: Mapping[str, bytes]) -> 
 
 
 def _no_key_message(metadata: Mapping[str, str]) -> str:
-    recipients = [text[:70] for field, text in metadata.items() if field.endswith(("__map_recipient", "__map_fp"))]
+    recipients = [text for field, text in metadata.items() if field.endswith("__map_fp")]
+    recipients += (text for field, text in metadata.items() if field.endswith("recipient") and has_supported_key(text))
+    unsupported = name_unsupported_keys("\n".join(f"{field}={text}" for field, text in metadata.items()))
     if not recipients:
-        return "the file has no age or PGP recipient, and other key services are not supported; add one with sops"
+        types = unsupported or "a key service"
+        return f"the file is encrypted only for {types}, which the operator does not support; {ADD_SUPPORTED_KEY}"
+    others = f" (the operator does not support {unsupported})" if unsupported else ""
+    named = " or ".join(text[:70] for text in recipients[:3])
     return (
-        f"no key in {_SECRET_LABEL} decrypts the file; add the private key of {' or '.join(recipients[:3])},"
+        f"no key in {_SECRET_LABEL} decrypts the file{others}; add the private key of {named},"
         " not expired and without a passphrase, under a name that ends in .agekey (age) or .asc (PGP)"
     )
 

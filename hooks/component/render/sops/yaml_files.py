@@ -14,7 +14,7 @@ from collections.abc import Iterator
 import yaml
 from yaml import CollectionNode, MappingNode, Node, ScalarNode
 
-from hooks.component.render.sops import Keyring
+from hooks.component.render.sops import Keyring, stays_encrypted
 from hooks.component.render.sops.cipher import Comment, DocumentCipher, KeyPath, Scalar, is_metadata, to_bytes
 
 Edit = tuple[int, int, str]
@@ -25,24 +25,31 @@ _NON_STRING = re.compile(r"null|true|false|-?(0|[1-9][0-9]*)(\.[0-9]+)?(e[-+][0-
 _NEEDS_NO_QUOTES = re.compile(r"(?i)(?!(y|n|yes|no|on|off|true|false|null)\Z)(?!.*(: | #))[a-z/$].*(?<![: ])")
 
 
-def decrypt_yaml(text: str, keys: Keyring) -> str | None:
-    """Returns the decrypted text, or None if it has no SOPS metadata. Raises ValueError if it is malformed."""
+def decrypt_yaml(text: str, keys: Keyring, literal: bool = False) -> str | None:
+    """Returns the decrypted text, or None if there is nothing to decrypt. Raises ValueError if it is malformed.
+
+    Each document has its own metadata, because a file may have been joined from several. With `literal`, a document
+    with only `data` remains a document, and a time remains a time.
+    """
     try:
-        roots = list(yaml.compose_all(text, yaml.BaseLoader))
-        fields = [field for root in roots if isinstance(root, MappingNode) for field in root.value]
-        found = (yaml.BaseLoader("").construct_document(node) for key, node in fields if key.value == "sops")
-        metadata = next(filter(is_metadata, found), None)
+        roots = [root for root in yaml.compose_all(text, yaml.BaseLoader) if isinstance(root, MappingNode)]
+        documents = [yaml.BaseLoader("").construct_document(root) for root in roots]
     except yaml.YAMLError:
         raise ValueError("not YAML") from None
-    if metadata is None:
+    edits: list[Edit] = []
+    start = 0
+    for root, document in zip(roots, documents, strict=True):
+        if is_metadata(document.get("sops")) and not (keys.obeys_annotation and stays_encrypted(document)):
+            cipher = DocumentCipher(document.pop("sops"), keys)
+            is_envelope = len(roots) == 1 and list(document) == ["data"] and not literal
+            if is_envelope and str(document["data"]).endswith(",type:str]"):
+                return str(cipher.decrypt_value(document["data"], ("data",)))
+            editor = _Editor(text, cipher, literal)
+            edits += editor.edit_values(root, ())
+            edits += editor.edit_comments(start, root.end_mark.index)
+        start = root.end_mark.index
+    if not edits:
         return None
-    with DocumentCipher(metadata, keys) as cipher:
-        match [(key.value, node) for key, node in fields if key.value != "sops"]:
-            case [("data", ScalarNode(value=str(stored)))] if len(roots) == 1 and stored.endswith(",type:str]"):
-                return str(cipher.decrypt_value(stored, ("data",)))
-        editor = _Editor(text, cipher)
-        edits = [edit for root in roots if isinstance(root, CollectionNode) for edit in editor.edit_values(root, ())]
-        edits += editor.edit_comments()
     parts, position = [], 0
     for start, end, new in sorted(edits):
         if start >= position:
@@ -52,7 +59,8 @@ def decrypt_yaml(text: str, keys: Keyring) -> str | None:
 
 
 class _Editor:
-    def __init__(self, text: str, cipher: DocumentCipher) -> None:
+    def __init__(self, text: str, cipher: DocumentCipher, keeps_times: bool) -> None:
+        self._keeps_times = keeps_times
         self._text = text
         self._cipher = cipher
         self._positions: list[tuple[int, KeyPath]] = [(0, ())]
@@ -68,25 +76,27 @@ class _Editor:
                 yield key.start_mark.index, end, ""
             elif isinstance(node, CollectionNode):
                 yield from self.edit_values(node, node_path)
-            elif (plain := self._cipher.decrypt_value(stored := _read_scalar(node), node_path)) is not stored:
+            elif (plain := self._cipher.decrypt_value(stored := read_scalar(node), node_path)) is not stored:
                 indent = " " * (parent.start_mark.column + 2)
                 if isinstance(plain, Comment) and key is None:
                     comments += 1
                     empty = f"\n{indent}[]" if comments == len(pairs) else ""
                     yield self._text.rindex("-", 0, start), end, f"#{plain}{empty}"
+                elif self._keeps_times and str(stored).endswith(",type:time]"):
+                    yield start, end, str(plain)
                 else:
                     ends_line = not parent.flow_style and self._text.startswith("\n", end)
                     yield start, end, _write_scalar(plain, indent if ends_line else None)
 
-    def edit_comments(self) -> Iterator[Edit]:
+    def edit_comments(self, start: int, end: int) -> Iterator[Edit]:
         """Yields the edits for comments. Call `edit_values` first: a comment has the key path of a nearby value."""
-        for found in _COMMENT.finditer(self._text):
+        for found in _COMMENT.finditer(self._text, start, end):
             after = bisect(self._positions, (found.start(), ()))
             paths = {path[:size] for _, path in self._positions[after - 1 : after + 1] for size in range(len(path) + 1)}
             yield found.start(), found.end(), self._cipher.decrypt_comment(found[0], paths)
 
 
-def _read_scalar(node: Node) -> Scalar:
+def read_scalar(node: Node) -> Scalar:
     """Reads a scalar. SOPS writes each type in one spelling, and quotes texts that look like another type."""
     assert isinstance(node, ScalarNode)
     text: str = node.value

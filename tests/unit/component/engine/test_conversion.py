@@ -32,7 +32,7 @@ def test_an_operation_gets_the_facts_of_its_version_and_keeps_that_version(versi
 
 
 def test_a_new_version_of_the_rules_converts_no_operation_of_version_4(monkeypatch):
-    monkeypatch.setattr(operations, "RULES_VERSION", 5)
+    monkeypatch.setattr(operations, "RULES_VERSION", 6)
     assert "converted" not in loaded(version=4, stage="Objects").raw["status"]["operation"]
 
 

@@ -17,7 +17,7 @@ from pysequoia.packet import PacketPile
 
 from hooks.component.render.fault import BadInput
 from hooks.component.render.parser import parse
-from hooks.component.render.sops import decrypt
+from hooks.component.render.sops import Keyring, source_files
 from tests.support.sops import Key, age_key, decrypted, encrypted, pgp_key
 
 KEY = age_key()
@@ -58,7 +58,7 @@ SAMPLES = {
 
 
 def decrypt_file(name, content, keys=KEY_FILES):
-    return decrypt({name: content}, keys)[name]
+    return source_files.decrypt_file(name, content, Keyring(keys, []))
 
 
 def decryption_error(name, content, keys=KEY_FILES):
@@ -144,26 +144,41 @@ def test_a_file_encrypted_as_binary_is_decrypted_whatever_its_extension(envelope
 @pytest.mark.parametrize(
     ("old", "new"),
     [
-        (rb"eighty", b"ninety"),  # an unencrypted value
-        (rb"(?m)^\W*more\b.*\n", b""),  # removes a value
         (rb"word", b"moved"),  # renames a key
         (rb"type:str", b"type:int"),
         (rb"data:", b"data:A"),
-        (rb"\d{4}(?=-\d\d-\d\dT)", b"1999"),  # the year in lastmodified
-        (rb"mac(?=\W+ENC)", b"gone"),
+        (rb"ENC\[[^\]]*\]", b"hunter2"),  # replaces a value by plain text
     ],
 )
-def test_a_changed_file_is_refused(encrypted_samples, name, old, new):
-    assert "the MAC does not match" in decryption_error(name, re.sub(old, new, encrypted_samples[name], count=1))
+def test_a_changed_encrypted_value_is_refused(encrypted_samples, name, old, new):
+    assert "cannot be decrypted" in decryption_error(name, re.sub(old, new, encrypted_samples[name], count=1))
 
 
-def test_mac_only_encrypted_allows_changes_of_unencrypted_values_only(encrypted_samples):
-    ciphertext = encrypted("a.yaml", SAMPLES["a.yaml"], KEY, "--mac-only-encrypted")
-    assert b"ninety" in decrypt_file("a.yaml", ciphertext.replace(b"eighty", b"ninety"))
-    assert "MAC" in decryption_error("a.yaml", ciphertext.partition(b"\n")[2])  # without its first value
-    assert "MAC" in decryption_error(
-        "a.yaml", b"foreign" + encrypted_samples["a.yaml"].splitlines(keepends=True)[0] + ciphertext
-    )
+@pytest.mark.parametrize("name", SAMPLES)
+def test_the_other_values_may_change_as_with_flux_and_the_operator_of_sap(encrypted_samples, name):
+    edited = re.sub(rb"(?m)^\W*more\b.*\n", b"", encrypted_samples[name].replace(b"eighty", b"ninety"))
+    plain = decrypt_file(name, edited)
+    assert re.findall(rb"hunter2|more|ninety", plain) == [b"hunter2", b"ninety"]
+
+
+@pytest.mark.parametrize(
+    "option",
+    [
+        "--encrypted-regex=^secret$",
+        "--unencrypted-regex=^open$",
+        "--encrypted-suffix=cret",
+        "--unencrypted-suffix=pen",
+    ],
+)
+def test_plain_values_may_be_added_only_where_sops_does_not_encrypt(option):
+    ciphertext = encrypted("a.yaml", "open: {a: b}\nsecret: {a: b}\n", KEY, option)
+    assert b"added" in decrypt_file("a.yaml", ciphertext.replace(b"open:\n", b"open:\n    c: added\n"))
+    assert "secret.c cannot" in decryption_error("a.yaml", ciphertext.replace(b"secret:\n", b"secret:\n    c: added\n"))
+
+
+def test_a_file_may_be_joined_from_several_encrypted_files():
+    first, second = (encrypted("a.yaml", text, KEY) for text in ("a: one\n", "b: two\n"))
+    assert decrypt_file("a.yaml", first + b"---\n" + second).split() == b"a: one --- b: two".split()
 
 
 @pytest.mark.parametrize("name", SAMPLES)
@@ -187,9 +202,23 @@ def test_age_keys_are_read_only_from_agekey_files_and_not_from_sops_age_key(encr
     )
 
 
-def test_a_file_encrypted_with_kms_is_refused(encrypted_samples):
-    ciphertext = encrypted_samples["a.yaml"].replace(b" age:", b" kms:").replace(b"recipient:", b"arn:")
-    assert "other key services are not supported" in decryption_error("a.yaml", ciphertext)
+@pytest.mark.parametrize(
+    ("service", "field", "named"),
+    [
+        ("age", "recipient: age1pq1" + "q" * 1900, "post-quantum age keys"),
+        ("age", "recipient: age1yubikey1" + "q" * 59, "age plugins"),
+        ("age", "recipient: ssh-ed25519 AAAA", "SSH keys"),
+        ("kms", "arn: arn:aws:kms:eu-south-1:1:key/a", "AWS KMS"),
+        ("hc_vault", "vault_address: https://vault.example", "Vault"),
+        ("other", "id: a", "a key service"),
+    ],
+    ids=lambda text: text[:20],
+)
+def test_an_unsupported_type_of_key_is_named(encrypted_samples, service, field, named):
+    ciphertext = encrypted_samples["a.yaml"].replace(b" age:", f" {service}:".encode())
+    error = decryption_error("a.yaml", ciphertext.replace(f"recipient: {KEY.recipient}".encode(), field.encode()), {})
+    assert f"only for {named}, which the operator does not support" in error
+    assert "add the private key of" not in error
 
 
 @pytest.mark.parametrize("name", ["a.yaml", "a.ini"])
@@ -241,12 +270,13 @@ def test_files_that_only_mention_sops_pass_untouched(encrypted_samples):
     files["values.yaml"] = b"sops:\n  enabled: true # mac: ENC[AES256_GCM,data:...]\n"
     files["schema.json"] = b'{"example": ' + encrypted_samples["a.json"] + b"}"
     files["program"] = b"\xff\x00ENC[AES256_GCM,data:\nsops:\n"
-    assert decrypt(files, {}) == files
+    assert {name: decrypt_file(name, content, {}) for name, content in files.items()} == files
 
 
 def test_unencrypted_files_import_no_parser_or_cryptography_library():
     code = (
-        "import sys; from hooks.component.render import pipeline, sops, worker; sops.decrypt({'a': b'b'}, {});"
+        "import sys; from hooks.component.render import pipeline, sops, worker;"
+        "sops.source_files.decrypt_file('a', b'b', sops.Keyring({}, []));"
         "assert not {'yaml', 'cryptography', 'pyrage', 'pysequoia', 'pydantic'} & set(sys.modules)"
     )
     subprocess.run([sys.executable, "-c", code], cwd=Path(__file__).parents[4], check=True)

@@ -1,0 +1,145 @@
+"""Decrypts all files of a source before the render, as SAP's operator does.
+
+With Flux's rule, the render gets the encrypted files instead, except for the values, which Flux does not have.
+
+A file that cannot be decrypted is *locked*. It stops only a render that uses it, so that a folder can have a file for
+each environment, each with its own key. Helm and kustomize do not report what they read, so a file counts as used if
+the render has another result with other content in that file.
+"""
+
+import posixpath
+import re
+from collections.abc import Callable, Iterable, Mapping
+from functools import partial
+
+from hooks.common.kube_types.objects import Raw
+from hooks.component.render.decoy import disguise_decrypted, disguise_files
+from hooks.component.render.fault import BadInput
+from hooks.component.render.files import as_bytes
+from hooks.component.render.job import RenderContext, RenderJob, UnansweredError
+from hooks.component.render.sops import DECRYPT, Keyring, has_ciphertext, stays_encrypted
+from hooks.component.render.templates import CONFIG_FILE
+from hooks.component.render.text_warnings import manifest_name
+
+RenderWith = Callable[[Mapping[str, bytes]], list[Raw]]
+"""Renders again, with these contents in place of those of the files."""
+
+_INVALID_CONTENT = b"[locked"
+_BINARY_ENVELOPE = re.compile(rb'\s*\{?\s*"?data"?:\s*"?ENC\[[^\]]*\]"?,?\s*"?sops"?:')
+
+
+def build_keyring(job: RenderJob, context: RenderContext) -> Keyring | None:
+    if job.keys is None:
+        return None
+    keyring = Keyring(job.keys, context.secrets, obeys_annotation=not job.decrypts_all_files)
+    return keyring if job.decoy is None else keyring._replace(plaintexts=[], replace=disguise_decrypted)
+
+
+class SourceFiles:
+    def __init__(self, job: RenderJob, context: RenderContext) -> None:
+        self._job = job
+        self._keyring = build_keyring(job, context)
+        self._locked: dict[str, BadInput] = {}
+        self._ciphertexts: dict[str, bytes] = {}
+        """The original content of the files that have been decrypted."""
+        self.plain_files: dict[str, bytes] = {}
+        """All files so far, for the digest of the inputs. It must depend neither on the rule nor on a rotated key."""
+
+    def decrypt_values_files(self) -> list[tuple[str, bytes]]:
+        """Returns the entries of `spec.valuesFiles`. Raises BadInput."""
+        files = self._disguise(dict(self._job.values_files))
+        return [(path, decrypt_file(path, files[path], self._keyring)) for path, _ in self._job.values_files]
+
+    def decrypt_folder(self) -> dict[str, bytes]:
+        """Returns the files below `spec.path`. In a folder of manifests, a values file is none of them."""
+        values_files = {} if self._job.is_chart else dict(self._job.values_files)
+        return self.decrypt({path: content for path, content in self._job.files.items() if path not in values_files})
+
+    def decrypt(self, files: Mapping[str, bytes]) -> dict[str, bytes]:
+        """Returns the files as the render gets them. A locked file is returned as it is."""
+        originals = self._disguise(files)
+        plain = dict(originals)
+        for path, content in originals.items():
+            try:
+                plain[path] = decrypt_file(path, content, self._keyring)
+            except BadInput as fault:
+                self._locked[path] = fault
+            if plain[path] != content:
+                self._ciphertexts[path] = content
+        self.plain_files.update(plain)
+        if not self._job.decrypts_as_flux:
+            return plain
+        configs = (path for path in originals if posixpath.basename(path) == CONFIG_FILE)
+        return originals | {path: decrypt_file(path, originals[path], self._keyring) for path in configs}
+
+    def _disguise(self, files: Mapping[str, bytes]) -> dict[str, bytes]:
+        return dict(files) if self._job.decoy is None else disguise_files(files, self._job.decoy[2])
+
+    def render_checked(self, render: Callable[[], list[Raw]], render_with: RenderWith) -> list[Raw]:
+        """Renders. Raises BadInput if that needs a locked file, or decrypts an object that must stay encrypted."""
+        if self._keyring is None or self._job.decrypts_as_flux or self._job.decoy is not None:
+            return render()
+        result = _try_render(render)
+        if self._locked:
+            self._refuse_used(result, render_with)
+        if isinstance(result, BadInput):
+            raise result
+        if self._ciphertexts and self._keyring.obeys_annotation:
+            self._refuse_decrypted(result, render_with)
+        return result
+
+    def _refuse_used(self, result: list[Raw] | BadInput, render_with: RenderWith) -> None:
+        def changes_result(paths: Iterable[str]) -> bool:
+            other = _try_render(partial(render_with, dict.fromkeys(paths, _INVALID_CONTENT)))
+            return str(other) != str(result) if isinstance(result, BadInput) else other != result
+
+        locked = list(self._locked)
+        used = [path for path in locked if self._may_be_used_unseen(path)]
+        if not used and changes_result(locked):
+            used = [next((path for path in locked[:-1] if changes_result([path])), locked[-1])]
+        if used:
+            raise self._locked[used[0]]
+
+    def _may_be_used_unseen(self, path: str) -> bool:
+        """A file that is encrypted as a whole shows no keys, so a template finds none with either content."""
+        if not _BINARY_ENVELOPE.match(self.plain_files[path]):
+            return False
+        name = as_bytes(posixpath.basename(path))
+        templates = (content for content in self.plain_files.values() if b"{{" in content)
+        return path.endswith((".json", ".tpl")) or any(name in template for template in templates)
+
+    def _refuse_decrypted(self, objects: list[Raw], render_with: RenderWith) -> None:
+        """A template, a generator or a patch adds the annotation too late to keep a file from being decrypted."""
+        annotated = [obj for obj in objects if stays_encrypted(obj) and "sops" not in obj]
+        if not annotated:
+            return
+        without_decryption = _try_render(partial(render_with, self._ciphertexts))
+        for obj in annotated:
+            if isinstance(without_decryption, BadInput) or obj not in without_decryption:
+                _, kind, _, name = manifest_name(obj)
+                raise BadInput(
+                    f"{kind} {name} has the annotation {DECRYPT}: Disabled, but would get decrypted data: write "
+                    "that annotation into the encrypted manifest itself. For a generator or a patch in a "
+                    "kustomization, set spec.postBuild.syntax to Flux"
+                )
+
+
+def _try_render(render: Callable[[], list[Raw]]) -> list[Raw] | BadInput:
+    try:
+        return render()
+    except UnansweredError:
+        raise
+    except BadInput as fault:
+        return fault
+
+
+def decrypt_file(path: str, content: bytes, keyring: Keyring | None) -> bytes:
+    """Returns the plain content of a SOPS document, and any other file as it is. Raises BadInput."""
+    if keyring is None or not has_ciphertext(content):
+        return content
+    from hooks.component.render.sops import formats  # noqa: PLC0415 - see the docstring of the package
+
+    try:
+        return formats.decrypt_document(path, content, keyring)
+    except BadInput as fault:
+        raise BadInput(f"{path}: {fault}") from None
