@@ -9,6 +9,7 @@ import yaml
 
 from hooks.component.model.names import PRUNE, ROLLBACK
 from hooks.component.names import KEY_SECRET, NAMESPACE
+from hooks.component.render.sops import DECRYPT
 from tests.compat.frozen.component_steps import (
     ALL_FUNCTIONS,
     HEX_TOKENS,
@@ -32,6 +33,7 @@ from tests.support.component.rollbacks import claim
 from tests.support.component.runs import hook_job, wave_patch
 from tests.support.component.user import blueprint, component, config_map, crd_manifest, secret
 from tests.support.rendering import chart
+from tests.support.sops import age_key, encrypted
 from tests.support.types import MERGE_PATCH_HEADERS
 
 STATES = States("component")
@@ -146,6 +148,39 @@ DAMAGED_FILES = {
 async def with_damaged_text(cluster: UpgradeCluster) -> None:
     """The operator has applied a template without its values, and a script without one of its variables."""
     await install(cluster.user, DAMAGED_FILES, postBuild={"substitute": {"DOMAIN": "example.com"}})
+
+
+@STATES.add(since="ff77afbb", until="ff77afbb")  # later releases decrypt as Flux does
+async def with_all_files_decrypted(cluster: UpgradeCluster) -> None:
+    """With Flux's syntax, `app` has decrypted a file for a ConfigMap, and has left a file in a Secret encrypted.
+
+    The Component `usual` has only an encrypted Secret, and `annotated` has decrypted one despite its annotation.
+    """
+    user, key = cluster.user, age_key()
+    await user.apply(secret("keys", **{"a.agekey": key.private.decode()}))
+    decryption = {"secretRef": {"name": "keys"}}
+    as_flux = {"decryption": decryption, "postBuild": {"syntax": "Flux"}}
+
+    def encrypt_secret(metadata: str) -> str:
+        text = f"apiVersion: v1\nkind: Secret\nmetadata: {metadata}\nstringData: {{password: example}}"
+        return encrypted("a.yaml", text, key, "--encrypted-regex=^stringData$").decode()
+
+    for name, metadata, spec in (
+        ("usual", "{name: usual}", as_flux),
+        ("annotated", f"{{name: annotated, annotations: {{{DECRYPT}: Disabled}}}}", {"decryption": decryption}),
+    ):
+        await user.apply(blueprint(name) | {"spec": {"files": {"a.yaml": encrypt_secret(metadata)}}})
+        await user.apply(component(name, **spec))
+        await user.until_live("Component", name, lambda item: item.get("status", {}).get("state") == "Ready")
+    settings = encrypted("a.yaml", "password: example\n", key).decode()
+    generator = {"name": "settings", "files": ["settings.yaml"], "options": {"disableNameSuffixHash": True}}
+    files = {
+        "kustomization.yaml": yaml.safe_dump({"resources": ["a.yaml", "b.yaml"], "configMapGenerator": [generator]}),
+        "settings.yaml": settings,
+        "a.yaml": yaml.safe_dump(secret("whole-file", **{"values.yaml": settings})),
+        "b.yaml": encrypt_secret("{name: login}"),
+    }
+    await install(user, files, **as_flux)
 
 
 FAILED_STATUSES = {

@@ -25,7 +25,7 @@ from tests.compat.frozen.component_steps import (
 )
 from tests.compat.frozen.upgrades import Frozen, Upgrade, each_release, upgraded_components
 from tests.support.component.app import AppUser
-from tests.support.component.user import blueprint, config_map
+from tests.support.component.user import blueprint, config_map, whole_message
 from tests.support.manifests import name_of
 from tests.support.releases import RELEASES
 from tests.support.rendering import chart
@@ -213,6 +213,49 @@ async def test_damaged_text_that_is_applied_stays_as_it_is(frozen):
         await user.until_status("Ready", within=0)
         await install(user, states.DAMAGED_FILES | {"added.yaml": config_map("added")})
         assert upgrade.writes == ["ADDED added"]
+
+
+async def edit_files(user: AppUser, upgrade: Upgrade, name: str) -> None:
+    """Adds a ConfigMap to the Blueprint."""
+    files = upgrade.stored("Blueprint", name)["spec"]["files"] | {"added.yaml": config_map(f"added-to-{name}")}
+    if "kustomization.yaml" in files:
+        files["kustomization.yaml"] += "- added.yaml\n"
+    await user.apply(blueprint(name) | {"spec": {"files": files}})
+
+
+@each_release(states.with_all_files_decrypted, quick=RELEASES)
+async def test_objects_that_flux_decrypts_differently_are_named_and_kept_until_a_confirmation(frozen):
+    async with opened(frozen, "Ready") as (user, upgrade):
+        status = await user.status()
+        assert "would change ConfigMap default/settings, Secret default/whole-file, so" in whole_message(status)
+        assert "Secret default/annotated" in whole_message((await user.live("Component", "annotated"))["status"])
+        assert not printed_token((await user.live("Component", "usual"))["status"])
+        await user.delete("ConfigMap", "settings")
+        await reapply(user)
+        assert (await user.live("ConfigMap", "settings"))["data"] == upgrade.stored("ConfigMap", "settings")["data"]
+
+        await confirm(user, printed_token(status))
+        await user.until_live("ConfigMap", "settings", lambda live: "ENC[" in live["data"]["settings.yaml"])
+        await user.until_status("Ready")
+        assert await read_passwords(user, "whole-file") == {"values.yaml": "password: example\n"}
+        upgrade.take_writes()
+        await confirm(user, "")
+        await reapply(user)
+        assert not printed_token(await user.status())
+        assert upgrade.writes == []
+
+
+@each_release(states.with_all_files_decrypted, quick=RELEASES)
+async def test_the_next_release_waits_only_if_it_would_decrypt_differently(frozen):
+    async with opened(frozen, "Ready") as (user, upgrade):
+        for name in ("app", "usual"):
+            await edit_files(user, upgrade, name)
+        await user.until_status("Error", "so nothing is applied")
+        await user.until_live("ConfigMap", "added-to-usual")
+        assert upgrade.take_writes() == ["ADDED added-to-usual"]
+        await confirm(user, printed_token(await user.status()))
+        await user.until_status("Ready")
+        assert sorted(upgrade.writes) == ["ADDED added-to-app", "MODIFIED settings", "MODIFIED whole-file"]
 
 
 @each_release(states.ready_over_failed_objects, quick=["dc96a66", "ff77afbb"])

@@ -26,9 +26,11 @@ _OTHER_TYPE = re.compile(
 class _Entry(NamedTuple):
     """A key or an item of a list, with its value if that is a scalar."""
 
-    start: yaml.Mark
+    start: int
     end: int
     """Where the key or the scalar ends in the original text."""
+    column: int
+    """The indentation in the original text."""
     indent: int
     text: str
 
@@ -38,7 +40,7 @@ def rewrite_yaml(text: str) -> str:
     documents = []
     start = 0
     for root in yaml.compose_all(text, yaml.BaseLoader):
-        entries = list(_list_entries(root, 0)) if _has_entries(root) else [_Entry(root.start_mark, start, 0, "{}")]
+        entries = list(_list_entries(root, 0)) if _has_entries(root) else [_Entry(start, start, 0, 0, "{}")]
         documents.append("".join(line + "\n" for line in _add_comments(entries, text, start, root.end_mark.index)))
         start = root.end_mark.index
     return "---\n".join(documents)
@@ -49,37 +51,40 @@ def _has_entries(node: Node) -> bool:
 
 
 def _list_entries(parent: Node, indent: int) -> Iterator[_Entry]:
+    column = parent.start_mark.column
     if isinstance(parent, MappingNode):
         inner = (indent // _INDENT + 1) * _INDENT
         for key, value in parent.value:
             head = _write_leaf(key, inner) + ":"
             if _has_entries(value):
-                yield _Entry(key.start_mark, key.end_mark.index, indent, head)
+                yield _Entry(key.start_mark.index, key.end_mark.index, column, indent, head)
                 yield from _list_entries(value, inner)
             else:
-                yield _Entry(key.start_mark, value.end_mark.index, indent, f"{head} {_write_leaf(value, inner)}")
+                text = f"{head} {_write_leaf(value, inner)}"
+                yield _Entry(key.start_mark.index, value.end_mark.index, column, indent, text)
         return
     for item in parent.value:
         if _has_entries(item):
             first, *others = _list_entries(item, indent + 2)
-            yield first._replace(indent=indent, text=f"- {first.text}")
+            yield first._replace(column=column, indent=indent, text=f"- {first.text}")
             yield from others
         else:
-            yield _Entry(item.start_mark, item.end_mark.index, indent, f"- {_write_leaf(item, indent + 2)}")
+            text = f"- {_write_leaf(item, indent + 2)}"
+            yield _Entry(item.start_mark.index, item.end_mark.index, column, indent, text)
 
 
 def _add_comments(entries: list[_Entry], text: str, start: int, end: int) -> list[str]:
     """Returns the lines of the entries, with the comments that the original text has between them."""
     lines: list[str] = []
     for number, entry in enumerate([*entries, None]):
-        for comment in re.compile("#.*").finditer(text, start, entry.start.index if entry else end):
+        for comment in re.compile("#.*").finditer(text, start, entry.start if entry else end):
             before = text[text.rfind("\n", 0, comment.start()) + 1 : comment.start()]
             if lines and before.strip(" -"):
                 lines[-1] += f" {comment[0]}"
-            elif entry and len(before) <= entry.start.column:
+            elif entry and ("-" in before or len(before) <= entry.column):
                 lines.append(" " * entry.indent + comment[0])
             else:  # it ends a mapping or a list
-                enclosing = (earlier for earlier in reversed(entries[:number]) if earlier.start.column <= len(before))
+                enclosing = (earlier for earlier in reversed(entries[:number]) if earlier.column <= len(before))
                 lines.append(" " * next(enclosing, entries[0]).indent + comment[0])
         if entry:
             lines.append(" " * entry.indent + entry.text)
