@@ -43,7 +43,8 @@ from hooks.component.render.sops.ciphertext_check import (
     check_values_decrypted,
     without_unknown_metadata,
 )
-from hooks.component.render.sops.source_files import SourceFiles, build_keyring
+from hooks.component.render.sops.file_decryption import keyring_for_flux
+from hooks.component.render.sops.source_files import SourceFiles
 from hooks.component.render.substitution import substitute
 from hooks.component.render.templates import IGNORE_FILE, FolderRenderer
 from hooks.component.render.text_markers import Markers, find_affected_objects, without_broken_documents
@@ -315,7 +316,7 @@ def _render_folder(templates: FolderRenderer, values: dict[str, Any], used: Used
         if templates.markers:
             tree = without_broken_documents(tree)
         if job.flux_syntax:
-            keyring = build_keyring(job, templates.context) if job.decrypts_as_flux else None
+            keyring = keyring_for_flux(job, templates.context)
             load = templates.load_verbatim
             objects = kustomize.build_as_flux(tree, job.folder, load, job.changes, job.trace, used, keyring)
         else:

@@ -57,6 +57,7 @@ from tests.support.component.upgrades import (
     workload,
 )
 from tests.support.component.user import User, blueprint, component, config_map, crd_manifest, secret
+from tests.support.sops import age_key, encrypted
 from tests.support.types import MERGE_PATCH_HEADERS
 
 SECRET_TEMPLATE = "{apiVersion: v1, kind: Secret, metadata: {name: data}, stringData: {word: 'a{{ %s }}'}}"
@@ -597,6 +598,17 @@ async def password_of_flux(problem: Problem) -> None:
     await run_line((await problem.message()).advice[-1].command_line, problem.user.client)
 
 
+async def file_that_an_earlier_version_has_decrypted(problem: Problem) -> None:
+    """The default syntax decrypts as earlier versions did with Flux's syntax."""
+    user, key = problem.user, age_key()
+    await user.apply(secret("keys", **{"a.agekey": key.private.decode()}))
+    holder = secret("word", **{"a.yaml": encrypted("a.yaml", "word: example", key).decode()})
+    problem.has_chart = False
+    await problem.install(yaml.safe_dump(holder), decryption={"secretRef": {"name": "keys"}})
+    await user.set_status("Component", "app", operation={"rulesVersion": 4})
+    await problem.edit({"spec": {"postBuild": {"syntax": "Flux"}}})
+
+
 async def pass_password(problem: Problem) -> None:
     await problem.user.apply(secret("values", values="word: an-old-word"))
     await problem.edit({"spec": {"valuesFrom": [{"name": "values"}]}})
@@ -894,6 +906,7 @@ CASES = as_cases(  # each row: remedy, what produces the problem, what the advic
         Row(remedies.IMPORT_FLUX, kustomization_that_keeps_objects, run=apply_output),  # `run` runs the command
         Row(remedies.CONFIRM_TAKEOVER, takeover, solved=has_text("new")),
         Row(remedies.CONFIRM_TAKEOVER, password_of_flux),
+        Row(remedies.CONFIRM_DECRYPTION, file_that_an_earlier_version_has_decrypted),
         Row(remedies.RESTORE_KEY, lost_key, restore_key, has_text("old")),
         Row(remedies.CONFIRM_NEW_VALUES, existing_password),
         Row(remedies.CONFIRM_NEW_VALUES, lost_key, solved=has_text("old")),

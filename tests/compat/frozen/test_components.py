@@ -8,6 +8,7 @@ from contextlib import asynccontextmanager
 from datetime import timedelta
 from functools import partial
 
+from hooks.cli.commands.doctor.component_objects import check_components
 from hooks.component.model.names import RECONCILE_AT, ROLLBACK
 from hooks.fakes.kubernetes.kinds.readiness import READY_AFTER
 from tests.compat.frozen import component_states as states
@@ -230,6 +231,8 @@ async def test_objects_that_flux_decrypts_differently_are_named_and_kept_until_a
         assert "would change ConfigMap default/settings, Secret default/whole-file, so" in whole_message(status)
         assert "Secret default/annotated" in whole_message((await user.live("Component", "annotated"))["status"])
         assert not printed_token((await user.live("Component", "usual"))["status"])
+        [finding] = check_components([await user.live("Component", "app")], user.clock.now())
+        assert "ConfigMap default/settings" in finding.what
         await user.delete("ConfigMap", "settings")
         await reapply(user)
         assert (await user.live("ConfigMap", "settings"))["data"] == upgrade.stored("ConfigMap", "settings")["data"]

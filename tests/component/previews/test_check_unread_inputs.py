@@ -8,7 +8,8 @@ import pytest
 
 from hooks.__main__ import main
 from tests.support.component.app import deployment
-from tests.support.component.user import config_map
+from tests.support.component.user import config_map, secret
+from tests.support.rendering import chart, config_map_template, in_folder
 from tests.support.sops import age_key, encrypted
 
 pytestmark = pytest.mark.quick
@@ -60,6 +61,14 @@ def test_a_misspelt_field_is_an_error_also_if_its_value_is_encrypted(run_check):
 def test_an_encrypted_secret_that_no_component_decrypts_is_not_called_missing(run_check):
     _, unchecked = run_check({"cluster/vars.yaml": encrypted_variables()} | web_files(), ".")
     assert any("Secret default/vars is encrypted, so it is not rendered" in note for note in unchecked)
+
+
+def test_a_whole_encrypted_file_in_a_secret_can_have_the_values_of_another_component(run_check):
+    values = encrypted("values.yaml", "word: example", age_key()).decode()
+    files = with_config(json.dumps(secret("values", **{"values.yaml": values})))
+    files |= component_file("web", valuesFrom=[{"name": "values"}])
+    files |= in_folder("web", chart(a=config_map_template("sha256sum .Values.word")))
+    assert run_check(files, ".")[0] == []
 
 
 def test_a_chart_gets_the_way_to_render_it(tmp_path: Path, capsys):

@@ -153,7 +153,7 @@ async def test_encrypted_files_are_applied_only_with_the_right_key(user) -> None
 
 async def test_the_manual_has_a_correct_example_of_each_template_function(cluster, user) -> None:
     results = dict(re.findall(r"^\| `([^`]+)` \| `([^`]+)` \|", TEMPLATES_PAGE.read_text(), re.MULTILINE))
-    without_example = set(template_functions(RenderContext({}), {})) - set(re.findall(r"\w+", " ".join(results)))
+    without_example = set(template_functions(RenderContext({}), {}, None)) - set(re.findall(r"\w+", " ".join(results)))
     assert without_example == {"failRetriable", "httpGet", "httpRequest"}  # they always fail
     files = {f"{number}.yaml": config_map_template(example, f"n{number}") for number, example in enumerate(results)}
     url = str(cluster.client.base_url)

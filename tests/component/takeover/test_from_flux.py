@@ -230,3 +230,21 @@ async def test_an_import_from_the_cluster_names_alerts_and_the_markers_that_it_c
     assert "ImageUpdateAutomation default/all updates the values with an $imagepolicy marker" in messages
     refuse(cluster, "GET", "/alerts", host=KUBE)
     assert "warning: cannot list all objects of the kind Alert" in await run_import()
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize(
+    ("keys", "expected"),
+    [
+        ({"a.agekey": "AGE-SECRET-KEY-1A"}, None),
+        ({"a.agekey": "AGE-SECRET-KEY-PQ-1A"}, ("post-quantum age keys", True)),
+        ({"a.agekey": "AGE-SECRET-KEY-1A", "sops.vault-token": "a"}, ("Vault", False)),
+    ],
+)
+async def test_an_import_from_the_cluster_names_unsupported_types_of_keys(user, keys, expected) -> None:
+    await user.apply(secret("keys", **keys))
+    await installed_by_flux(user, "Kustomization", config_map("a"), decryption={"secretRef": {"name": "keys"}})
+    setup = await read_cluster(ApiClient(user.client, user.clock), "default")
+    (result,) = import_flux(setup, setup.applied)
+    notes = [note for note in result.notes if "spec.decryption" in note.text]
+    assert [(expected[0] in note.text, note.blocks) for note in notes] == ([(True, expected[1])] if expected else [])

@@ -2,6 +2,7 @@
 
 import json
 import re
+from base64 import b64decode, b64encode
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 
@@ -18,6 +19,7 @@ _CIPHERTEXT = re.compile(r"""(["']?)ENC\[AES256_GCM,[^\]]*type:(\w+)\]\1""")
 _ENCRYPTED_KIND = re.compile(r"""(?m)^\s*["']?kind["']?:\s*["']?ENC\[""")
 _METADATA = re.compile(r"(?m)^sops:.*\n(?:[ \t-].*\n?|\n)*?(?=^---|^\S|\Z)|^sops_\w+=.*\n?")
 """What SOPS appends to a YAML document or a dotenv file."""
+_LONG_BASE64 = re.compile(rb"[A-Za-z0-9+/]{200,}={0,2}")
 _VIOLATION = re.compile(r"(?= - at ')")
 """Where each item begins in Helm's list of the values that `values.schema.json` refuses."""
 _ALTERNATIVES = re.compile(r"'(anyOf|oneOf|allOf)' failed|validation failed")
@@ -59,17 +61,18 @@ def is_encrypted_user_data(obj: Raw) -> bool:
 
 
 class MaskedFiles(LazyFiles):
-    def __init__(self, files: Mapping[str, bytes]) -> None:
+    """With `as_flux`, a whole encrypted file in base64 is masked too, because a Secret gets it as plain text."""
+
+    def __init__(self, files: Mapping[str, bytes], as_flux: bool) -> None:
         self._files = files
+        self._as_flux = as_flux
 
     def size(self, name: str) -> int:
         return size_of(self._files, name)
 
     def __getitem__(self, name: str) -> bytes:
-        content = self._files[name]
-        if b"ENC[AES256_GCM," not in content:
-            return content
-        return mask_ciphertext(normalize_text(content)).encode(errors="replace")
+        content = _mask_file(self._files[name])
+        return _LONG_BASE64.sub(_mask_encoded_file, content) if self._as_flux and b"Secret" in content else content
 
     def __contains__(self, name: object) -> bool:
         return name in self._files
@@ -79,6 +82,20 @@ class MaskedFiles(LazyFiles):
 
     def __len__(self) -> int:
         return len(self._files)
+
+
+def _mask_file(content: bytes) -> bytes:
+    if b"ENC[AES256_GCM," not in content:
+        return content
+    return mask_ciphertext(normalize_text(content)).encode(errors="replace")
+
+
+def _mask_encoded_file(encoded: re.Match[bytes]) -> bytes:
+    with suppress(ValueError):
+        content = b64decode(encoded[0])
+        if (masked := _mask_file(content)) != content:
+            return b64encode(masked)
+    return encoded[0]
 
 
 def mask_ciphertext(text: str) -> str:

@@ -227,7 +227,8 @@ class RepositoryReader:
         if has_blueprint:
             text = "it is not rendered, because its Blueprint is encrypted"
             return await self._check_without_source(component, unchecked(text, component))
-        objects, findings = await self._preview(component, _without(spec, "decryption"), MaskedFiles(self._files))
+        masked = MaskedFiles(self._files, as_flux=dig(expand_profile(spec), "postBuild", "syntax") == "Flux")
+        objects, findings = await self._preview(component, _without(spec, "decryption"), masked)
         return objects, [*findings, unchecked("its encrypted values are not read", component, "spec.decryption")]
 
     def _check_values_files(self, component: CheckedObject) -> Iterator[CheckFinding]:

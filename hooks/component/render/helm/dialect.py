@@ -20,6 +20,7 @@ from hooks.component.render.helm.gateway import CALL
 from hooks.component.render.helm.missing_values import MissingValueChecks
 from hooks.component.render.helm.rewrite import DELIMITERS, Replacement, rewrite
 from hooks.component.render.job import TRACE_FILE, RenderContext, RenderJob
+from hooks.component.render.sops.file_decryption import keyring_for_flux
 from hooks.component.render.text_warnings import Change, TextWarning
 
 SERVED_PREFIX = "served:"
@@ -92,7 +93,10 @@ class Dialect:
         self._context = context
         self._is_chart = files is None
         self._random = seeded_random.RandomFunctions(job, context)
-        table = functions.chart_functions(context) if files is None else functions.template_functions(context, files)
+        if files is None:
+            table = functions.chart_functions(context)
+        else:
+            table = functions.template_functions(context, files, keyring_for_flux(job, context))
         self._functions: functions.FunctionTable = {**table, "rewrite": self._rewrite_text, "trace": _write_trace}
         self._functions["missing"] = self._note_missing
         self.missing_values: dict[str, int] = {}

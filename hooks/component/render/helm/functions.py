@@ -26,6 +26,8 @@ from hooks.component.render.job import (
     group_down_error,
 )
 from hooks.component.render.parser import parse
+from hooks.component.render.sops import Keyring
+from hooks.component.render.sops.file_decryption import decrypt_file
 
 FunctionTable = dict[str, Callable[..., Any]]
 CHECK_API_FUNCTION = "operatorKnownAPI"
@@ -37,7 +39,8 @@ def chart_functions(context: RenderContext) -> FunctionTable:
     return _common_functions(context) | own
 
 
-def template_functions(context: RenderContext, files: Mapping[str, bytes]) -> FunctionTable:
+def template_functions(context: RenderContext, files: Mapping[str, bytes], keyring: Keyring | None) -> FunctionTable:
+    """With a keyring, the files are still encrypted, and `readFile` decrypts them."""
     return _common_functions(context) | {
         "component": lambda: _go_component(context.ask("component")),
         "kubernetesVersion": lambda: _go_version(context.ask("version")),
@@ -46,7 +49,7 @@ def template_functions(context: RenderContext, files: Mapping[str, bytes]) -> Fu
         "localApiResources": partial(_read_apis, context, (*RESOURCES, LOCAL_CLUSTER)),
         "listFiles": partial(_list_files, files),
         "existsFile": lambda path: posixpath.normpath(path) in files,
-        "readFile": partial(_read_file, files),
+        "readFile": partial(_read_file, files, keyring),
         "fromYaml": _from_yaml,
         "fromYamlArray": partial(_parse_array, _from_yaml),
         "fromJsonArray": partial(_parse_array, _from_json),
@@ -214,11 +217,11 @@ def _list_files(files: Mapping[str, bytes], pattern: str) -> list[str]:
     return sorted(filter(wanted.fullmatch, files))
 
 
-def _read_file(files: Mapping[str, bytes], path: str) -> str:
+def _read_file(files: Mapping[str, bytes], keyring: Keyring | None, path: str) -> str:
     content = files.get(posixpath.normpath(path))
     if content is None:
         raise BadInput(f'the file "{path}" is neither in this folder nor in includedFiles')
-    return b64encode(content).decode()
+    return b64encode(decrypt_file(path, content, keyring)).decode()
 
 
 def _from_yaml(text: str) -> Any:

@@ -13,11 +13,12 @@ from collections.abc import Callable, Iterable, Mapping
 from functools import partial
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.render.decoy import disguise_decrypted, disguise_files
+from hooks.component.render.decoy import disguise_files
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import as_bytes
 from hooks.component.render.job import RenderContext, RenderJob, UnansweredError
-from hooks.component.render.sops import DECRYPT, Keyring, has_ciphertext, stays_encrypted
+from hooks.component.render.sops import DECRYPT, stays_encrypted
+from hooks.component.render.sops.file_decryption import build_keyring, decrypt_file
 from hooks.component.render.templates import CONFIG_FILE
 from hooks.component.render.text_warnings import manifest_name
 
@@ -26,13 +27,6 @@ RenderWith = Callable[[Mapping[str, bytes]], list[Raw]]
 
 _INVALID_CONTENT = b"[locked"
 _BINARY_ENVELOPE = re.compile(rb'\s*\{?\s*"?data"?:\s*"?ENC\[[^\]]*\]"?,?\s*"?sops"?:')
-
-
-def build_keyring(job: RenderJob, context: RenderContext) -> Keyring | None:
-    if job.keys is None:
-        return None
-    keyring = Keyring(job.keys, context.secrets, obeys_annotation=not job.decrypts_all_files)
-    return keyring if job.decoy is None else keyring._replace(plaintexts=[], replace=disguise_decrypted)
 
 
 class SourceFiles:
@@ -131,15 +125,3 @@ def _try_render(render: Callable[[], list[Raw]]) -> list[Raw] | BadInput:
         raise
     except BadInput as fault:
         return fault
-
-
-def decrypt_file(path: str, content: bytes, keyring: Keyring | None) -> bytes:
-    """Returns the plain content of a SOPS document, and any other file as it is. Raises BadInput."""
-    if keyring is None or not has_ciphertext(content):
-        return content
-    from hooks.component.render.sops import formats  # noqa: PLC0415 - see the docstring of the package
-
-    try:
-        return formats.decrypt_document(path, content, keyring)
-    except BadInput as fault:
-        raise BadInput(f"{path}: {fault}") from None

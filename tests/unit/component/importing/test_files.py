@@ -7,6 +7,7 @@ import yaml
 
 from hooks.__main__ import main
 from tests.support.component.flux_objects import flux_object
+from tests.support.sops import age_key, encrypted
 
 CHART_TEMPLATE = {"spec": {"chart": "web", "sourceRef": {"kind": "HelmRepository", "name": "charts"}}}
 
@@ -69,6 +70,19 @@ def test_a_folder_that_a_component_cannot_build_is_an_error_and_another_source_i
     specs, messages = run(files | {"apps/kustomization.yaml": {"resources": ["https://git.example/a.yaml"]}}, code=1)
     assert {name: spec.get("suspend") for name, spec in specs.items()} == {"apps": True, "other": None}
     assert "is a remote address" in messages
+
+
+@pytest.mark.parametrize("field", ["resources", "files", "envs"])
+def test_a_file_for_an_unsupported_type_of_key_is_an_error(run, field):
+    key, name = age_key(), "a.env" if field == "envs" else "a.yaml"
+    text = "A=b" if field == "envs" else "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData: {a: b}"
+    ciphertext = encrypted(name, text, key, "--encrypted-regex=^(A|stringData)$").decode()
+    listing = {field: [name]} if field == "resources" else {"secretGenerator": [{"name": "a", field: [name]}]}
+    apps = kustomization("apps", decryption={"provider": "sops", "secretRef": {"name": "keys"}})
+    files = {"cluster/a.yaml": apps, "apps/kustomization.yaml": listing}
+    run(files | {f"apps/{name}": ciphertext})
+    _, messages = run(files | {f"apps/{name}": ciphertext.replace(key.recipient, "age1pq1" + "q" * 1900)}, code=1)
+    assert "encrypted only for post-quantum age keys, which the operator does not support" in messages
 
 
 def test_the_root_of_a_repository_is_refused_and_the_error_lists_its_cluster_folders(run):

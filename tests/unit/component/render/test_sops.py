@@ -17,7 +17,7 @@ from pysequoia.packet import PacketPile
 
 from hooks.component.render.fault import BadInput
 from hooks.component.render.parser import parse
-from hooks.component.render.sops import Keyring, source_files
+from hooks.component.render.sops import Keyring, file_decryption
 from tests.support.sops import Key, age_key, decrypted, encrypted, pgp_key
 
 KEY = age_key()
@@ -58,7 +58,7 @@ SAMPLES = {
 
 
 def decrypt_file(name, content, keys=KEY_FILES):
-    return source_files.decrypt_file(name, content, Keyring(keys, []))
+    return file_decryption.decrypt_file(name, content, Keyring(keys, []))
 
 
 def decryption_error(name, content, keys=KEY_FILES):
@@ -276,7 +276,7 @@ def test_files_that_only_mention_sops_pass_untouched(encrypted_samples):
 def test_unencrypted_files_import_no_parser_or_cryptography_library():
     code = (
         "import sys; from hooks.component.render import pipeline, sops, worker;"
-        "sops.source_files.decrypt_file('a', b'b', sops.Keyring({}, []));"
+        "sops.file_decryption.decrypt_file('a', b'b', sops.Keyring({}, []));"
         "assert not {'yaml', 'cryptography', 'pyrage', 'pysequoia', 'pydantic'} & set(sys.modules)"
     )
     subprocess.run([sys.executable, "-c", code], cwd=Path(__file__).parents[4], check=True)

@@ -138,6 +138,11 @@ def test_values_are_decrypted_with_the_syntax_of_flux_too():
     assert render(files, postBuild={"syntax": "Flux"})[0]["data"] == {"text": "hunter2"}
 
 
+def test_a_template_gets_the_plain_text_of_a_file_that_it_reads():
+    files = {"a.yaml": config_map_template('readFile "word"'), "word": encrypt("word", "hunter2")}
+    assert render(files, postBuild={"syntax": "Flux"})[0]["data"] == {"text": "hunter2"}
+
+
 TEXTS = [
     *("y", "No", "~", "true", "1e3", "0o7", "1_0", "12:30", "2026-01-01", "", "1a", "-a", "- a", "*a", "a: b", "a #b"),
     *(
