@@ -154,7 +154,8 @@ async def with_damaged_text(cluster: UpgradeCluster) -> None:
 async def with_all_files_decrypted(cluster: UpgradeCluster) -> None:
     """With Flux's syntax, `app` has decrypted a file for a ConfigMap, and has left a file in a Secret encrypted.
 
-    The Component `usual` has only an encrypted Secret, and `annotated` has decrypted one despite its annotation.
+    The Component `usual` has only an encrypted Secret, and `annotated` has decrypted one despite its annotation. Flux
+    cannot build the manifest of `binary`, which is encrypted as a whole.
     """
     user, key = cluster.user, age_key()
     await user.apply(secret("keys", **{"a.agekey": key.private.decode()}))
@@ -165,11 +166,13 @@ async def with_all_files_decrypted(cluster: UpgradeCluster) -> None:
         text = f"apiVersion: v1\nkind: Secret\nmetadata: {metadata}\nstringData: {{password: example}}"
         return encrypted("a.yaml", text, key, "--encrypted-regex=^stringData$").decode()
 
-    for name, metadata, spec in (
-        ("usual", "{name: usual}", as_flux),
-        ("annotated", f"{{name: annotated, annotations: {{{DECRYPT}: Disabled}}}}", {"decryption": decryption}),
+    annotated = f"{{name: annotated, annotations: {{{DECRYPT}: Disabled}}}}"
+    for name, text, spec in (
+        ("usual", encrypt_secret("{name: usual}"), as_flux),
+        ("annotated", encrypt_secret(annotated), {"decryption": decryption}),
+        ("binary", encrypted("binary", config_map("binary"), key).decode(), as_flux),
     ):
-        await user.apply(blueprint(name) | {"spec": {"files": {"a.yaml": encrypt_secret(metadata)}}})
+        await user.apply(blueprint(name) | {"spec": {"files": {"a.yaml": text}}})
         await user.apply(component(name, **spec))
         await user.until_live("Component", name, lambda item: item.get("status", {}).get("state") == "Ready")
     settings = encrypted("a.yaml", "password: example\n", key).decode()

@@ -26,6 +26,7 @@ from tests.compat.frozen.component_steps import (
 )
 from tests.compat.frozen.upgrades import Frozen, Upgrade, each_release, upgraded_components
 from tests.support.component.app import AppUser
+from tests.support.component.commands import Commands
 from tests.support.component.user import blueprint, config_map, whole_message
 from tests.support.manifests import name_of
 from tests.support.releases import RELEASES
@@ -231,13 +232,14 @@ async def test_objects_that_flux_decrypts_differently_are_named_and_kept_until_a
         assert "would change ConfigMap default/settings, Secret default/whole-file, so" in whole_message(status)
         assert "Secret default/annotated" in whole_message((await user.live("Component", "annotated"))["status"])
         assert not printed_token((await user.live("Component", "usual"))["status"])
+        assert "next release will fail" in whole_message((await user.live("Component", "binary"))["status"])
         [finding] = check_components([await user.live("Component", "app")], user.clock.now())
         assert "ConfigMap default/settings" in finding.what
         await user.delete("ConfigMap", "settings")
         await reapply(user)
         assert (await user.live("ConfigMap", "settings"))["data"] == upgrade.stored("ConfigMap", "settings")["data"]
 
-        await confirm(user, printed_token(status))
+        await Commands(user)("component confirm app --yes")
         await user.until_live("ConfigMap", "settings", lambda live: "ENC[" in live["data"]["settings.yaml"])
         await user.until_status("Ready")
         assert await read_passwords(user, "whole-file") == {"values.yaml": "password: example\n"}

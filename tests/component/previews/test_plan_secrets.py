@@ -141,6 +141,21 @@ async def test_a_decrypted_value_is_hidden(user) -> None:
 
 
 @pytest.mark.quick
+async def test_a_value_that_is_decrypted_after_the_build_is_hidden(user) -> None:
+    key = age_key()
+
+    def files(word: str, color: str):
+        text = f"apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: a}}\ndata: {{color: {color}, word: '{word}'}}"
+        return {"a.yaml": encrypted("a.yaml", text, key, "--encrypted-regex=^word$").decode()}
+
+    await user.apply(secret("keys", **{"a.agekey": key.private.decode()}))
+    spec = {"decryption": {"secretRef": {"name": "keys"}}, "postBuild": {"syntax": "Flux"}}
+    await user.install_files(files("12", "blue"), **spec)
+    output = await plan(user, with_files(files("47", "green")))
+    assert output.says("~ data.color: blue → green ~ data.word: (hidden) → (hidden)")
+
+
+@pytest.mark.quick
 async def test_the_preview_of_a_rollback_hides_the_secret_fields_of_both_revisions(user) -> None:
     await user.apply(secret("values", values="word: old-sesame"))
     await user.install_files(settings(".Values.word"), rollback={"history": 3}, **VALUES_FROM)

@@ -18,14 +18,16 @@ from hooks.component.render.sops.yaml_output import rewrite_yaml
 
 def decrypt_and_convert(content: bytes, source_format: str, target_format: str, keyring: Keyring) -> bytes:
     """Returns the plain file. Raises BadInput."""
-    plain = formats.decrypt_format(content, "json" if source_format == "binary" else source_format, keyring)
+    if source_format == "binary":  # it is stored as the field `data` of a JSON document
+        source_format = "json"
+    plain = formats.decrypt_format(content, source_format, keyring)
     if source_format == target_format and source_format in ("dotenv", "ini"):
         return to_bytes(plain)
     if source_format != "ini":
         as_yaml = _dotenv_as_yaml(plain) if source_format == "dotenv" else plain
         if target_format == "yaml":
             return to_bytes(rewrite_yaml(as_yaml))
-        is_json = source_format in ("json", "binary")
+        is_json = source_format == "json"
         tree = json.loads(plain) if is_json else _read_node(next(yaml.compose_all(as_yaml, yaml.BaseLoader), None))
         if (text := _write_tree(tree, target_format)) is not None:
             return to_bytes(text)
@@ -38,7 +40,7 @@ def decrypt_and_convert(content: bytes, source_format: str, target_format: str, 
 
 def _dotenv_as_yaml(text: str) -> str:
     lines = []
-    for line in text.splitlines():
+    for line in filter(None, text.split("\n")):
         key, _, value = line.partition("=")
         pair = (json.dumps(part, ensure_ascii=False) for part in (key, value.replace("\\n", "\n")))
         lines.append(line if line.startswith("#") else ": ".join(pair))

@@ -88,11 +88,10 @@ class SourceFiles:
             return str(other) != str(result) if isinstance(result, BadInput) else other != result
 
         locked = list(self._locked)
-        used = [path for path in locked if self._may_be_used_unseen(path)]
-        if not used and changes_result(locked):
-            used = [next((path for path in locked[:-1] if changes_result([path])), locked[-1])]
-        if used:
-            raise self._locked[used[0]]
+        unseen = [path for path in locked if self._may_be_used_unseen(path)]
+        if unseen or changes_result(locked):
+            used = (path for path in locked[:-1] if path in unseen or changes_result([path]))
+            raise self._locked[next(used, locked[-1])]
 
     def _may_be_used_unseen(self, path: str) -> bool:
         """A file that is encrypted as a whole shows no keys, so a template finds none with either content."""
