@@ -83,6 +83,11 @@ def test_a_whole_file_in_a_secret_is_decrypted_to_the_format_of_its_key(key, exp
     assert "hunter2" in result.secrets
 
 
+def test_a_whole_file_in_base64_stays_encrypted_in_a_config_map():
+    text = holder("data", "a.yaml", b64encode(encrypt("a.yaml", SETTINGS))).replace("Secret", "ConfigMap")
+    assert render({"a.yaml": text}, **FLUX) == [json.loads(text)]
+
+
 def test_a_whole_file_is_refused_if_its_key_implies_a_format_that_cannot_hold_it():
     fault = run({"a.yaml": holder("data", "values", b64encode(encrypt("a.yaml", SETTINGS)))}, **FLUX).fault
     assert fault.startswith("Secret a: data.values: the file is encrypted as yaml")
@@ -275,3 +280,20 @@ def test_the_file_for_another_key_that_a_chart_uses_is_named(path, pipeline, opt
 def test_an_unused_file_for_another_key_does_not_hide_another_fault():
     files = chart(a='{{ fail "broken" }}') | {"staging.yaml": encrypt("a.yaml", SETTINGS, key=OTHER_KEY)}
     assert run(files).fault.endswith("broken")
+
+
+def test_a_file_for_another_key_in_a_branch_that_does_not_run_stops_nothing():
+    files = chart(a=config_map_template('and false (.Files.Get "staging.yaml")'))
+    assert len(render(files | {"staging.yaml": encrypt("a.yaml", SETTINGS, key=OTHER_KEY)})) == 1
+
+
+def test_a_file_that_is_encrypted_as_a_whole_for_another_key_is_not_skipped_silently():
+    ciphertext = encrypt("whole", PLAIN, key=OTHER_KEY)
+    assert run({"a.yaml": PLAIN, "b.json": ciphertext}).fault.startswith("b.json: no key")
+    files = chart(a=config_map_template('(.Files.Get "whole" | fromYaml).kind'), b="{{/* other */}}")
+    assert run(files | {"whole": ciphertext}).fault.startswith("whole: no key")
+
+
+def test_the_annotation_is_refused_in_a_template_that_is_encrypted_as_a_whole():
+    files = {"a.yaml": encrypt("whole", PLAIN.replace("plain", f"plain{DISABLED}"))}
+    assert "ConfigMap plain has the annotation" in run(files).fault
