@@ -90,6 +90,7 @@ nav:
       - apps/order.md
       - apps/many-components.md
       - apps/upgrades.md
+      - apps/releases.md
       - apps/drift.md
       - apps/deletion.md
       - apps/other-cluster.md

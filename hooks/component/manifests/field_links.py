@@ -39,6 +39,7 @@ SPEC_GUIDES = {
     "spec.retries": "../../apps/upgrades.md#retry-a-failed-release",
     "spec.rollback": "../../apps/upgrades.md#keep-a-history",
     "spec.rollback.automatic": "../../apps/upgrades.md#roll-back-automatically",
+    "spec.release": "../../apps/releases.md",
     "spec.reapplyInterval": "../../apps/drift.md",
     "spec.suspend": "../../incident.md",
 }
@@ -48,6 +49,7 @@ STATUS_LINKS = {
     "status.lastHandledReconcileAt": "../annotations.md#on-a-component",
     "status.processingSince": "../spec.md#spectimeout",
     "status.history": "../../../apps/upgrades.md",
+    "status.gate": "../../../apps/releases.md",
     "status.tests": "../../../apps/charts.md#tests",
     "status.keyFingerprint": "../templates.md#generated-values",
     "status.release": "../release.md",

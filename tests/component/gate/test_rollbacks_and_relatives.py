@@ -35,6 +35,7 @@ async def test_an_automatic_rollback_does_not_wait_although_another_release_does
         await approve(pipeline)
         await pipeline.merge(version("3") | {"shop/web.yaml": None}, wait=200)
         assert (await state(pipeline), await config_map_text(pipeline.user)) == ("Error/RolledBack", "1")
+        assert (await pipeline.message("shop")).count("waits for an approval") == 1
         await approve(pipeline, wait=30)
         assert (await state(pipeline), await config_map_text(pipeline.user)) == ("Ready/Ready", "3")
 

@@ -18,6 +18,7 @@ from hooks.component.engine.decide.rollback.history import (
     were_unready_before,
 )
 from hooks.component.engine.read.component import Component
+from hooks.component.engine.report.gate import without_gate_status
 from hooks.component.engine.report.outcome import AT_ONCE, NextPass, Outcome, Progress, StatusChanges
 from hooks.component.engine.report.status import stored_message
 from hooks.component.model.faults import FaultError
@@ -131,7 +132,7 @@ def _quote_failure(component: Component, outcome: Outcome) -> str:
 
     The sentence about the removals that waited for the upgrade is left out. The rollback names those objects itself.
     """
-    cause = stored_message(component).cause.replace(f". {_ROLLBACK_FOLLOWS}", "")
+    cause = without_gate_status(stored_message(component).cause).replace(f". {_ROLLBACK_FOLLOWS}", "")
     if outcome.waiting_removals:
         cause = cause.replace(f". {outcome.waiting_removals}", "")
     return cause[:_MAX_FAILURE_LENGTH]

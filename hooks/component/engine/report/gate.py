@@ -1,5 +1,6 @@
 """The reason and the message of a Component whose gate holds something back."""
 
+import re
 from datetime import datetime
 
 from hooks.component.engine.decide.gate.passing import Obstacles
@@ -14,6 +15,7 @@ from hooks.component.model.status import Artifact, Gate, Reason, State
 
 _LOOSENING = "The change of spec.release loosens the gate, so the earlier rules apply until somebody approves it"
 _IGNORED = f"The annotation {APPROVE} is ignored, because it was applied with a manifest"
+_GATE_SENTENCES = re.compile(rf"\. ((The release of \S+|A release) waits for |{re.escape(_LOOSENING)}).*")
 
 
 def with_gate_status(
@@ -39,6 +41,11 @@ def with_gate_status(
     if outcome.state is not State.READY and outcome.message:
         return outcome.with_sentences(after=message)
     return outcome._replace(reason=_reason_of(obstacles_with_rules)).with_sentences(before=message)
+
+
+def without_gate_status(cause: str) -> str:
+    """Returns a stored message for a lasting quote. What waits at the gate changes, and each message says that anew."""
+    return _GATE_SENTENCES.sub("", cause)
 
 
 def describe_wait(subject: str, obstacles: Obstacles) -> str:

@@ -12,7 +12,7 @@ from tests.properties.driver.result import Result
 from tests.properties.preview_campaign.gates.repository import CHILD, NAME, VERSION
 from tests.support.types import Object
 
-WINDOW_PERIOD, FIRST_OPENING, WINDOW_LENGTH = 900, 300, 120
+WINDOW_PERIOD, FIRST_OPENING, WINDOW_LENGTH = 240, 120, 60
 """Seconds. The clock begins at a full hour."""
 WINDOWS = [
     {"schedule": f"{second // 60} * * * *", "duration": f"{WINDOW_LENGTH}s", "timeZone": "Europe/Rome"}

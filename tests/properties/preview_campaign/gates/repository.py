@@ -41,7 +41,7 @@ def files_of(shape: Shape, version: Version, unused: int = 0, *, is_broken: bool
     stamp = " {{ .Release.Revision }} {{ now | unixEpoch }}" if shape.follows_operation else ""
     workload = deployment("server", ready_after=version.takes, apply_order=1, version=number)
     templates = {
-        "first": config_map("first", text=f"v{number}.{stamp}", version=number, drift="correct"),
+        "first": config_map("first", text=f"v{number}.{stamp}", version=number),
         "password": config_map("password", text="is {{ .Values.password }}"),
         "server": workload.replace("app:1", f"app:{number}"),
         "last": config_map("last", version=number, apply_order=2),

@@ -17,8 +17,8 @@ from tests.support.artifacts import pack
 from tests.support.component.user import component, secret
 from tests.support.types import Object
 
-PAUSES = (0, 0.02, 0.1, 0.5, 3, 10, 40, 40, 200, 500)
-RELEASE_TIME = 200.0
+PAUSES = (0, 0.02, 0.1, 0.5, 3, 3, 10, 10, 40, 130)
+RELEASE_TIME = 100.0
 """Seconds in which a release ends, also after an outage."""
 
 
@@ -36,7 +36,7 @@ class GateUser:
         self._password = 0
         self._old_approvals: list[str] = []
         rollback = {"history": 5, "automatic": rng.random() < 0.5}
-        spec = {"valuesFrom": [{"name": "values"}], "rollback": rollback, "timeout": "90s", "requeueInterval": "3m"}
+        spec = {"valuesFrom": [{"name": "values"}], "rollback": rollback, "timeout": "45s", "requeueInterval": "80s"}
         self._manifest = component(NAME, sourceRef=SOURCE.ref, path=NAME, release=judge.rules, **spec)
 
     async def run(self, steps: int) -> None:
@@ -81,7 +81,7 @@ class GateUser:
         await self._env.flux.fetch(SOURCE)
 
     async def commit(self) -> None:
-        await self._push(self._draw_version(self._rng.choice(("1s", "1s", "30s", "never"))))
+        await self._push(self._draw_version(self._rng.choice(("1s", "1s", "1s", "20s", "never"))))
 
     async def commit_same(self) -> None:
         await self._push(self._head)
@@ -131,6 +131,8 @@ class GateUser:
         await self.approve("--now")
 
     async def approve_and_overtake(self) -> None:
+        await self.commit()
+        await asyncio.sleep(8)
         if await self.approve(self._rng.choice(("--yes", "--now"))):
             await asyncio.sleep(self._rng.choice((0, 0.005, 0.015, 0.03, 0.06, 0.2, 5)))
             await asyncio.gather(self.commit(), *([self.crash()] if self._rng.random() < 0.5 else []))
@@ -181,23 +183,26 @@ class GateUser:
 
     async def _release_head(self) -> None:
         """Approves once, and waits for a window. Then the last commit must run."""
-        await asyncio.sleep(RELEASE_TIME)
+        await asyncio.sleep(20)
         if self._judge.rules.get("approval") and not await self.approve():
             raise ViolationError(f"nothing can be approved: {await self._describe()}")
-        await asyncio.sleep(RELEASE_TIME + (WINDOW_PERIOD if self._judge.rules.get("windows") else 0))
+        deadline = self._admin.clock.monotonic() + RELEASE_TIME + WINDOW_PERIOD
+        while problem := await self._find_unreleased():
+            if self._admin.clock.monotonic() > deadline:
+                raise ViolationError(f"version {self._head.number} is stuck at {problem}: {await self._describe()}")
+            await asyncio.sleep(10)
+
+    async def _find_unreleased(self) -> str:
         expected = {"first": self._head.number, "last": self._head.number}
         live = {name: await self._admin.get("ConfigMap", name) for name in ("first", "last", "password", CHILD)}
         found = {name: int(dig(live[name], "metadata", "annotations", VERSION) or 0) for name in expected}
         texts = {"password": f"is password-{self._password}"}
         texts |= {CHILD: f"files {self._head.number}, spec {self._head.number}"} if self._shape.has_child else {}
         found_texts = {name: dig(live[name], "data", "text") for name in texts}
-        if (found, found_texts) != (expected, texts) or self._env.observer.unready():
-            raise ViolationError(
-                f"version {self._head.number} is stuck at {found} {found_texts}: {await self._describe()}"
-            )
+        is_released = (found, found_texts) == (expected, texts) and not self._env.observer.unready()
+        return "" if is_released else f"{found} {found_texts}"
 
     async def _finish(self) -> None:
-        await asyncio.sleep(RELEASE_TIME)
         await self._check_running()
         await self._push(self._draw_version("1s"))
         await self._release_head()
