@@ -19,6 +19,7 @@ from typing import NamedTuple
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.component.importing.conversions import Translated
+from hooks.component.importing.encryption import note_encrypted_objects
 from hooks.component.importing.flux_setup import FluxSetup
 from hooks.component.importing.patches import Patch, find_patches_in_files, note_patches
 from hooks.component.importing.result import ImportNote
@@ -33,6 +34,7 @@ from hooks.component.render.files import KUSTOMIZATION_FILES, entry_folder, sele
 from hooks.component.render.flux_substitution import substitute_as_flux
 from hooks.component.render.kustomize_paths import UsedFiles
 from hooks.component.render.substitution import has_opted_out
+from hooks.component.sources.flux import EXTERNAL_ARTIFACT
 
 MAX_ROUNDS = 20
 """Limits how deeply Kustomizations may be nested."""
@@ -95,7 +97,7 @@ class Repository:
 
     def _find_own_source(self, setup: FluxSetup) -> Key | None:
         """Returns the source that stands for these files. Other sources often have folders with the same path."""
-        folders = list(_folders(setup).values())
+        folders = [(source, path) for source, path in _folders(setup).values() if source.kind != EXTERNAL_ARTIFACT]
         present = [source for source, path in folders if path == "." or select_path(self._files, path)]
         return next((source for source, _ in folders if source[2:] == _BOOTSTRAP_SOURCE), next(iter(present), None))
 
@@ -115,6 +117,7 @@ class Repository:
             if isinstance(built := self._builds[build], BadInput):
                 notes[key].append(ImportNote(f"its folder cannot be built: {built}", blocks=True))
                 continue
+            notes[key] += note_encrypted_objects(built.objects if last.applied[key].get("decryption") else ())
             variables = _Variables.of(post_build, key, last)
             for raw in variables.substitute(self._with_namespace(built.objects), key, notes):
                 child = Key.of(raw)
@@ -155,8 +158,8 @@ def _folders(setup: FluxSetup) -> dict[Key, tuple[Key, str]]:
     found = {}
     for key, flux in setup.applied.items():
         with suppress(*MALFORMED):  # the translation reports it
-            if flux.kind is KUSTOMIZATION and (folder := setup.folder_of(flux)):
-                found[key] = folder
+            if flux.kind is KUSTOMIZATION:
+                found[key] = setup.folder_of(flux)
     return found
 
 

@@ -6,9 +6,8 @@ from hooks.common.kube_types.objects import Raw
 from hooks.component.manifests import samples
 from hooks.component.model.blueprint import BlueprintSpec, BlueprintStatus, BlueprintVersionSpec
 from hooks.component.model.names import GROUP, VERSION
-from hooks.component.model.spec import SELECTABLE_NAMESPACES, ComponentSpec
+from hooks.component.model.spec import SELECTABLE_NAMES, SELECTABLE_NAMESPACES, ComponentSpec
 from hooks.component.model.status import ComponentStatus
-from hooks.component.sources.registry import SOURCE_TYPES
 from hooks.manifests import ServedKind, custom_resource_definition
 from hooks.manifests.schema import Schema, strip_keyword, structural_schema
 from hooks.manifests.served_kind import printer_column
@@ -34,12 +33,13 @@ def served_kinds() -> tuple[ServedKind, ...]:
             printer_column("Revision", ".status.shortRevisions.applied"),
             printer_column("Attempted", ".status.shortRevisions.attempted"),
             printer_column("Unconfirmed", ".status.unconfirmed[0]"),
+            printer_column("Waiting", ".status.gate.waitsFor"),
         ],
         spec=strip_keyword(structural_schema(ComponentSpec), "default"),
         status=_component_status(),
         samples=samples.COMPONENTS,
         selectable=[
-            *(f".spec.sourceRef.{source.field}.name" for source in SOURCE_TYPES if source.kind),
+            *(f".spec.sourceRef.{field}.name" for field in SELECTABLE_NAMES),
             *(f".spec.sourceRef.{field}.namespace" for field in SELECTABLE_NAMESPACES),
             ".status.sourceRef.artifact.url",
         ],
@@ -69,5 +69,5 @@ def _component_status() -> Schema:
     """
     schema = strip_keyword(structural_schema(ComponentStatus), "default")
     fields = schema["properties"]
-    fields = fields | {name: strip_keyword(fields[name], "enum") for name in ("inventory", "operation")}
+    fields = fields | {name: strip_keyword(fields[name], "enum") for name in ("inventory", "operation", "gate")}
     return {**schema, "properties": fields, "default": {"observedGeneration": -1}}

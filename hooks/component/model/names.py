@@ -57,6 +57,8 @@ CLUSTER = f"{PREFIX}cluster"
 """On a Component: confirms that it moves to this cluster."""
 CONFIRM = f"{PREFIX}confirm"
 """On a Component: confirms one step that loses something. The status names the value."""
+APPROVE = f"{PREFIX}approve"
+"""On a Component: approves the release that waits at its gate. It starts no revision."""
 RESTORED_PREFIX = "restored:"
 """Precedes the fingerprint from a backup in the annotation `confirm`."""
 RECONCILE_AT = f"{PREFIX}reconcile-at"
@@ -86,6 +88,22 @@ WATCHES_DELETION = f"{PREFIX}watches-deletion"
 STORED_FOR = f"{PREFIX}stored-for"
 """Label of the Leases that the operator keeps for a Component: the hashed name of that Component."""
 DISABLE_SUBSTITUTION = f"{PREFIX}disableSubstitution"
+MANIFEST_ANNOTATIONS = (
+    ADOPTION_POLICY,
+    RECONCILE_POLICY,
+    UPDATE_POLICY,
+    DELETE_POLICY,
+    APPLY_ORDER,
+    DELETE_ORDER,
+    PURGE_ORDER,
+    REAPPLY_INTERVAL,
+    STATUS_HINT,
+    MOVED,
+    DRIFT,
+    RESTART_POLICY,
+    DISABLE_SUBSTITUTION,
+)
+"""The annotations with which a manifest says how its own object is treated."""
 FLUX_SUBSTITUTE = "kustomize.toolkit.fluxcd.io/substitute"
 """An object is not substituted if this label or annotation has the value `disabled`."""
 DISABLE_EVENTS = f"{PREFIX}disable-events"

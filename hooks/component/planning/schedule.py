@@ -7,7 +7,7 @@ Components do not wait for that.
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 
 from hooks.common.kube_types.objects import Raw, dig
@@ -26,11 +26,12 @@ from hooks.component.planning.ended_waits import EndedWaits
 from hooks.component.planning.input_files import INPUT_KINDS, inputs_of
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.planning.ports import NoPlanError, OperatorObjects, PlannedKube
+from hooks.component.planning.release import ReleaseRun
 from hooks.component.planning.rollback import ReachedRun, RollbackRun
 from hooks.component.planning.run import ComponentRun, RunContext
 from hooks.component.planning.shadow import ShadowWrite
 from hooks.component.planning.sources import PlannedSources
-from hooks.component.sources import flux
+from hooks.component.sources.flux_origins import FLUX_GROUPS
 from hooks.component.stored.manifests import StoredManifests
 
 ProgressCallback = Callable[[str, int, int], None]
@@ -97,20 +98,26 @@ class Schedule:
 
     def add_rollback(self, raw: Raw, revision: int, stored: StoredManifests) -> None:
         """Plans the rollback of a Component. `stored` has the manifests of the revision."""
-        run = RollbackRun(raw, self._context, revision, stored)
+        self._add_stored(RollbackRun(raw, self._context, revision, stored))
+
+    def add_release(self, component: Component, stored: StoredManifests, consent: Sequence[str]) -> None:
+        """Plans the release that waits at the gate of a Component, as it would run after an approval."""
+        self._add_stored(ReleaseRun(component, self._context, stored, consent))
+
+    def _add_stored(self, run: ReachedRun) -> None:
         self._runs[run.name] = run
         self._queue[run.name] = None
         self._run_type = ReachedRun
 
     async def add_users(self, keys: Iterable[Key], *, is_requested: bool = False) -> None:
         """Adds the Components that get their files or values from these objects."""
-        inputs = [key for key in keys if key[:2] in INPUT_KINDS or key.group == flux.GROUP]
+        inputs = [key for key in keys if key[:2] in INPUT_KINDS or key.group in FLUX_GROUPS]
         if not inputs:
             return
         live = await self.list_live()
         for name in (name for key in inputs for name in self._users[key]):
             await self._add_by_name(name, is_requested=is_requested)
-        if any(key.group == flux.GROUP for key in inputs):
+        if any(key.group in FLUX_GROUPS for key in inputs):
             for name, raw in live.items():
                 if await self._has_new_source(raw, only_unknown=True):
                     await self._add_by_name(name)

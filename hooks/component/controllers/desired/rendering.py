@@ -114,6 +114,10 @@ class Desired(NamedTuple):
     """The manifests that the chart renders if its lookups see its own writes. Empty if no write is hidden."""
     confirmed_holders: frozenset[HolderName] = frozenset()
     """The objects whose generated values the user has agreed to replace with other text."""
+    is_held: bool = False
+    """These are the stored manifests of the running release, because the source has a release that waits."""
+    notice: Message = Message()
+    """What the status says about these objects, whatever the result of the pass."""
 
     @property
     def running_hooks(self) -> dict[Key, Dependent]:
@@ -133,6 +137,8 @@ class RenderRequest(NamedTuple):
     """The render is not for the operation that the status implies, so it must not be cached as that."""
     decoy: SecretInputs | None = None
     """See `RenderJob.decoy`."""
+    decrypts_all_files: bool = False
+    """See `RenderJob.decrypts_all_files`."""
 
 
 async def render_and_validate(
@@ -248,11 +254,12 @@ async def validate_stored(
     target: TargetCluster,
     deadline: Deadline,
 ) -> Desired:
-    """Validates the manifests of an earlier revision for a rollback. The policies are those of the current spec."""
+    """Validates stored manifests, for a rollback or behind a gate. The policies are those of the current spec."""
     assert component.spec is not None, "the caller has checked the spec"
     rendered = RenderResult(stored.objects, crds=stored.crds)
     parts = split_hooks(stored.objects, chart=stored.crds is not None)
-    defaults = _read_defaults(component, operation.version)
+    version = operation.version if operation.rollback else operation.processingDigest or ""
+    defaults = _read_defaults(component, version)
     defaults = defaults._replace(namespace=stored.namespace, stored=True)
 
     is_foreign = stored.has_foreign_secrets or has_foreign_secrets(component, rendered, stored.namespace)
@@ -264,6 +271,10 @@ async def validate_stored(
     events = () if done else (operation.hook_event("pre"), operation.hook_event("post"))
     enabled = parts._replace(hooks=[]) if component.spec.skipHooks else parts
     validated = await _validate(component, enabled, (*events, *DELETE_EVENTS), rendered, defaults, target, deadline)
+    tests: tuple[Dependent, ...] = ()
+    if component.spec.runTests and not (done or operation.rollback):
+        resources = checked(await target.client.resources(deadline))
+        tests = require(read_hooks(enabled, (TEST,), defaults, resources)).get(TEST, ())
     return Desired(
         rendered,
         operation,
@@ -275,6 +286,7 @@ async def validate_stored(
         stays_in_namespace=_stays_in_namespace(component, validated[0], parts.hooks, stored.namespace),
         has_foreign_secrets=is_foreign,
         prepare_stored=as_stored,
+        tests=tests,
     )
 
 
@@ -327,6 +339,7 @@ async def _render_source(
     variants = {"live": view is None, "hidden": is_hidden is not None, "found": bool(request.found_values)}
     variants[f"as revision {dig(raw, 'status', 'operation', 'revision')}"] = request.is_comparison
     variants["decoy"] = request.decoy is not None
+    variants["all files"] = request.decrypts_all_files
     cache_key = "/".join((component.uid, *(name for name, applies in variants.items() if applies)))
     read_missing = partial(_read_missing_secret, component, owner, request.release, ports, deadline)
     results_key = cache_key, target.location.server
@@ -335,6 +348,7 @@ async def _render_source(
         job = build_job(raw, source.files, secrets, now)
         calls, found = plain_table(request.release.private.calls), tuple(sorted(request.found_values.items()))
         job = job._replace(calls=calls, found_values=found, decoy=request.decoy)
+        job = job._replace(decrypts_all_files=request.decrypts_all_files)
         release = (job.namespace, job.name) if posixpath.join(job.folder, "Chart.yaml") in source.files else None
         access = target, ports, deadline, request.read_seed, component.redactor
         crds = {item.key for item in component.status.inventory if item.chartCrd}

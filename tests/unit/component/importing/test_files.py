@@ -6,7 +6,9 @@ import pytest
 import yaml
 
 from hooks.__main__ import main
+from hooks.component.importing.resource_sets import note_resource_set
 from tests.support.component.flux_objects import flux_object
+from tests.support.sops import age_key, encrypted
 
 CHART_TEMPLATE = {"spec": {"chart": "web", "sourceRef": {"kind": "HelmRepository", "name": "charts"}}}
 
@@ -71,6 +73,19 @@ def test_a_folder_that_a_component_cannot_build_is_an_error_and_another_source_i
     assert "is a remote address" in messages
 
 
+@pytest.mark.parametrize("field", ["resources", "files", "envs"])
+def test_a_file_for_an_unsupported_type_of_key_is_an_error(run, field):
+    key, name = age_key(), "a.env" if field == "envs" else "a.yaml"
+    text = "A=b" if field == "envs" else "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData: {a: b}"
+    ciphertext = encrypted(name, text, key, "--encrypted-regex=^(A|stringData)$").decode()
+    listing = {field: [name]} if field == "resources" else {"secretGenerator": [{"name": "a", field: [name]}]}
+    apps = kustomization("apps", decryption={"provider": "sops", "secretRef": {"name": "keys"}})
+    files = {"cluster/a.yaml": apps, "apps/kustomization.yaml": listing}
+    run(files | {f"apps/{name}": ciphertext})
+    _, messages = run(files | {f"apps/{name}": ciphertext.replace(key.recipient, "age1pq1" + "q" * 1900)}, code=1)
+    assert "encrypted only for post-quantum age keys, which the operator does not support" in messages
+
+
 def test_the_root_of_a_repository_is_refused_and_the_error_lists_its_cluster_folders(run):
     apps = flux_object("Kustomization", "apps", "flux-system")
     _, messages = run({"clusters/eu/apps.yaml": apps, "clusters/us/apps.yaml": apps}, code=2, path=".")
@@ -90,3 +105,33 @@ def test_the_steps_follow_a_warning_that_the_network_policies_were_not_checked(r
     _, messages = run({"cluster/a.yaml": release()})
     warning = messages.index("warning: NetworkPolicies of Flux's source controller not checked")
     assert warning < messages.index("kubectl component doctor") < messages.index("1. Suspend")
+
+
+def test_the_objects_in_a_resource_set_are_named_as_left_out(run):
+    template = """
+<<- range $input := inputs.list >>
+---
+apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata:
+  name: "infra"
+  namespace: << $input.tenant >>
+<<- end >>
+"""
+    source = {"apiVersion": "source.toolkit.fluxcd.io/v1", "kind": "OCIRepository", "metadata": {"name": "files"}}
+    steps = [{"name": "last", "resources": [release()]}]
+    spec = {"resources": [source, kustomization("apps")], "resourcesTemplate": template, "steps": steps}
+    resource_set = {"apiVersion": "fluxcd.controlplane.io/v1", "kind": "ResourceSet", "metadata": {"name": "all"}}
+    specs, messages = run({"cluster/a.yaml": resource_set | {"spec": spec}, "cluster/b.yaml": release("plain")}, code=1)
+    assert list(specs) == ["plain"]
+    for name in ("Kustomization default/apps", "Kustomization << $input.tenant >>/infra", "HelmRelease default/web"):
+        assert name in messages
+    assert "it is a template in ResourceSet default/all" in messages
+    assert "1 of 4 can be switched" in messages
+
+
+def test_a_live_object_of_a_resource_set_gets_a_note():
+    labels = {f"resourceset.fluxcd.controlplane.io/{key}": "all" for key in ("name", "namespace")}
+    [note] = note_resource_set({"metadata": {"labels": labels}})
+    assert note.text.startswith("ResourceSet all/all generates it")
+    assert not list(note_resource_set(release()))
