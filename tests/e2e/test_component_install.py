@@ -34,10 +34,6 @@ FORBIDDEN_REQUESTS = (
     "-A create namespaces",
 )
 FIRST_COMPONENT = """
-apiVersion: v1
-kind: Namespace
-metadata: {name: shop}
----
 apiVersion: core.cs.sap.com/v1alpha1
 kind: Blueprint
 metadata: {name: shop, namespace: shop}
