@@ -31,7 +31,7 @@ from hooks.component.controllers.rollback.remediation import remediate
 from hooks.component.controllers.rollback.roll_back import FetchResult, continue_rollback
 from hooks.component.controllers.rollback.summary import describe_origin
 from hooks.component.controllers.stores.releases import Release
-from hooks.component.engine.decide.handover.offers import find_pending_change
+from hooks.component.engine.decide.handover.offers import find_pending_change, without_offers
 from hooks.component.engine.decide.other_components.dependencies import ComponentName, is_held_by_dependency
 from hooks.component.engine.decide.rollback.history import pending_rollback
 from hooks.component.engine.read.component import Component
@@ -252,4 +252,4 @@ async def _announce_change(
     except (FaultError, RequestFailed):
         return waiting.merge(StatusChanges(pending_change=PendingChange(processingDigest=inputs.digest)))
     change = find_pending_change(desired.objects, component.status.inventory, inputs.digest)
-    return waiting.merge(StatusChanges(pending_change=change))
+    return waiting.merge(StatusChanges(pending_change=without_offers(change) if component.has_gate else change))

@@ -106,3 +106,24 @@ async def test_an_object_moves_only_when_the_gated_side_has_released(giver, take
         after = (await pipeline.user.live("PersistentVolumeClaim", "data"))["metadata"]
         assert (after["uid"], after["labels"] != before["labels"]) == (before["uid"], True)
         assert (await state(pipeline), await state(pipeline, "web")) == ("Ready/Ready", "Ready/Ready")
+
+
+async def test_a_gated_component_offers_nothing_while_it_waits_for_a_dependency():
+    files = version("1") | {
+        "shop/b.yaml": config_map("b"),
+        "apps/web.yaml": child("web"),
+        "web/c.yaml": config_map("c"),
+    }
+    async with gated_shop(files=files) as pipeline:
+        before = (await pipeline.user.live("ConfigMap", "b"))["metadata"]["labels"]
+        waiting = child("shop", release=APPROVAL, dependencies=[{"name": "absent"}])
+        await pipeline.merge({"apps/shop.yaml": waiting, "shop/b.yaml": None, "web/b.yaml": config_map("b")}, wait=60)
+        assert (await pipeline.user.live("ConfigMap", "b"))["metadata"]["labels"] == before
+
+
+async def test_a_child_keeps_its_release_if_its_gated_parent_cannot_render_the_commit():
+    async with gated_shop(files={"shop/web.yaml": child("web"), "web/a.yaml": config_map("a", text="1")}) as pipeline:
+        await pipeline.merge({"shop/broken.yaml": "[", "web/a.yaml": config_map("a", text="2")}, wait=60)
+        assert (await state(pipeline), await state(pipeline, "web")) == ("Error/Error", "Ready/WaitingForRelease")
+        await pipeline.merge({"shop/broken.yaml": None}, wait=40)
+        assert await config_map_text(pipeline.user) == "2"

@@ -1,4 +1,4 @@
-"""Faults that the variants `previews` and `omissions` must notice. Most make a preview lie."""
+"""Faults that the variants `previews`, `omissions` and `gates` must notice. Most make a preview lie."""
 
 from __future__ import annotations
 
@@ -55,4 +55,14 @@ OMISSION_FAULTS = {
         "common.kube_types.confirmed_data:ConfirmedData.covers", always(True), 6, f"confirm: {Kind.UNNAMED_LOSS}"
     ),
 }
-GATE_FAULTS = {}
+GATE_FAULTS = {
+    "an approval covers every release": PlantedFault(
+        "component.engine.read.gate:Approval.covers", always(True), 1, "has not passed the gate"
+    ),
+    "a window is always open": PlantedFault(
+        "component.engine.read.windows:next_opening", always(None), 5, "has not passed the gate"
+    ),
+    "an approval is never read": PlantedFault(
+        "component.engine.read.gate:Approval.covers", always(False), 1, "is stuck"
+    ),
+}

@@ -28,7 +28,7 @@ from hooks.component.engine.decide.gate.passing import (
     with_running,
     without_waiting,
 )
-from hooks.component.engine.decide.handover.offers import find_pending_change
+from hooks.component.engine.decide.handover.offers import find_pending_change, without_offers
 from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import short_digest
@@ -116,9 +116,8 @@ class Gatekeeper:
             "heldBy": obstacles.holder and str(obstacles.holder),
         }
         outcome = await self._continue_running()
-        # Other Components keep what this release will take over, but get nothing that the running one still has.
         change = find_pending_change(desired.objects, outcome.inventory_of(self._component), self._inputs.digest)
-        outcome = outcome.merge(StatusChanges(pending_change=change.model_copy(update={"dropped": ()})))
+        outcome = outcome.merge(StatusChanges(pending_change=without_offers(change)))
         gate = self._gate.model_copy(update={"waiting": waiting.model_copy(update=fields)})
         return self._report(outcome, gate, obstacles)
 

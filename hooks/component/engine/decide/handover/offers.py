@@ -155,6 +155,11 @@ def find_pending_change(dependents: Mapping[Key, Dependent], inventory: Iterable
     )
 
 
+def without_offers(change: PendingChange) -> PendingChange:
+    """Behind a gate, other Components keep what a release will take over, but get nothing until it has begun."""
+    return change.model_copy(update={"dropped": ()})
+
+
 def _looks_renamed(old: Component, new: Component) -> bool:
     """Says whether a Component that has applied nothing yet has the parent or the source of the old one."""
     if new.status.inventory:
