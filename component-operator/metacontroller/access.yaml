@@ -24,8 +24,10 @@ spec:
         request.?dryRun.orValue(false) && object != null && object.metadata.name == 'probe.access.core.cs.sap.com' ||
         (object == null ? !authorizer.group('*').resource('*').check('delete').allowed()
         : (oldObject == null || object.metadata.generation != oldObject.metadata.generation
-        || [object, oldObject].exists(version, version.metadata.?annotations.orValue({}).exists(key,
-          key != 'component-operator.cs.sap.com/approve' && object.metadata.?annotations[?key] != oldObject.metadata.?annotations[?key]))
+        || object.metadata.?annotations != oldObject.metadata.?annotations && (object.metadata.?annotations[?'component-operator.cs.sap.com/approve'] == oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve']
+        || [object, oldObject].map(version, version.metadata.?annotations.orValue({})).exists(annotations,
+          size(annotations) > 500
+          || annotations.exists(key, key != 'component-operator.cs.sap.com/approve' && object.metadata.?annotations[?key] != oldObject.metadata.?annotations[?key])))
         || object.metadata.?labels[?'component-operator.cs.sap.com/dropped'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/dropped']
         || object.metadata.?labels[?'component-operator.cs.sap.com/parent-rollback'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/parent-rollback']
         || object.metadata.?labels[?'component-operator.cs.sap.com/root'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/root']
@@ -141,8 +143,10 @@ spec:
     - name: needs
       expression: |-
         (object == null || (oldObject == null || object.metadata.generation != oldObject.metadata.generation
-        || [object, oldObject].exists(version, version.metadata.?annotations.orValue({}).exists(key,
-          key != 'component-operator.cs.sap.com/approve' && object.metadata.?annotations[?key] != oldObject.metadata.?annotations[?key]))
+        || object.metadata.?annotations != oldObject.metadata.?annotations && (object.metadata.?annotations[?'component-operator.cs.sap.com/approve'] == oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve']
+        || [object, oldObject].map(version, version.metadata.?annotations.orValue({})).exists(annotations,
+          size(annotations) > 500
+          || annotations.exists(key, key != 'component-operator.cs.sap.com/approve' && object.metadata.?annotations[?key] != oldObject.metadata.?annotations[?key])))
         || object.metadata.?labels[?'component-operator.cs.sap.com/dropped'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/dropped']
         || object.metadata.?labels[?'component-operator.cs.sap.com/parent-rollback'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/parent-rollback']
         || object.metadata.?labels[?'component-operator.cs.sap.com/root'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/root']

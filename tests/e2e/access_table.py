@@ -28,6 +28,8 @@ CLOUD, APPS = "arubacloud.com", "core.cs.sap.com"
 APP_PREFIX = "component-operator.cs.sap.com/"
 MEMBERS = "table-members"
 """The group whose users may write all objects in HOME, and nothing else."""
+APPROVERS = "table-approvers"
+"""The group whose users may get, list, patch and approve the Components in HOME, and nothing else."""
 DRY_RUN = {"dryRun": "All"}
 TARGETS = {
     "backupReference": "backups|dbaasbackups",
@@ -255,6 +257,68 @@ def component_rows(default_account: str, listed_url: str) -> Iterator[Row]:
     yield Row("a new owner", strong, f"{impersonate}strong", {"metadata": {"ownerReferences": [owner]}})
     yield Row("another label", strong, "", {"metadata": {"labels": {APP_PREFIX + "woken": "1"}}})
     yield from _input_rows(listed_url)
+    yield from _approval_rows()
+    yield from _approver_rows()
+    yield from _many_annotations()
+
+
+def _approval(value: str | None, **others: str | None) -> Object:
+    return {"metadata": {"annotations": {APP_PREFIX + "approve": value, **others}}}
+
+
+def _approval_rows() -> Iterator[Row]:
+    refusal = "may not approve the releases of this Component"
+    approved = component() | _approval("release:1")
+    yield Row("a new Component with an approval", approved, refusal)
+    yield Row("an approval", component(), refusal, _approval("release:1"))
+    yield Row("another approval", approved, refusal, _approval("release:2"))
+    yield Row("an approval together with an edit", approved, refusal, _approval("now") | {"spec": {"path": "more"}})
+    yield Row("an edit beside an approval", approved, "", {"spec": {"path": "more"}})
+    yield Row("an annotation beside an approval", approved, "", _approval("release:1", note="1"))
+    strong = component(serviceAccountName="strong") | _approval("release:1")
+    yield Row("the withdrawal of an approval with another account", strong, "", _approval(None))
+    usable = [{"name": f"usable-{number}"} for number in range(20)]
+    shared = component(sourceRef={"blueprint": {"name": "usable", "namespace": OTHER}}, valuesFrom=usable)
+    patch = _approval("release:1") | {"spec": {"serviceAccountName": "usable"}}
+    yield Row("an approval beside the most other needs", shared, refusal, patch)
+
+
+def _approver_rows() -> Iterator[Row]:
+    """An approver may use neither the ServiceAccount, nor the source, nor the Secret."""
+    theirs = component(sourceRef={"blueprint": {"name": "theirs", "namespace": OTHER}}, valuesFrom=[{"name": "theirs"}])
+    approved, approval = theirs | _approval("release:1", note="1"), _approval("release:2")
+    yield Row("approver: an approval", theirs, "", approval)
+    yield Row("approver: another approval", approved, "", approval)
+    yield Row("approver: a withdrawal", approved, "", _approval(None))
+    yield Row("approver: an approval without an account", component(serviceAccountName=""), "", approval)
+    refusal, plain = f"may not act as the ServiceAccount {HOME}/app", component() | _approval("release:1", note="1")
+    changes: dict[str, Object] = {
+        "an edit": {"spec": {"path": "more"}},
+        "a looser gate": {"spec": {"release": {"approval": False}}},
+        "a new annotation": {"metadata": {"annotations": {APP_PREFIX + "confirm": "1"}}},
+        "a changed annotation": {"metadata": {"annotations": {"note": "2"}}},
+        "a removed annotation": {"metadata": {"annotations": {"note": None}}},
+        "a replaced annotation": {"metadata": {"annotations": {"note": None, "other": "1"}}},
+        "the label of a rollback": {"metadata": {"labels": {APP_PREFIX + "parent-rollback": "true"}}},
+    }
+    for title, change in changes.items():
+        yield Row(f"approver: {title}", plain, refusal, change)
+        yield Row(f"approver: {title} with an approval", plain, refusal, merge_values(approval, change))
+    yield Row("approver: an annotation in place of the approval", plain, refusal, _approval(None, other="1"))
+
+
+def _many_annotations() -> Iterator[Row]:
+    """The API server limits the cost of a loop. The most annotations nearly fill the 256 KiB that it allows."""
+    refusal, approval = f"may not act as the ServiceAccount {HOME}/app", _approval("release:2")
+    many, most = (
+        component() | _approval("release:1", **{f"note-{number}": "1" for number in range(count)})
+        for count in (499, 20_000)
+    )
+    yield Row("approver: an approval beside many annotations", many, "", approval)
+    yield Row("approver: one of many annotations", many, refusal, _approval("release:2", **{"note-498": "2"}))
+    yield Row("approver: an approval beside the most annotations", most, refusal, approval)
+    yield Row("a label beside the most annotations", most, "", {"metadata": {"labels": {"team": "home"}}})
+    yield Row("one of the most annotations", most, "", _approval("release:1", **{"note-498": "2"}))
 
 
 def _input_rows(listed_url: str) -> Iterator[Row]:
@@ -301,6 +365,8 @@ done
 kubectl -n {HOME} create role app --verb=impersonate --resource=serviceaccounts --resource-name=app
 kubectl -n {HOME} create rolebinding app --role=app --group={MEMBERS}
 kubectl -n {HOME} create rolebinding adopters --clusterrole=aruba-cloud-operator-adopt --group=adopters
+kubectl -n {HOME} apply -f approver.yaml
+kubectl -n {HOME} create rolebinding approver --role=approver --group={APPROVERS}
 for name in {HOME} {OTHER}; do
   kubectl -n $name apply -f usable.yaml
   kubectl -n $name create rolebinding usable --role=usable --group={MEMBERS}
@@ -321,6 +387,14 @@ _USABLE = {
         }
     ],
 }
+APPROVER_ROLE = {
+    "apiVersion": "rbac.authorization.k8s.io/v1",
+    "kind": "Role",
+    "metadata": {"name": "approver"},
+    "rules": [{"apiGroups": [APPS], "resources": ["components"], "verbs": ["get", "list", "patch", "approve"]}],
+}
+_GROUPS = {"adopter": [MEMBERS, "adopters"], "approver": [APPROVERS]}
+"""The groups of the writer, for the rows whose title begins with such a word and a colon."""
 _FLUX_KINDS = ("GitRepository", "OCIRepository", "Bucket", "HelmChart", "ExternalArtifact")
 
 
@@ -337,6 +411,7 @@ class Table:
 
     async def set_up(self) -> None:
         self._shell.write("usable.yaml", _USABLE)
+        self._shell.write("approver.yaml", APPROVER_ROLE)
         await self._shell.sh(SET_UP)
         for group in (CLOUD, APPS):
             resources = (await self._kube.get(f"/apis/{group}/v1alpha1")).json()["resources"]
@@ -364,7 +439,7 @@ class Table:
 
     async def send(self, row: Row, user: str = "") -> Response:
         """Without a user, the administrator writes."""
-        groups = [MEMBERS, "adopters"] if row.title.startswith("adopter:") else [MEMBERS]
+        groups = _GROUPS.get(row.title.partition(":")[0], [MEMBERS])
         headers = [("Impersonate-User", user), *(("Impersonate-Group", group) for group in groups)] if user else []
         path = f"{self._collection(row)}/{row.item['metadata']['name']}"
         if row.deletes:

@@ -12,8 +12,9 @@ import yaml
 from hooks.aruba.manifests import access as cloud_access
 from hooks.aruba.model.groups import GROUPS
 from hooks.common.http import AsyncClient
+from hooks.component.names import ACCOUNT
 from hooks.manifests.access import probe_message, probe_name
-from tests.e2e.access_table import DRY_RUN, HOME, Row, Table, all_rows, check_table, cloud, component
+from tests.e2e.access_table import APPS, DRY_RUN, HOME, Row, Table, all_rows, check_table, cloud, component
 from tests.e2e.controlplane.cluster import ControlPlane, apply, documents
 from tests.e2e.install_environment import AdminShell
 from tests.e2e.metacontroller import COLLECTION_PATHS
@@ -70,6 +71,18 @@ async def test_the_table_holds_without_options(empty_cluster: ControlPlane, tmp_
     await shell.sh(f"kubectl -n {HOME} create rolebinding editor --clusterrole=admin --user=editor")
     assert await shell.sh(f"kubectl -n {HOME} auth can-i list vpcs.arubacloud.com --as=editor") == "yes\n"
     assert await shell.sh(f"kubectl -n {HOME} auth can-i create vpcs.arubacloud.com --as=editor", fails=True) == "no\n"
+    await check_who_may_approve(shell)
+
+
+async def check_who_may_approve(shell: AdminShell) -> None:
+    """Only the operator's own role has the verb, by its wildcard. So no role that a team gets has it."""
+
+    def allows_approving(rule: Object) -> bool:
+        wanted = {"apiGroups": APPS, "resources": "components", "verbs": "approve"}
+        return all({"*", value} & set(rule.get(field, ())) for field, value in wanted.items())
+
+    roles = [role for role in await shell.items("clusterroles") if any(map(allows_approving, role["rules"] or ()))]
+    assert {role["metadata"]["name"] for role in roles} == {"cluster-admin", ACCOUNT}
 
 
 async def test_the_table_holds_with_vault_and_a_default_account(empty_cluster: ControlPlane, tmp_path: Path) -> None:

@@ -12,6 +12,8 @@ from hooks.manifests.access import ALL_PERMISSIONS, GENERATION_CHANGES, Need, ac
 ACCESS_POLICY = f"access.{GROUP}"
 _MAX_SECRETS = 20
 """This many are checked by name, which leaves four checks for the old and the new identity, source and approval."""
+_MAX_ANNOTATIONS = 500
+"""Beside more annotations than these, an approver also needs the permission to act as the ServiceAccount."""
 _APPROVAL = f"metadata.?annotations[?'{APPROVE}']"
 _APPROVES = f"object.{_APPROVAL}.hasValue() && (oldObject == null || object.{_APPROVAL} != oldObject.{_APPROVAL})"
 _SECRETS = (
@@ -63,15 +65,21 @@ def _changes_behaviour() -> str:
     Component's objects or keep it from pruning. A new owner lets the garbage collector delete it.
     """
     labels = "\n|| ".join(differs(f"?labels[?'{label}']") for label in (DROPPED, PARENT_ROLLBACK, ROOT))
-    annotations = (
-        "[object, oldObject].exists(version, version.metadata.?annotations.orValue({}).exists(key,\n"
-        f"  key != '{APPROVE}' && {differs('?annotations[?key]')}))"
-    )
     has_new_owner = (
         "object.metadata.?ownerReferences.orValue([]).exists(owner,\n"
         "  !oldObject.metadata.?ownerReferences.orValue([]).exists(old, old.uid == owner.uid))"
     )
-    return f"{GENERATION_CHANGES}\n|| {annotations}\n|| {labels}\n|| {has_new_owner}"
+    return f"{GENERATION_CHANGES}\n|| {_changes_other_annotations()}\n|| {labels}\n|| {has_new_owner}"
+
+
+def _changes_other_annotations() -> str:
+    """Only a write of the approval needs a loop. The API server takes many seconds for one over thousands of keys."""
+    has_other_change = (
+        "[object, oldObject].map(version, version.metadata.?annotations.orValue({})).exists(annotations,\n"
+        f"  size(annotations) > {_MAX_ANNOTATIONS}\n"
+        f"  || annotations.exists(key, key != '{APPROVE}' && {differs('?annotations[?key]')}))"
+    )
+    return f"{differs('?annotations')} && (object.{_APPROVAL} == oldObject.{_APPROVAL}\n|| {has_other_change})"
 
 
 def _approval_needs() -> str:
