@@ -193,7 +193,12 @@ spec:
       || object.metadata.?labels[?'component-operator.cs.sap.com/root'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/root']
       || object.metadata.?ownerReferences.orValue([]).exists(owner,
         !oldObject.metadata.?ownerReferences.orValue([]).exists(old, old.uid == owner.uid))
-      || (object.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue() && (oldObject == null || object.metadata.?annotations[?'component-operator.cs.sap.com/approve'] != oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve'])))
+      || (object.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue() && (oldObject == null || object.metadata.?annotations[?'component-operator.cs.sap.com/approve'] != oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve']
+      || object.metadata.?managedFields.orValue([]).filter(entry, entry.operation == 'Update'
+        && entry.?fieldsV1[?'f:metadata'][?'f:annotations'][?'f:component-operator.cs.sap.com/approve'].hasValue())
+        .map(entry, entry.?manager.orValue('')).exists(name, !(name in ["ancient-changes", "before-first-apply"] + oldObject.metadata.?managedFields.orValue([]).filter(entry, entry.operation == 'Update'
+        && entry.?fieldsV1[?'f:metadata'][?'f:annotations'][?'f:component-operator.cs.sap.com/approve'].hasValue())
+        .map(entry, entry.?manager.orValue('')))))))
       && !authorizer.group('*').resource('*').check('*').allowed())
     name: needs-a-check
   matchConstraints:
@@ -436,7 +441,12 @@ spec:
       })
     name: secretNeeds
   - expression: |-
-      object != null && object.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue() && (oldObject == null || object.metadata.?annotations[?'component-operator.cs.sap.com/approve'] != oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve']) ? [{
+      object != null && object.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue() && (oldObject == null || object.metadata.?annotations[?'component-operator.cs.sap.com/approve'] != oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve']
+      || object.metadata.?managedFields.orValue([]).filter(entry, entry.operation == 'Update'
+        && entry.?fieldsV1[?'f:metadata'][?'f:annotations'][?'f:component-operator.cs.sap.com/approve'].hasValue())
+        .map(entry, entry.?manager.orValue('')).exists(name, !(name in ["ancient-changes", "before-first-apply"] + oldObject.metadata.?managedFields.orValue([]).filter(entry, entry.operation == 'Update'
+        && entry.?fieldsV1[?'f:metadata'][?'f:annotations'][?'f:component-operator.cs.sap.com/approve'].hasValue())
+        .map(entry, entry.?manager.orValue(''))))) ? [{
         'verb': string('approve'),
         'group': string('core.cs.sap.com'),
         'resource': string('components'),

@@ -273,6 +273,10 @@ def _approval_rows() -> Iterator[Row]:
     yield Row("an approval", component(), refusal, _approval("release:1"))
     yield Row("another approval", approved, refusal, _approval("release:2"))
     yield Row("an approval together with an edit", approved, refusal, _approval("now") | {"spec": {"path": "more"}})
+    fields = {"f:metadata": {"f:annotations": {f"f:{APP_PREFIX}approve": {}}}}
+    entry = {"manager": "me", "operation": "Update", "apiVersion": approved["apiVersion"], "fieldsType": "FieldsV1"}
+    claim = {"metadata": {"managedFields": [entry | {"fieldsV1": fields}]}}
+    yield Row("another field manager for an approval", approved, refusal, claim)
     yield Row("an edit beside an approval", approved, "", {"spec": {"path": "more"}})
     yield Row("an annotation beside an approval", approved, "", _approval("release:1", note="1"))
     strong = component(serviceAccountName="strong") | _approval("release:1")
@@ -281,6 +285,8 @@ def _approval_rows() -> Iterator[Row]:
     shared = component(sourceRef={"blueprint": {"name": "usable", "namespace": OTHER}}, valuesFrom=usable)
     patch = _approval("release:1") | {"spec": {"serviceAccountName": "usable"}}
     yield Row("an approval beside the most other needs", shared, refusal, patch)
+    patch = merge_values(patch, {"spec": {"valuesFrom": [*usable[1:], {"name": "theirs"}]}})
+    yield Row("approving member: the Secret after all other needs", shared, "may not read the Secret", patch)
 
 
 def _approver_rows() -> Iterator[Row]:
@@ -393,7 +399,7 @@ APPROVER_ROLE = {
     "metadata": {"name": "approver"},
     "rules": [{"apiGroups": [APPS], "resources": ["components"], "verbs": ["get", "list", "patch", "approve"]}],
 }
-_GROUPS = {"adopter": [MEMBERS, "adopters"], "approver": [APPROVERS]}
+_GROUPS = {"adopter": [MEMBERS, "adopters"], "approver": [APPROVERS], "approving member": [MEMBERS, APPROVERS]}
 """The groups of the writer, for the rows whose title begins with such a word and a colon."""
 _FLUX_KINDS = ("GitRepository", "OCIRepository", "Bucket", "HelmChart", "ExternalArtifact")
 

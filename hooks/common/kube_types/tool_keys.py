@@ -15,6 +15,8 @@ TOOL_KEYS = frozenset(
 )
 
 ARGO_MANAGERS = ("argocd-controller", "argocd-application-controller")
+SERVER_MANAGERS = ("ancient-changes", "before-first-apply")
+"""The field managers to which the API server assigns the fields whose writer it no longer knows."""
 KEPT_MANAGER = "kept-by-hand"
 """A field manager whose fields a Component does not remove."""
 FLUX_KEPT_MANAGER = "flux-client-side-apply"

@@ -4,6 +4,7 @@ import json
 from collections.abc import Sequence
 
 from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.tool_keys import SERVER_MANAGERS
 from hooks.component.model.names import APPROVE, DROPPED, GROUP, PARENT_ROLLBACK, ROOT
 from hooks.component.model.resources import COMPONENT
 from hooks.component.sources.registry import SOURCE_TYPES
@@ -15,7 +16,6 @@ _MAX_SECRETS = 20
 _MAX_ANNOTATIONS = 500
 """Beside more annotations than these, an approver also needs the permission to act as the ServiceAccount."""
 _APPROVAL = f"metadata.?annotations[?'{APPROVE}']"
-_APPROVES = f"object.{_APPROVAL}.hasValue() && (oldObject == null || object.{_APPROVAL} != oldObject.{_APPROVAL})"
 _SECRETS = (
     "(object.?spec.?valuesFrom.orValue([]) + object.?spec.?postBuild.?substituteFrom.orValue([])\n"
     "+ [?object.?spec.?decryption.?secretRef, ?object.?spec.?kubeConfig.?secretRef])\n"
@@ -53,7 +53,7 @@ def _needs_check() -> str:
     """
     return (
         f"object == null ? !{ALL_PERMISSIONS._replace(verb='delete').is_held()}\n"
-        f": ({_changes_behaviour()}\n|| ({_APPROVES}))\n"
+        f": ({_changes_behaviour()}\n|| ({_approves()}))\n"
         f"&& !{ALL_PERMISSIONS.is_held()}"
     )
 
@@ -82,13 +82,29 @@ def _changes_other_annotations() -> str:
     return f"{differs('?annotations')} && (object.{_APPROVAL} == oldObject.{_APPROVAL}\n|| {has_other_change})"
 
 
+def _approves() -> str:
+    """Returns whether a write sets the approval, or gives it another field manager.
+
+    The operator ignores an approval that was applied with a manifest, and whoever may patch can write `managedFields`.
+    """
+    managers, old_managers = (
+        f"{version}.metadata.?managedFields.orValue([]).filter(entry, entry.operation == 'Update'\n"
+        f"  && entry.?fieldsV1[?'f:metadata'][?'f:annotations'][?'f:{APPROVE}'].hasValue())\n"
+        "  .map(entry, entry.?manager.orValue(''))"
+        for version in ("object", "oldObject")
+    )
+    has_new_manager = f"{managers}.exists(name, !(name in {json.dumps(SERVER_MANAGERS)} + {old_managers}))"
+    is_new = f"oldObject == null || object.{_APPROVAL} != oldObject.{_APPROVAL}"
+    return f"object.{_APPROVAL}.hasValue() && ({is_new}\n|| {has_new_manager})"
+
+
 def _approval_needs() -> str:
     need = Need("approve", f"'{GROUP}'", f"'{COMPONENT.plural}'", "request.namespace", "object.metadata.name")
     refusal = (
         "may not approve the releases of this Component. To allow that, the owner of the Namespace can run: "
         f"{need.command_for_object()}"
     )
-    return f"object != null && {_APPROVES} ? [{need.refused_with(refusal)}] : []"
+    return f"object != null && {_approves()} ? [{need.refused_with(refusal)}] : []"
 
 
 def _account_of(component: str) -> str:

@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 from hooks.common.kube_types.confirmed_data import is_entry, is_list
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.tool_keys import ARGO_MANAGERS
+from hooks.common.kube_types.tool_keys import ARGO_MANAGERS, SERVER_MANAGERS
 from hooks.component.model.advisor import split_tokens
 from hooks.component.model.names import APPROVE, SAP_OPERATOR_NAME
 from hooks.component.model.status import WaitingRelease
@@ -19,6 +19,7 @@ _APPLYING_MANAGERS = (
     "kubectl-client-side-apply",
     "kubectl-replace",
     *ARGO_MANAGERS,
+    *SERVER_MANAGERS,
 )
 """The field managers that write whole manifests, also without a server-side apply."""
 

@@ -1,0 +1,16 @@
+"""Only an annotation that a known person has written is an approval."""
+
+import pytest
+
+from hooks.component.engine.read.gate import read_approval
+from hooks.component.model.names import APPROVE
+
+
+@pytest.mark.parametrize(
+    ("manager", "counts"), [("kubectl-annotate", True), ("ancient-changes", False), ("before-first-apply", False)]
+)
+def test_an_approval_whose_writer_the_api_server_has_forgotten_is_ignored(manager, counts):
+    fields = {"f:metadata": {"f:annotations": {f"f:{APPROVE}": {}}}}
+    entry = {"manager": manager, "operation": "Update", "fieldsV1": fields}
+    metadata = {"annotations": {APPROVE: "release:1"}, "managedFields": [entry]}
+    assert read_approval({"metadata": metadata}).covers("release:1") == counts
