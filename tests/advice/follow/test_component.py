@@ -42,6 +42,7 @@ from tests.support.component.cloud_objects import cloud_manifest
 from tests.support.component.commands import Commands, fake_host
 from tests.support.component.crds import crd_with_versions
 from tests.support.component.flux_objects import flux_object, installed_by_flux
+from tests.support.component.gates import APPROVAL
 from tests.support.component.rollbacks import claim
 from tests.support.component.runs import hook_job, with_helm_annotations
 from tests.support.component.scenarios_protection import namespace
@@ -719,6 +720,25 @@ async def answer_keep(problem: Problem, line: str) -> None:
     await run_line(f"{line} --keep", problem.user.client)
 
 
+async def release_without_approval(problem: Problem) -> None:
+    await _change_behind_gate(problem, APPROVAL)
+
+
+async def release_outside_its_window(problem: Problem) -> None:
+    await _change_behind_gate(problem, {"windows": [{"schedule": "0 0 1 1 *", "duration": "1h"}]})
+
+
+async def _change_behind_gate(problem: Problem, rules: object) -> None:
+    await problem.install(OLD, VOLUME)
+    await problem.edit({"spec": {"release": rules}})
+    await problem.until(problem.is_ready)
+    await problem.set_manifests(NEW, VOLUME)
+
+
+async def answer_yes(problem: Problem, line: str) -> None:
+    await run_line(f"{line} --yes", problem.user.client)
+
+
 async def dropped_volume(problem: Problem) -> None:
     await problem.install(OLD, VOLUME)
     await problem.edit({"metadata": {"annotations": {PRUNE: "confirm-data"}}})  # pruning data needs consent
@@ -905,6 +925,8 @@ CASES = as_cases(  # each row: remedy, what produces the problem, what the advic
         Row(remedies.REPLACE_OBJECT, job_of_an_older_revision, solved=has_state("Pending/RolledBack")),
         Row(remedies.REPLACE_OBJECT, job_of_a_rolled_back_parent),
         Row(remedies.CANCEL_ROLLBACK, unknown_revision),
+        Row(remedies.APPROVE_RELEASE, release_without_approval, solved=has_text("new"), run=answer_yes),
+        Row(remedies.PASS_WINDOW, release_outside_its_window, solved=has_text("new")),
         Row(remedies.CONFIRM_MOVE, other_cluster, solved=has_text("old")),
         Row(remedies.GRANT_CLOUD_ROLE, account_without_cloud_role),
         Row(remedies.MINIFY_KUBECONFIG, large_kubeconfig, run=store_output),

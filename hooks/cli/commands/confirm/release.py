@@ -10,6 +10,7 @@ from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.object_client import CommandError
 from hooks.cli.objects.views import ObjectView, parse_component
 from hooks.common.kube_types.objects import dig
+from hooks.common.text import list_first
 from hooks.common.times import format_time
 from hooks.component.engine.decide.applying.records import mark_unneeded
 from hooks.component.engine.decide.handover.progress import entry_of
@@ -18,6 +19,10 @@ from hooks.component.model.names import APPROVE
 from hooks.component.model.status import OperationStage, WaitingRelease
 
 _ASKS_LATER = "The release drops objects with data. The approval does not delete them, and the operator will ask"
+_UNREAD = (
+    "The objects that the release drops could not be checked for data. The approval does not confirm a deletion of "
+    "data, so the operator will ask wherever it would without a gate"
+)
 
 
 def has_gated_release(obj: ObjectView) -> bool:
@@ -57,11 +62,16 @@ async def _find_data(reader: CachedReader, obj: ObjectView, waiting: WaitingRele
     if waiting.release:
         status["operation"] = waiting.release.operation.with_stage(OperationStage.DONE).model_dump(mode="json")
     released = parse_component(obj.raw | {"status": status})
-    tokens = await find_asked_tokens(reader, released, dropped)
-    losses = await find_component_losses(reader, released, tokens)
+    try:
+        tokens = await find_asked_tokens(reader, released, dropped)
+        losses = await find_component_losses(reader, released, tokens)
+    except CommandError:  # an approval needs no list, and then allows no deletion of data
+        return (), Losses(notes=(_UNREAD,))
     consent = [*tokens, losses.confirmed_data.word_beside(tokens)] if tokens else []
     if losses.obstacles:
         return (), Losses(notes=(f"{_ASKS_LATER}: {losses.obstacles.cause}",))
+    if unread := [token.removesuffix("@") for token in tokens if token.endswith("@")]:  # a consent needs the UID
+        return (), Losses(notes=(f"{_ASKS_LATER}, because this command cannot read {list_first(unread)}",))
     if losses.copies or sum(map(len, consent)) > MAX_LIST_LENGTH:
         return (), Losses(notes=(_ASKS_LATER,))
     return consent, losses

@@ -1,10 +1,11 @@
 """Builds the plan of a waiting release, from the manifests that the operator has stored at the gate.
 
-Approving needs no access to those manifests. Without it, the plan has the names that the status lists.
+Approving needs no access to those manifests, nor to the objects. Without the objects, the plan compares the manifests
+with those of the running release. Without the manifests, it has the names that the status lists.
 """
 
 from argparse import Namespace
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from hooks.cli.commands.confirm.component import require_component
 from hooks.cli.components.revisions import read_revision
@@ -15,10 +16,21 @@ from hooks.cli.previews.component_report import build_report
 from hooks.cli.previews.components import find_rendered, open_planner
 from hooks.cli.previews.manifests import CannotPlan
 from hooks.cli.previews.output import PlanReport
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.gate import waiting_release
+from hooks.component.engine.report.diff import HiddenFields, diff_lines
+from hooks.component.model.secret_fields import EVERYTHING, SecretFields, object_id
 from hooks.component.model.status import GatedRelease, WaitingRelease
 from hooks.component.stored import StoredManifests
+from hooks.component.stored.release import gate_secret_names
+
+_NEEDS_OBJECTS = "The full plan needs the permission to get each object of the release, including its Secrets"
+_NEEDS_MANIFESTS = (
+    "For the values, ask the owner of the Namespace for the permission to get the Secrets {} and {}. "
+    "They have all manifests of the Component, including its Secrets"
+)
 
 
 async def plan_release(
@@ -28,19 +40,40 @@ async def plan_release(
     waiting = waiting_release(obj.raw)
     if waiting is None or waiting.release is None:
         return {}
+    component = require_component(obj)
+    stored = await read_revision(cluster, component, waiting.release.as_revision)
+    if not isinstance(stored, StoredManifests):
+        notes = [f"only names are shown, because the manifests are not readable: {stored.text}"]
+        if isinstance(stored, KubeFailure) and stored.permanent:
+            notes.append(_NEEDS_MANIFESTS.format(*gate_secret_names(component.name)))
+        return {"component": _build_short_report(waiting, [], notes)}
     try:
-        return await _run_planner(cluster, require_component(obj), waiting.release, consent, args)
+        return await _run_planner(cluster, component, waiting.release, consent, args)
     except CannotPlan as error:
-        return {"component": _list_changes(waiting, error.args[0])}
+        running = await _read_running(cluster, component)
+        differences = list(_compare_manifests(component, running, stored)) if running else []
+        notes = [f"the release was not compared with the cluster. {error.args[0]}", _NEEDS_OBJECTS]
+        return {"component": _build_short_report(waiting, differences, notes)}
+
+
+async def _read_running(cluster: ApiClient, component: Component) -> StoredManifests | None:
+    gate = component.status.gate
+    if gate is None or gate.running is None:
+        return None
+    found = await read_revision(cluster, component, gate.running.as_revision)
+    return found if isinstance(found, StoredManifests) else None
 
 
 async def _run_planner(
     cluster: ApiClient, component: Component, release: GatedRelease, consent: Sequence[str], args: Namespace
 ) -> dict[str, PlanReport]:
     async with open_planner(cluster, cluster.host.new_worker()) as planner:
-        stored = await read_revision(cluster, component._replace(redactor=planner.redactor), release.as_revision)
+        # The planner's redactor must learn the secrets of both releases. The live objects have the running ones.
+        teaching = component._replace(redactor=planner.redactor)
+        await _read_running(cluster, teaching)
+        stored = await read_revision(cluster, teaching, release.as_revision)
         if not isinstance(stored, StoredManifests):
-            raise CannotPlan(f"the manifests are not readable: {stored.text}")
+            raise CannotPlan(stored.text)
         plans = await planner.plan_release(component, stored, consent)
     own = plans[0]
     if not own.possible or (own.unknown and not own.is_complete):
@@ -52,8 +85,31 @@ async def _run_planner(
     return reports | {"component": build_report(plans, planner.notes, planner.redactor, edits={})}
 
 
-def _list_changes(waiting: WaitingRelease, cause: str) -> PlanReport:
-    note = f"only names are shown, and nothing of child Components or of the cloud, because {cause}"
-    lines = [*(f"    {line}" for line in waiting.changes), "", f"Note: {note}"]
-    data = {"changes": list(waiting.changes), "notes": [note]}
-    return PlanReport(lines, "as the operator has listed it", data, has_changes=True, succeeds=True)
+def _compare_manifests(component: Component, running: StoredManifests, waiting: StoredManifests) -> Iterator[str]:
+    """Yields the changed fields of the objects that both releases have."""
+    cluster_scoped = {item.key[:2] for item in component.status.inventory if not item.namespace}
+    before, after = running.bodies(cluster_scoped), waiting.bodies(cluster_scoped)
+    redactor = component.redactor
+    for key in sorted(before.keys() & after.keys()):
+        hidden = HiddenFields(_secret_fields(running, before[key]), _secret_fields(waiting, after[key]))
+        if lines := list(diff_lines(before[key], after[key], redactor, hidden)):
+            yield redactor.redact_message(str(key))
+            yield from (f"    {line}" for line in lines)
+
+
+def _secret_fields(manifests: StoredManifests, body: Raw) -> SecretFields:
+    if manifests.secret_fields is None:
+        return EVERYTHING
+    return manifests.secret_fields.get(object_id(body), SecretFields())
+
+
+def _build_short_report(waiting: WaitingRelease, differences: Sequence[str], notes: Sequence[str]) -> PlanReport:
+    """`notes` are the cause and the next step."""
+    note = ". ".join(text.removesuffix(".") for text in notes)
+    lines = ["The operator lists these changes:", *(f"    {line}" for line in waiting.changes)]
+    if differences:
+        lines += ["The manifests differ from those of the running release:", *(f"    {line}" for line in differences)]
+    lines += ["", f"Note: {note}"]
+    data = {"changes": list(waiting.changes), "differences": list(differences), "notes": [note]}
+    summary = "This is no full plan: it shows nothing of child Components or of the cloud"
+    return PlanReport(lines, summary, data, has_changes=True, succeeds=True)
