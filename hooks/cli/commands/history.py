@@ -14,6 +14,7 @@ from hooks.cli.objects.views import message_of
 from hooks.cli.output.formatting import MAX_CELL_LENGTH, format_table, print_message, print_stderr
 from hooks.common.text import one_line
 from hooks.common.times import format_time
+from hooks.component.engine.read.gate import waiting_release
 from hooks.component.model.status import Revision
 
 _GAPS_NOTE = "note: some numbers are missing, because those revisions changed no object or never became ready"
@@ -40,7 +41,7 @@ async def print_history(objects: ObjectClient, namespace: str, args: Namespace) 
     if _has_gaps(entries):
         print_stderr("history", _GAPS_NOTE)
     for condition in component.status.conditions:
-        if condition.status != "True":
+        if condition.status != "True" or waiting_release(component.raw):
             print()
             message = for_cluster(message_of(component.raw), args)
             print_message(message.with_cause(f"{condition.reason}: {message.cause}"))

@@ -15,6 +15,7 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import format_precise
 from hooks.component.engine.read.component import Component, read_component
+from hooks.component.engine.read.gate import waiting_release
 from hooks.component.model.kinds import POD, RUN_KINDS
 from hooks.component.model.names import TEST_AT
 from hooks.component.model.status import HookResult, Item, Phase, State
@@ -60,6 +61,9 @@ def _require_ready(raw: Raw) -> Component:
     is_current = dig(raw, "status", "observedGeneration") == meta(raw).get("generation")
     if not isinstance(component, Component) or component.status.state is not State.READY or not is_current:
         raise CommandError(f"{key} is not Ready, so its tests cannot run", key.advise(remedies.EXPLAIN))
+    if waiting_release(raw):
+        message = message_of(raw)
+        raise CommandError(message.with_cause(f"the tests of {key} cannot run while a release waits. {message.cause}"))
     if component.spec and component.spec.skipHooks:
         raise CommandError(f"{key} has spec.skipHooks, which also skips its tests: remove that field")
     return component

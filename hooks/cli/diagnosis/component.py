@@ -103,21 +103,25 @@ def with_live_edits(diagnosis: Diagnosis, found: LiveEdits) -> Diagnosis:
     return diagnosis._replace(live_edits=found, steps=Message(diagnosis.steps.cause, others), is_fine=is_fine)
 
 
-async def with_edited_children(context: SearchContext, obj: ObjectView, diagnosis: Diagnosis) -> Diagnosis:
-    """Names the Components below a healthy one that have live edits, which the operator is going to revert."""
+async def with_notable_children(context: SearchContext, obj: ObjectView, diagnosis: Diagnosis) -> Diagnosis:
+    """Names the Components below a healthy one whose gate holds something back, or that have live edits."""
     finder = LiveEditFinder(context.reader.objects.cluster, reads_history=False)
-    edited, todo, visited = [], [obj], {obj.key}
+    held, edited, todo, visited = [], [], [obj], {obj.key}
     while todo and diagnosis.is_fine:
         for key in (entry.key for entry in inventory_of(todo.pop()) if entry.key.is_component):
             if key not in visited and isinstance(child := await context.reader.get_view(key), ObjectView):
                 visited.add(key)
                 todo.append(child)
+                if dig(child.raw, "status", "gate", "waitsFor"):
+                    held.append(key)
                 if any(edit.is_drift for edit in (await finder.find(child.raw)).edits):
                     edited.append(key)
-    if not edited:
+    found = {"A change waits at the gate of {}.": held, "Somebody has edited objects of {}.": edited}
+    remarks = [text.format(list_first(list(map(str, keys)))) for text, keys in found.items() if keys]
+    if not remarks:
         return diagnosis
-    remark = f"Somebody has edited objects of {list_first(list(map(str, edited)))}."
-    return diagnosis._replace(steps=Message(remark, (edited[0].advise(EXPLAIN),)), is_fine=False)
+    first = (held or edited)[0]
+    return diagnosis._replace(steps=Message(" ".join(remarks), (first.advise(EXPLAIN),)), is_fine=False)
 
 
 def _next_steps(obj: ObjectView) -> Message:

@@ -25,7 +25,7 @@ async def diagnose_objects(
     finder = LiveEditFinder(reader.objects.cluster)
     for obj in (obj for obj in selected if obj.key.is_component):
         diagnosis = component.with_live_edits(diagnoses[obj.key], await finder.find(obj.raw))
-        diagnoses[obj.key] = await component.with_edited_children(context, obj, diagnosis)
+        diagnoses[obj.key] = await component.with_notable_children(context, obj, diagnosis)
         if obj.is_healthy:
             problems = await service.find_problems_of_component(context, obj)
             diagnoses[obj.key] = diagnoses[obj.key].with_problems_below(problems)

@@ -227,6 +227,7 @@ def _strip_object(obj: ObjectView) -> ObjectView:
     applied, attempted = obj.revisions
     status = {
         "waits": dig(obj.raw, "status", "waits"),
+        "gate": {"waitsFor": dig(obj.raw, "status", "gate", "waitsFor")},
         "lastAppliedRevision": applied,
         "lastAttemptedRevision": attempted,
     }

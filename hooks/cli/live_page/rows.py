@@ -43,6 +43,8 @@ class BoardRow(NamedTuple):
     facts: ObjectFacts = ObjectFacts()
     listed_by: ObjectKey | None = None
     """Set for an object that is only known from the inventory of this Component."""
+    waits_for: str = ""
+    """What the gate of a Component waits for."""
 
     @property
     def id(self) -> str:
@@ -57,8 +59,10 @@ class BoardRow(NamedTuple):
 
     @property
     def readiness_note(self) -> str:
-        """A note for a problem that the phase alone does not show, such as a create that the cloud refuses."""
-        return "" if self.style != "warn" else "not ready" if self.phase == "Active" else "failing"
+        """A note for what the phase alone does not show, such as a create that the cloud refuses."""
+        if self.style == "warn":
+            return "not ready" if self.phase == "Active" else "failing"
+        return f"waits for {self.waits_for}" if self.waits_for else ""
 
     @property
     def text(self) -> str:
@@ -145,7 +149,8 @@ def _to_row(nodes: Sequence[TreeNode], index: int, facts: Mapping[ObjectKey, Obj
         row = row._replace(message=_describe_deletion(obj, [node.item for node in below]) or row.message)
     applied, attempted = obj.revisions.shortened()
     revision = ", ".join(filter(None, (applied, attempted and f"attempted {attempted}")))
-    return row._replace(component=f"{obj.key.namespace}/{obj.key.name}", revision=revision)
+    waits_for = "" if obj.deleting else dig(obj.raw, "status", "gate", "waitsFor") or ""
+    return row._replace(component=f"{obj.key.namespace}/{obj.key.name}", revision=revision, waits_for=waits_for)
 
 
 def _describe_deletion(component: ObjectView, below: Sequence[ObjectView | InventoryEntry]) -> str:

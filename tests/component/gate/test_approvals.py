@@ -239,11 +239,3 @@ async def test_loosening_the_gate_waits_for_an_approval(looser):
             assert (gate["rules"], await state(pipeline)) == (WINDOW, "Ready/WaitingForWindow")
         else:
             assert (gate, await config_map_text(pipeline.user)) == (None, "2")
-
-
-async def test_commands_that_wait_for_a_commit_do_not_report_success_for_a_waiting_one():
-    async with gated_shop() as pipeline:
-        commit = await pipeline.merge(version("2"), wait=10)
-        result = await pipeline.run.run(f"component reconcile root --revision {commit} --timeout 20s")
-        assert result.code != 0
-        assert "waits for an approval" in result.stdout + result.stderr

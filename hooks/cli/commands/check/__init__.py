@@ -195,6 +195,7 @@ async def _check_objects(
         *relations.check_chart_sources(valid, everything),
         *relations.check_policies(valid),
         *relations.check_likely_mistakes(valid),
+        *relations.check_approvals(valid),
         *(() if args.allow_unlisted else relations.check_catalog(valid)),
         *await relations.check_cloud(valid, given, unusable, folder),
     ]

@@ -42,6 +42,7 @@ from hooks.component.engine.decide.other_components.dependencies import (
 from hooks.component.engine.read.workloads import config_sources
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import CRD, NAMESPACE
+from hooks.component.model.names import APPROVE
 from hooks.component.model.status import Key
 from hooks.component.render.files import is_inside
 from hooks.component.sources import flux
@@ -134,6 +135,13 @@ def check_likely_mistakes(objects: Sequence[CheckedObject]) -> Iterator[CheckFin
     for obj in (obj for obj in objects if is_cloud_object(obj.raw)):
         for field, text in find_likely_mistakes(discover(), obj.raw):
             yield CheckFinding(Severity.WARNING, text, obj, field)
+
+
+def check_approvals(objects: Sequence[CheckedObject]) -> Iterator[CheckFinding]:
+    for obj in objects:
+        if is_component(obj.raw) and APPROVE in annotations_of(obj.raw):
+            text = f"the annotation {APPROVE} approves nothing if it comes from a manifest: remove it"
+            yield CheckFinding(Severity.WARNING, text, obj, APPROVE)
 
 
 class _EmptyCloud:

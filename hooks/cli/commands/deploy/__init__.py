@@ -46,6 +46,7 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.text import list_first
 from hooks.common.times import format_duration
+from hooks.component.model.remedies import APPROVE_RELEASE, PASS_WINDOW
 from hooks.component.model.resources import COMPONENT
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import Worker
@@ -242,7 +243,8 @@ async def _follow(bundle: Bundle, component: Raw, args: Namespace, cluster: ApiC
         code, message = await wait(answered)
     key = component_key(namespace, bundle.name)
     if code:
-        _print_stderr(for_cluster(message.with_advice(key.advise(EXPLAIN)), args))
+        is_explained = any(advice.name in (APPROVE_RELEASE.name, PASS_WINDOW.name) for advice in message.advice)
+        _print_stderr(for_cluster(message if is_explained else message.with_advice(key.advise(EXPLAIN)), args))
         return code
     live = await cluster.get(component_path(namespace, bundle.name))
     edits = await find_live_edits(cluster, live) if isinstance(live, dict) and not is_new else LiveEdits()

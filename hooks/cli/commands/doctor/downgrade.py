@@ -60,8 +60,16 @@ def _check_object(item: Raw, crd: Raw, old: Raw | None, catalog: Catalog) -> Ite
     if old is None:
         fix = "release or delete it first: the older version neither manages nor protects it"
         yield fail(f"the older version does not know {key}", fix)
+    elif _loses_gate(item, old):
+        fix = "remove spec.release and approve that change first, which also applies a waiting release"
+        yield fail(f"{key} has a gate, but the older version applies each change at once", fix)
     elif errors := list(_find_incompatibilities(item.get("spec"), _schema(crd, "spec"), _schema(old, "spec"), "spec")):
         yield fail(f"{key}: in the older version, {'; '.join(errors)}", "change the object before you downgrade")
+
+
+def _loses_gate(item: Raw, old: Raw) -> bool:
+    """The rules in the status remain in effect until somebody has approved their removal."""
+    return bool(dig(item, "status", "gate", "rules")) and not dig(_schema(old, "spec"), "properties", "release")
 
 
 def check_encrypted_revisions(old: Raw, items: Sequence[Raw]) -> Iterator[Finding]:

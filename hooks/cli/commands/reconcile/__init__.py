@@ -81,7 +81,7 @@ async def _await_results(
     retries = SourceRetries(sources, objects.cluster.clock)
     for obj in selected:
         if obj.key.is_component:
-            waiter = ResultWaiter(objects, retries, obj.key, args.revision or "")
+            waiter = ResultWaiter(objects, retries, obj.key, args.revision or "", args)
             unfinished = await waiter.wait(deadline)
             ready = list(waiter.components.values())
         else:
@@ -108,9 +108,13 @@ def _has_result(cloud_object: ObjectView) -> bool:
 async def _print_failure(objects: ObjectClient, unfinished: Unfinished, args: Namespace) -> None:
     for line in await describe_causes(objects, unfinished.key, args):
         print(line, flush=True)
-    when = "" if unfinished.failed else f" after {objects.timeout:g}s, and the operator keeps trying"
-    cause = f"{unfinished.key} {'has failed' if unfinished.failed else 'is not done'}{when}: {unfinished.message.cause}"
-    print_stderr("reconcile", cause)
+    if unfinished.failed:
+        verdict = "has failed"
+    elif unfinished.is_held:
+        verdict = f"has not applied the revision after {objects.timeout:g}s"
+    else:
+        verdict = f"is not done after {objects.timeout:g}s, and the operator keeps trying"
+    print_stderr("reconcile", f"{unfinished.key} {verdict}: {unfinished.message.cause}")
 
 
 async def _print_repairs(

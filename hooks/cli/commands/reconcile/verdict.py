@@ -21,6 +21,8 @@ class Unfinished(NamedTuple):
     key: ObjectKey
     message: Message
     failed: bool = False
+    is_held: bool = False
+    """The revision waits at a gate. The command waits too, because somebody may approve it meanwhile."""
 
 
 def attempted_revision(obj: ObjectView) -> str:
@@ -53,7 +55,7 @@ def check_attempt(
 def check_result(obj: ObjectView, unchanged_for: timedelta) -> Unfinished | None:
     """Returns why a Component is not Ready with the revision that it has attempted."""
     if dig(obj.raw, "status", "gate", "waiting"):
-        return Unfinished(obj.key, obj.message)
+        return Unfinished(obj.key, obj.message, is_held=True)
     if obj.phase == State.READY:
         return None
     return Unfinished(obj.key, obj.message, has_failed(obj.raw, unchanged_for))

@@ -3,11 +3,13 @@
 The state Ready of a parent does not prove that: each child fetches a commit separately, and perhaps later.
 """
 
+from argparse import Namespace
 from datetime import timedelta
 
 from hooks.cli.commands.reconcile.retries import SourceRetries
 from hooks.cli.commands.reconcile.verdict import Unfinished, attempted_revision, check_attempt, check_result
 from hooks.cli.components.fetching import SourceState
+from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.objects.inventory import dependencies_of, inventory_of, source_of
 from hooks.cli.objects.object_client import ObjectClient
 from hooks.cli.objects.views import ObjectKey, ObjectView, component_key, parse_component
@@ -36,7 +38,9 @@ SILENCE_LIMIT = 10.0
 class ResultWaiter:
     """Waits for one Component. `wanted` names a revision, or is empty for the one that its source has."""
 
-    def __init__(self, objects: ObjectClient, sources: SourceRetries, root: ObjectKey, wanted: str) -> None:
+    def __init__(
+        self, objects: ObjectClient, sources: SourceRetries, root: ObjectKey, wanted: str, args: Namespace
+    ) -> None:
         self.components: dict[ObjectKey, ObjectView] = {}
         """The Components that the last round has examined, beginning with the root."""
         self._objects = objects
@@ -44,6 +48,7 @@ class ResultWaiter:
         self._sources = sources
         self._root = root
         self._wanted = wanted
+        self._args = args
         self._has_attempted = False
         self._source_states: dict[ObjectKey, SourceState | None] = {}
         self._changed_at: dict[ObjectKey, tuple[object, float]] = {}
@@ -60,7 +65,8 @@ class ResultWaiter:
             was_ready = unfinished is None
             if unfinished and unfinished.message.cause != printed and now >= printed_at + SILENCE_LIMIT:
                 printed, printed_at = unfinished.message.cause, now
-                print_message(f"  waiting for {unfinished.key}: {printed}")
+                advice = unfinished.message.advice if unfinished.is_held else ()
+                print_message(for_cluster(Message(f"  waiting for {unfinished.key}: {printed}", advice), self._args))
             await self._clock.sleep(POLL_INTERVAL)
 
     async def _examine_all(self) -> Unfinished | None:
