@@ -13,7 +13,13 @@ from hooks.component.stored.manifests import (
     unpack_manifests,
     verified_content,
 )
-from hooks.component.stored.release import ReleaseRecord, read_record, read_stored_notes, release_secret_name
+from hooks.component.stored.release import (
+    ReleaseRecord,
+    gate_secret_names,
+    read_record,
+    read_stored_notes,
+    release_secret_name,
+)
 from hooks.component.stored.value_digests import digest_value, flatten_values, read_value_digests
 
 __all__ = [
@@ -21,6 +27,7 @@ __all__ = [
     "StoredManifests",
     "digest_value",
     "flatten_values",
+    "gate_secret_names",
     "is_sealed",
     "open_revision",
     "read_record",

@@ -23,8 +23,7 @@ from hooks.component.engine.read.gate import waiting_release
 from hooks.component.engine.report.diff import HiddenFields, diff_lines
 from hooks.component.model.secret_fields import EVERYTHING, SecretFields, object_id
 from hooks.component.model.status import GatedRelease, WaitingRelease
-from hooks.component.stored import StoredManifests
-from hooks.component.stored.release import gate_secret_names
+from hooks.component.stored import StoredManifests, gate_secret_names
 
 _NEEDS_OBJECTS = "The full plan needs the permission to get each object of the release, including its Secrets"
 _NEEDS_MANIFESTS = (
@@ -68,10 +67,8 @@ async def _run_planner(
     cluster: ApiClient, component: Component, release: GatedRelease, consent: Sequence[str], args: Namespace
 ) -> dict[str, PlanReport]:
     async with open_planner(cluster, cluster.host.new_worker()) as planner:
-        # The planner's redactor must learn the secrets of both releases. The live objects have the running ones.
-        teaching = component._replace(redactor=planner.redactor)
-        await _read_running(cluster, teaching)
-        stored = await read_revision(cluster, teaching, release.as_revision)
+        # This second read registers the secrets of the release with the planner's redactor.
+        stored = await read_revision(cluster, component._replace(redactor=planner.redactor), release.as_revision)
         if not isinstance(stored, StoredManifests):
             raise CannotPlan(stored.text)
         plans = await planner.plan_release(component, stored, consent)
