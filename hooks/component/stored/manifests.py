@@ -13,7 +13,7 @@ from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.kinds import CRD
 from hooks.component.model.redaction import Redactor, is_secret
-from hooks.component.model.secret_fields import FieldsByObject, read_secret_fields
+from hooks.component.model.secret_fields import EVERYTHING, FieldsByObject, SecretFields, object_id, read_secret_fields
 from hooks.component.model.status import Key, Revision
 from hooks.component.stored.sealing import unseal
 
@@ -35,6 +35,9 @@ class StoredManifests(NamedTuple):
     """The passwords that the manifests have got from Secrets of the spec, by name. None if they are unknown."""
     has_foreign_secrets: bool = False
     """The manifests are stored only in encrypted form."""
+
+    def secret_fields_of(self, obj: Raw) -> SecretFields:
+        return EVERYTHING if self.secret_fields is None else self.secret_fields.get(object_id(obj), SecretFields())
 
     def bodies(self, cluster_scoped: Container[tuple[str, str]]) -> dict[Key, Raw]:
         """Returns the objects as they are applied, without the Helm hooks. The argument has groups and kinds."""

@@ -118,6 +118,7 @@ async def test_undoing_a_rollback_ends_at_the_gate():
         result = await pipeline.run.run("component rollback shop --undo")
         assert (result.code, await config_map_text(pipeline.user)) == (1, "1")
         assert ("the source is not applied yet" in result.stderr, CONFIRM in result.stderr) == (True, True)
+        assert "--undo" not in result.stderr + await pipeline.message("shop")
         await approve(pipeline)
         assert (await state(pipeline), await config_map_text(pipeline.user)) == ("Ready/Ready", "3")
 

@@ -16,12 +16,10 @@ from hooks.cli.previews.component_report import build_report
 from hooks.cli.previews.components import find_rendered, open_planner
 from hooks.cli.previews.manifests import CannotPlan
 from hooks.cli.previews.output import PlanReport
-from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.gate import waiting_release
 from hooks.component.engine.report.diff import HiddenFields, diff_lines
-from hooks.component.model.secret_fields import EVERYTHING, SecretFields, object_id
 from hooks.component.model.status import GatedRelease, WaitingRelease
 from hooks.component.stored import StoredManifests, gate_secret_names
 
@@ -88,16 +86,10 @@ def _compare_manifests(component: Component, running: StoredManifests, waiting: 
     before, after = running.bodies(cluster_scoped), waiting.bodies(cluster_scoped)
     redactor = component.redactor
     for key in sorted(before.keys() & after.keys()):
-        hidden = HiddenFields(_secret_fields(running, before[key]), _secret_fields(waiting, after[key]))
+        hidden = HiddenFields(running.secret_fields_of(before[key]), waiting.secret_fields_of(after[key]))
         if lines := list(diff_lines(before[key], after[key], redactor, hidden)):
             yield redactor.redact_message(str(key))
             yield from (f"    {line}" for line in lines)
-
-
-def _secret_fields(manifests: StoredManifests, body: Raw) -> SecretFields:
-    if manifests.secret_fields is None:
-        return EVERYTHING
-    return manifests.secret_fields.get(object_id(body), SecretFields())
 
 
 def _build_short_report(waiting: WaitingRelease, differences: Sequence[str], notes: Sequence[str]) -> PlanReport:

@@ -24,9 +24,8 @@ from hooks.common.times import format_precise
 from hooks.component.engine.decide.rollback.history import find_revision, have_same_objects, valid_entries
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.gate import waiting_release
-from hooks.component.model.messages import describe_rolling_back, without_advice
+from hooks.component.model.messages import describe_rolling_back
 from hooks.component.model.names import ROLLBACK
-from hooks.component.model.remedies import UNDO_ROLLBACK
 from hooks.component.model.status import Reason, Revision, State
 
 POLL_INTERVAL = 0.5
@@ -136,7 +135,7 @@ async def _undo(cluster: ApiClient, component: Component, args: Namespace) -> in
 
     def is_done(live: Component) -> bool:
         if waiting_release(live.raw):  # a gate can hold it back for days
-            message = without_advice(message_of(live.raw), UNDO_ROLLBACK)
+            message = message_of(live.raw)
             raise CommandError(message.with_cause(f"the source is not applied yet: {message.cause}"))
         return live.status.rollbackRequest is None and live.status.state is State.READY
 

@@ -12,11 +12,11 @@ from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.passwords import Question
 from hooks.component.controllers.desired.rendering import Desired
+from hooks.component.controllers.gate.changes import ReleaseChanges, describe_changes, find_changes
 from hooks.component.controllers.gate.running import RunningRelease
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.rollback.summary import MAX_TEXT_LENGTH, describe_origin
 from hooks.component.controllers.stores.releases import Release
-from hooks.component.engine.decide.gate.changes import ReleaseChanges, describe_changes, find_changes
 from hooks.component.engine.decide.gate.passing import (
     Obstacles,
     find_obstacles,

@@ -14,8 +14,10 @@ from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.gate.passing import running_operation
 from hooks.component.engine.decide.rollback.history import digest_manifests, with_recovery_noted
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.report.outcome import Outcome, not_started
+from hooks.component.engine.report.outcome import Outcome, StatusChanges, not_started
+from hooks.component.model import remedies
 from hooks.component.model.faults import FaultError, missing
+from hooks.component.model.names import ROLLBACK
 from hooks.component.model.status import Operation, OperationResult, OperationStage
 from hooks.component.sources.source import FetchedSource
 from hooks.component.stored.manifests import StoredManifests
@@ -75,8 +77,7 @@ class RunningRelease:
         component, operation, ports, deadline = self._component, self.operation, self._ports, self._deadline
         assert operation is not None, "the caller has checked that a release is running"
         if operation.rollback:
-            operation = with_recovery_noted(operation, component)
-            return await apply_rollback(component, operation, None, self._release, self._target, ports, deadline)
+            return await self._continue_rollback(with_recovery_noted(operation, component))
         manifests = await self.read_manifests()
         if manifests is None:
             return not_started(missing(_NOT_STORED))
@@ -90,6 +91,15 @@ class RunningRelease:
         if operation.stage is not OperationStage.DONE:
             outcome = await record_revision(component, desired, lambda: self._origin, outcome, ports, deadline)
         return await remediate(component, outcome, ports, deadline)
+
+    async def _continue_rollback(self, operation: Operation) -> Outcome:
+        """The rollback has been undone or superseded, and lasts only until the waiting release begins."""
+        component = self._component
+        outcome = await apply_rollback(
+            component, operation, None, self._release, self._target, self._ports, self._deadline
+        )
+        handled = StatusChanges(handled_rollback=component.annotations.get(ROLLBACK, ""))
+        return outcome.without_advice(remedies.UNDO_ROLLBACK, remedies.RETRY_UPGRADE).merge(handled)
 
 
 async def validate_held(

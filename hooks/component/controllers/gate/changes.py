@@ -10,7 +10,7 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.report.diff import HiddenFields, changed_fields, mask_path
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.redaction import Redactor
-from hooks.component.model.secret_fields import EVERYTHING, SecretFields, object_id
+from hooks.component.model.secret_fields import EVERYTHING
 from hooks.component.model.status import Item, Key
 from hooks.component.stored.manifests import StoredManifests
 
@@ -71,7 +71,9 @@ def describe_changes(
         yield from (f"drop {key}" for key in changes.dropped)
         yield from (f"create {key}" for key in changes.created)
         for key, paths in sorted(changes.changed.items()):
-            hidden = HiddenFields(*(_secret_fields(version, objects[key]) for version in versions))
+            hidden = HiddenFields(
+                *(version.secret_fields_of(objects[key].body) if version else EVERYTHING for version in versions)
+            )
             fields = list_first([mask_path(path, redactor, hidden) for path in paths or ()])
             yield f"update {key}: {fields}" if fields else f"update {key}"
         yield from (f"run {key}" for key in hooks)
@@ -79,9 +81,3 @@ def describe_changes(
     lines = list(describe())
     shown = [one_line(redactor.redact_message(line), _MAX_LINE_LENGTH) for line in lines[:MAX_LINES]]
     return (*shown, f"and {len(lines) - MAX_LINES} more") if len(lines) > MAX_LINES else tuple(shown)
-
-
-def _secret_fields(manifests: StoredManifests | None, obj: Dependent) -> SecretFields:
-    if manifests is None or manifests.secret_fields is None:
-        return EVERYTHING
-    return manifests.secret_fields.get(object_id(obj.body), SecretFields())
