@@ -24,14 +24,21 @@ items:
             request.?dryRun.orValue(false) && object != null && object.metadata.name == 'probe.access.core.cs.sap.com' ||
             (object == null ? !authorizer.group('*').resource('*').check('delete').allowed()
             : (oldObject == null || object.metadata.generation != oldObject.metadata.generation
-            || [object, oldObject].exists(version, version.metadata.?annotations.orValue({}).exists(key,
-              key != 'component-operator.cs.sap.com/approve' && object.metadata.?annotations[?key] != oldObject.metadata.?annotations[?key]))
+            || object.metadata.?annotations != oldObject.metadata.?annotations && (object.metadata.?annotations[?'component-operator.cs.sap.com/approve'] == oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve']
+            || [object, oldObject].map(version, version.metadata.?annotations.orValue({})).exists(annotations,
+              size(annotations) > 500
+              || annotations.exists(key, key != 'component-operator.cs.sap.com/approve' && object.metadata.?annotations[?key] != oldObject.metadata.?annotations[?key])))
             || object.metadata.?labels[?'component-operator.cs.sap.com/dropped'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/dropped']
             || object.metadata.?labels[?'component-operator.cs.sap.com/parent-rollback'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/parent-rollback']
             || object.metadata.?labels[?'component-operator.cs.sap.com/root'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/root']
             || object.metadata.?ownerReferences.orValue([]).exists(owner,
               !oldObject.metadata.?ownerReferences.orValue([]).exists(old, old.uid == owner.uid))
-            || (object.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue() && (oldObject == null || object.metadata.?annotations[?'component-operator.cs.sap.com/approve'] != oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve'])))
+            || (object.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue() && (oldObject == null || object.metadata.?annotations[?'component-operator.cs.sap.com/approve'] != oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve']
+            || object.metadata.?managedFields.orValue([]).filter(entry, entry.operation == 'Update'
+              && entry.?fieldsV1[?'f:metadata'][?'f:annotations'][?'f:component-operator.cs.sap.com/approve'].hasValue())
+              .map(entry, entry.?manager.orValue('')).exists(name, !(name in ["ancient-changes", "before-first-apply"] + oldObject.metadata.?managedFields.orValue([]).filter(entry, entry.operation == 'Update'
+              && entry.?fieldsV1[?'f:metadata'][?'f:annotations'][?'f:component-operator.cs.sap.com/approve'].hasValue())
+              .map(entry, entry.?manager.orValue('')))))))
             && !authorizer.group('*').resource('*').check('*').allowed())
       variables:
         - name: writer
@@ -130,7 +137,12 @@ items:
             })
         - name: approvalNeeds
           expression: |-
-            object != null && object.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue() && (oldObject == null || object.metadata.?annotations[?'component-operator.cs.sap.com/approve'] != oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve']) ? [{
+            object != null && object.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue() && (oldObject == null || object.metadata.?annotations[?'component-operator.cs.sap.com/approve'] != oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve']
+            || object.metadata.?managedFields.orValue([]).filter(entry, entry.operation == 'Update'
+              && entry.?fieldsV1[?'f:metadata'][?'f:annotations'][?'f:component-operator.cs.sap.com/approve'].hasValue())
+              .map(entry, entry.?manager.orValue('')).exists(name, !(name in ["ancient-changes", "before-first-apply"] + oldObject.metadata.?managedFields.orValue([]).filter(entry, entry.operation == 'Update'
+              && entry.?fieldsV1[?'f:metadata'][?'f:annotations'][?'f:component-operator.cs.sap.com/approve'].hasValue())
+              .map(entry, entry.?manager.orValue(''))))) ? [{
               'verb': string('approve'),
               'group': string('core.cs.sap.com'),
               'resource': string('components'),
@@ -141,8 +153,10 @@ items:
         - name: needs
           expression: |-
             (object == null || (oldObject == null || object.metadata.generation != oldObject.metadata.generation
-            || [object, oldObject].exists(version, version.metadata.?annotations.orValue({}).exists(key,
-              key != 'component-operator.cs.sap.com/approve' && object.metadata.?annotations[?key] != oldObject.metadata.?annotations[?key]))
+            || object.metadata.?annotations != oldObject.metadata.?annotations && (object.metadata.?annotations[?'component-operator.cs.sap.com/approve'] == oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve']
+            || [object, oldObject].map(version, version.metadata.?annotations.orValue({})).exists(annotations,
+              size(annotations) > 500
+              || annotations.exists(key, key != 'component-operator.cs.sap.com/approve' && object.metadata.?annotations[?key] != oldObject.metadata.?annotations[?key])))
             || object.metadata.?labels[?'component-operator.cs.sap.com/dropped'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/dropped']
             || object.metadata.?labels[?'component-operator.cs.sap.com/parent-rollback'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/parent-rollback']
             || object.metadata.?labels[?'component-operator.cs.sap.com/root'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/root']
