@@ -6,6 +6,7 @@ import asyncio
 import json
 import re
 
+from hooks.cli.objects.object_client import CommandError
 from hooks.common.clock import Random
 from hooks.common.kube_types.objects import dig
 from hooks.component.model.names import APPROVE, RECONCILE_AT, ROLLBACK
@@ -103,9 +104,12 @@ class GateUser:
             raise ViolationError(f"confirm shows version {found[1]} for the commit with version {number}")
 
         async def note_answer(_method: str, options: Object) -> None:
-            if review["release"]["approval"] in str(options):
-                self._judge.approved(number, passes_window=answer == "--now")
-                self._judge.volume_may_go |= bool(review["losses"])
+            if "dryRun" in str(options):
+                return
+            if review["release"]["approval"] not in str(options):
+                raise CommandError("the user stops, because the command shows another plan by now")
+            self._judge.approved(number, passes_window=answer == "--now")
+            self._judge.volume_may_go |= bool(review["losses"])
 
         self._env.commands.before_write = note_answer
         answered = await self._confirm(answer)
