@@ -630,6 +630,12 @@ spec:
                               must be one number.
                             type: string
                             maxLength: 200
+                            x-kubernetes-validations:
+                              - message: 'must have five fields and a single number as the minute, such as ''30 2 * * *'',
+                                  because a schedule runs at most once an hour. The only macros are @hourly, @daily, @weekly,
+                                  @monthly: write @midnight as @daily, and @yearly as ''0 0 1 1 *''. A time zone belongs
+                                  in the field timeZone'
+                                rule: self.matches('^ *([0-9]+( +[^ ]+){4}|@hourly|@daily|@weekly|@monthly) *$')
                           duration:
                             description: How long the window stays open, such as 4h.
                             type: string
@@ -934,6 +940,12 @@ spec:
                                   must be one number.
                                 type: string
                                 maxLength: 200
+                                x-kubernetes-validations:
+                                  - message: 'must have five fields and a single number as the minute, such as ''30 2 *
+                                      * *'', because a schedule runs at most once an hour. The only macros are @hourly,
+                                      @daily, @weekly, @monthly: write @midnight as @daily, and @yearly as ''0 0 1 1 *''.
+                                      A time zone belongs in the field timeZone'
+                                    rule: self.matches('^ *([0-9]+( +[^ ]+){4}|@hourly|@daily|@weekly|@monthly) *$')
                               duration:
                                 description: How long the window stays open, such as 4h.
                                 type: string

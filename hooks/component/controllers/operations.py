@@ -46,7 +46,7 @@ from hooks.component.engine.report.outcome import (
     fault_result,
     not_started,
 )
-from hooks.component.model.faults import Fault, FaultError, or_fault
+from hooks.component.model.faults import Fault, FaultError, or_fault, refused
 from hooks.component.model.names import ROLLBACK
 from hooks.component.model.remedies import MANIFEST_EDITS
 from hooks.component.model.status import PendingChange, SourceStatus
@@ -193,7 +193,11 @@ async def _render_and_apply(
     ports: Ports,
     deadline: Deadline,
 ) -> Outcome:
-    rendered = await or_fault(render_or_ask(component, inputs, stored, target, ports, deadline))
+    rendered: Desired | Question | Fault
+    if component.fault:
+        rendered = refused(component.fault)
+    else:
+        rendered = await or_fault(render_or_ask(component, inputs, stored, target, ports, deadline))
     apply = partial(_apply_render, component, rendered, inputs, stored, target, ports, deadline)
     if not (component.has_gate or component.status.gate or holder):
         return await apply()

@@ -69,7 +69,7 @@ async def apply_component(
     component: Component, ports: Ports, deadline: Deadline, subscribe: Subscribe | None = None
 ) -> Outcome:
     """Runs the pass of a Component that is not being deleted. `plan` runs this function too."""
-    if component.spec is None or component.fault:
+    if component.spec is None or (component.fault and not component.has_only_invalid_window):
         return failed(component.fault)
     if component.spec.suspend:
         return SUSPENDED

@@ -94,6 +94,10 @@ COMPONENTS = {
             "timeout": "5m",
             "profile": "recommended-v1",
             "rollback": {"history": 3, "retries": 1, "automatic": True},
+            "release": {
+                "approval": True,
+                "windows": [{"schedule": "0 22 * * MON-THU", "duration": "4h", "timeZone": "Europe/Rome"}],
+            },
             "ignoreFields": [{"kind": "Deployment", "paths": ["/spec/replicas"]}],
             "healthCheckExprs": [{"apiVersion": "example.com/v1", "kind": "Pool", "current": "status.phase == 'Up'"}],
             "bundledHealthChecks": True,

@@ -6,6 +6,7 @@ from pydantic import BaseModel, ConfigDict, Field, model_validator
 
 from hooks.common.kube_types.objects import dig
 from hooks.common.model_config import DOCUMENTED
+from hooks.common.timetables.cron import EXPRESSION_PATTERN, EXPRESSION_RULE
 from hooks.component.model.names import Profile
 from hooks.component.model.policies import AdoptionPolicy, ComponentDeletePolicy, MissingNamespacesPolicy, UpdatePolicy
 from hooks.component.model.profiles import expand_profile
@@ -273,10 +274,13 @@ class Retries(ApiModel):
     """Retries of each upgrade, or -1 for no limit. An automatic rollback follows the last one. Default: spec.rollback.retries."""  # noqa: E501 - one text, shown whole by kubectl explain
 
 
+_SCHEDULE_RULE: Any = {"rule": f"self.matches('{EXPRESSION_PATTERN}')", "message": EXPRESSION_RULE}
+
+
 class Window(ApiModel):
     """A recurring time in which releases can begin."""
 
-    schedule: Annotated[str, Field(max_length=200)]
+    schedule: Annotated[str, Field(max_length=200, json_schema_extra={"x-kubernetes-validations": [_SCHEDULE_RULE]})]
     """When the window opens, as a cron expression such as "0 22 * * 1-5". The minute must be one number."""
     duration: Duration
     """How long the window stays open, such as 4h."""

@@ -9,7 +9,7 @@ from hooks.component.controllers.release import roll_out
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import Outcome, fault_result
 from hooks.component.model.faults import FaultError
-from hooks.component.model.status import Gate
+from hooks.component.model.status import Gate, Item, State
 from hooks.component.planning.rollback import ReachedRun
 from hooks.component.planning.run import RunContext
 from hooks.component.stored.manifests import StoredManifests
@@ -41,3 +41,6 @@ class ReleaseRun(ReachedRun):
             return await roll_out(component, desired, release, target, ports, deadline)
         except FaultError as error:
             return fault_result(error.fault)
+
+    def _pruned_later(self, outcome: Outcome) -> list[Item]:
+        return [] if outcome.state is State.READY else super()._pruned_later(outcome)

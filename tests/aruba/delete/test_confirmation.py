@@ -228,7 +228,7 @@ async def test_nothing_is_confirmed_if_other_data_would_be_lost_than_was_shown()
         await system.annotate("BlockStorage", "other", allow_delete="other")
         await system.delete_and_wait("BlockStorage", "other")
         with pytest.raises(CommandError, match="has changed meanwhile"):
-            await confirm._answer(objects, shown, keep=False)
+            await confirm._answer(objects, shown, confirm.Answer.YES)
         assert await confirmed_objects(system) == set()
 
 
@@ -403,8 +403,8 @@ def test_only_a_typed_word_is_an_answer(typed, answers, monkeypatch):
 
     given = []
 
-    async def answer(objects, reviews, *, keep):
-        given.append(keep)
+    async def answer(objects, reviews, typed_answer):
+        given.append(typed_answer is confirm.Answer.KEEP)
         return 0
 
     async def review(*arguments):

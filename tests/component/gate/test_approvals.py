@@ -239,3 +239,13 @@ async def test_loosening_the_gate_waits_for_an_approval(looser):
             assert (gate["rules"], await state(pipeline)) == (WINDOW, "Ready/WaitingForWindow")
         else:
             assert (gate, await config_map_text(pipeline.user)) == (None, "2")
+
+
+@quick
+async def test_a_fix_for_an_unfinished_release_gets_a_timeout_of_its_own():
+    async with gated_shop(rollback={"history": 5}, timeout="90s") as pipeline:
+        await pipeline.merge({"shop/web.yaml": deployment("web")}, wait=10)
+        await approve(pipeline, wait=70)
+        await pipeline.merge({"shop/web.yaml": deployment("web", ready_after="70s").replace("app:1", "app:2")}, wait=10)
+        await approve(pipeline, wait=80)
+        assert await state(pipeline) == "Ready/Ready"

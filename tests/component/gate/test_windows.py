@@ -52,7 +52,9 @@ async def test_an_approved_release_waits_for_its_window_also_if_it_is_approved_t
 async def test_a_hotfix_passes_a_closed_window_and_the_next_commit_does_not(rules):
     async with gated_shop(rules) as pipeline:
         await pipeline.merge(version("2"), wait=10)
-        await approve(pipeline, answer="--now")
+        await approve(pipeline, answer="--now --dry-run")
+        assert await config_map_text(pipeline.user) == "1"
+        await approve(pipeline, answer="--now --yes")
         assert await config_map_text(pipeline.user) == "2"
         await pipeline.merge(version("3"), wait=10)
         assert await config_map_text(pipeline.user) == "2"
@@ -63,7 +65,7 @@ async def test_another_window_counts_only_after_an_approval():
         wider = {"windows": [AT_NINE, {"schedule": "0 * * * *", "duration": "1h"}]}
         await pipeline.merge({"apps/shop.yaml": child("shop", release=wider)} | version("2"), wait=10)
         assert (await state(pipeline), await config_map_text(pipeline.user)) == ("Ready/WaitingForApproval", "1")
-        await approve(pipeline)
+        assert "Approved: Component" in await approve(pipeline)
         assert await config_map_text(pipeline.user) == "2"
         await pipeline.merge({"apps/shop.yaml": child("shop", release=WINDOW)} | version("3"), wait=10)
         assert await state(pipeline) == WAITS
@@ -76,3 +78,13 @@ async def test_an_invalid_window_is_an_error_and_applies_nothing(user):
     )
     await asyncio.sleep(10)
     assert await user.get("ConfigMap", "a") is None
+
+
+async def test_an_invalid_window_changes_no_rule_and_does_not_end_the_repair():
+    async with gated_shop(WINDOW, requeueInterval="1m") as pipeline:
+        mistyped = {"windows": [AT_NINE | {"timeZone": "Europe/Roma"}]}
+        await pipeline.merge({"apps/shop.yaml": child("shop", release=mistyped, requeueInterval="1m")} | version("2"))
+        await pipeline.user.delete("ConfigMap", "a")
+        await asyncio.sleep(70)
+        assert (await state(pipeline), await config_map_text(pipeline.user)) == ("Error/Error", "1")
+        assert (await pipeline.status("shop"))["gate"]["rules"] == WINDOW

@@ -64,7 +64,7 @@ async def test_the_table_of_components_has_the_printer_columns():
     assert response.status_code == 200, response.text
     table = (await client.get(f"{NAMESPACE_PATH}/components", headers=TABLE_HEADERS)).json()
     columns = [column["name"] for column in table["columnDefinitions"]]
-    assert columns == ["Name", "State", "Reason", "Age", "Message", "Revision", "Attempted", "Unconfirmed"]
+    assert columns == ["Name", "State", "Reason", "Age", "Message", "Revision", "Attempted", "Unconfirmed", "Waiting"]
     assert table["rows"][0]["cells"][:3] == ["shop", "Processing", "Restarting"]
 
 

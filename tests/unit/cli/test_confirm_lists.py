@@ -4,7 +4,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from hooks.cli.commands.confirm.review import Change, _annotation_patch, _complete_keeping, _limit_tokens
+from hooks.cli.commands.confirm.review import Change, _complete_keeping, _limit_tokens, annotation_patch
 from hooks.common.kube_types.confirmed_data import ConfirmedData
 from hooks.component.model.names import CONFIRM
 
@@ -29,5 +29,5 @@ def test_a_second_question_about_the_same_deletion_adds_to_the_list(component, e
 
 @pytest.mark.parametrize(("earlier", "expected"), [("a,only=old", "a,keep,only=old"), ("a", "a,keep")])
 def test_the_answer_keep_leaves_an_earlier_consent_as_limited_as_it_was(earlier, expected):
-    keeping = Change(answered(earlier), _annotation_patch({CONFIRM: "a,keep"}))
+    keeping = Change(answered(earlier), annotation_patch({CONFIRM: "a,keep"}))
     assert _complete_keeping(keeping).annotations == {CONFIRM: expected}

@@ -68,6 +68,12 @@ spec:
     history: 3
     retries: 1
     automatic: true
+  release:
+    approval: true
+    windows:
+      - schedule: 0 22 * * MON-THU
+        duration: 4h
+        timeZone: Europe/Rome
   ignoreFields:
     - kind: Deployment
       paths:

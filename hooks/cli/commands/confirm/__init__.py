@@ -40,7 +40,8 @@ def run(args: Namespace) -> int:
 
 
 def _given_answer(args: Namespace) -> Answer | None:
-    return next((answer for answer in Answer if getattr(args, answer)), None)
+    given = (answer for answer in (Answer.KEEP, Answer.NOW, Answer.YES) if getattr(args, answer))
+    return None if args.dry_run else next(given, None)
 
 
 async def confirm_objects(objects: ObjectClient, namespace: str, args: Namespace) -> int:

@@ -57,7 +57,10 @@ def _print_release(review: Review, release: ReleaseReview, args: Namespace) -> N
         lines += ["", render(release.reports, args), ""]
     if dig(obj.raw, "status", "gate", "loosening"):
         lines.append(f"  The rules in effect: {json.dumps(obj.raw['status']['gate']['rules'])}")
-        lines.append(f"  After the approval:  {json.dumps(obj.raw['spec'].get('release') or 'none')}")
+        wanted = obj.raw["spec"].get("release")
+        lines.append(f"  After the approval:  {json.dumps(wanted) if wanted else 'no gate'}")
+        if release.reports and not release.waits_for_window:
+            lines.append("  With these rules, the release waits for no window.")
     lines += _describe_losses(review)
     if advised_consents(obj):
         lines += wrap_message("The approval does not answer the other question. For that, run the command again.")

@@ -15,6 +15,7 @@ from hooks.common.times import format_time
 from hooks.component.engine.decide.applying.records import mark_unneeded
 from hooks.component.engine.decide.handover.progress import entry_of
 from hooks.component.engine.read.gate import NOW, waiting_release
+from hooks.component.engine.read.windows import next_opening
 from hooks.component.model.names import APPROVE
 from hooks.component.model.status import OperationStage, WaitingRelease
 
@@ -40,8 +41,16 @@ async def review_release(reader: CachedReader, obj: ObjectView) -> Review:
     consent, losses = await _find_data(reader, obj, waiting) if waiting and waiting.dropped else ((), Losses())
     tokens = (waiting and waiting.token, dig(obj.raw, "status", "gate", "loosening"))
     approval = ",".join([*filter(None, tokens), *consent])
-    release = ReleaseReview(approval, bool(waiting and waiting.opensAt), consent)
+    release = ReleaseReview(approval, waiting is not None and _is_window_closed(reader, obj, waiting), consent)
     return Review(obj, [Change(obj, annotation_patch({APPROVE: approval}))], [], losses, release)
+
+
+def _is_window_closed(reader: CachedReader, obj: ObjectView, waiting: WaitingRelease) -> bool:
+    """After the approval of a loosening, the windows of the spec count."""
+    if not dig(obj.raw, "status", "gate", "loosening"):
+        return waiting.opensAt is not None
+    spec = require_component(obj).spec
+    return bool(spec and spec.release and next_opening(spec.release, reader.objects.cluster.clock.now()))
 
 
 def approve(obj: ObjectView, release: ReleaseReview, answer: Answer, now: datetime) -> Change:

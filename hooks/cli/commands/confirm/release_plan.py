@@ -6,6 +6,7 @@ with those of the running release. Without the manifests, it has the names that 
 
 from argparse import Namespace
 from collections.abc import Iterator, Sequence
+from http import HTTPStatus
 
 from hooks.cli.commands.confirm.component import require_component
 from hooks.cli.components.revisions import read_revision
@@ -41,8 +42,8 @@ async def plan_release(
     stored = await read_revision(cluster, component, waiting.release.as_revision)
     if not isinstance(stored, StoredManifests):
         notes = [f"only names are shown, because the manifests are not readable: {stored.text}"]
-        if isinstance(stored, KubeFailure) and stored.permanent:
-            notes.append(_NEEDS_MANIFESTS.format(*gate_secret_names(component.name)))
+        if isinstance(stored, KubeFailure) and stored.code == HTTPStatus.FORBIDDEN:
+            notes = ["only names are shown", _NEEDS_MANIFESTS.format(*gate_secret_names(component.name))]
         return {"component": _build_short_report(waiting, [], notes)}
     try:
         return await _run_planner(cluster, component, waiting.release, consent, args)

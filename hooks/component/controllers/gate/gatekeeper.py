@@ -42,7 +42,8 @@ from hooks.component.model.status import Gate, GatedRelease, PendingChange, Reas
 
 Apply = Callable[[], Awaitable[Outcome]]
 """Does with the render what a Component without a gate would do."""
-_PASSED = MUST_STORE._replace(message=Message("The release has passed the gate"))
+_PASSED = MUST_STORE._replace(message=Message("The release has passed the gate")).without_timeout()
+"""The time that the release before it has used does not count."""
 _NOT_RENDERED_FROM = ("release", "suspend")
 
 
@@ -146,7 +147,7 @@ class Gatekeeper:
 
     async def _without_render(self, fault: Fault, apply: Apply) -> Outcome:
         """A commit that cannot be rendered is an error, but it neither stops nor rolls back the running release."""
-        has_no_gate = self._gate.rules is None and self._holder is None
+        has_no_gate = not self._component.has_gate and self._holder is None
         if has_no_gate or self._ports.client.is_preview:
             return self._report(await apply(), without_waiting(self._gate))
         outcome = await self._continue_running()

@@ -13,6 +13,7 @@ from hooks.common.times import parse_duration, parse_time
 from hooks.common.webhook_api.controller import finalizer_name
 from hooks.component.engine.conversion.status import convert_status
 from hooks.component.engine.read.limits import check_spec_limits
+from hooks.component.engine.read.windows import window_faults
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.names import PARENT_ROLLBACK, SAP_OPERATOR_NAME, TEST_AT
 from hooks.component.model.policies import PrunePolicy, read_policy, to_kebab
@@ -111,6 +112,11 @@ class Component(NamedTuple):
     def has_gate(self) -> bool:
         """The spec has rules for releases, or their removal is not approved yet."""
         return bool((self.spec and self.spec.release) or (self.status.gate and self.status.gate.rules))
+
+    @property
+    def has_only_invalid_window(self) -> bool:
+        """That holds back new releases, but must not end the repair of the running one."""
+        return self.spec is not None and self.fault in window_faults(self.spec.release)
 
     @property
     def advisor(self) -> Advisor:

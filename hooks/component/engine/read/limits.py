@@ -39,6 +39,7 @@ def check_spec_limits(spec: ComponentSpec) -> str:
     for index, kind in enumerate(kinds):
         if kind in kinds[:index]:
             return f"spec.healthCheckExprs[{index}] is a second rule for {format_value(kind[1])}: merge the two rules"
+    # The windows come last, because a pass continues if they are the only fault.
     return next(pointer_faults(spec.ignoreFields or ()), "") or next(window_faults(spec.release), "")
 
 

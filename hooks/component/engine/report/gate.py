@@ -38,6 +38,8 @@ def with_gate_status(
         message = explain(message.cause, component.advisor.for_component(remedies.APPROVE_RELEASE))
     elif obstacles.opens_at:
         message = explain(message.cause, component.advisor.for_component(remedies.PASS_WINDOW))
+    if (outcome.state, outcome.reason) == (State.PENDING, Reason.ROLLED_BACK):
+        return outcome.with_sentences(before=message)
     if outcome.state is not State.READY and outcome.message:
         return outcome.with_sentences(after=message)
     return outcome._replace(reason=_reason_of(obstacles_with_rules)).with_sentences(before=message)

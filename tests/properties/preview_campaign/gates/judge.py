@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from math import inf
 
 from hooks.common.clock import Clock
+from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import dig
 from tests.properties.driver.result import Result
 from tests.properties.preview_campaign.gates.repository import CHILD, NAME, VERSION
@@ -18,6 +19,7 @@ WINDOWS = [
     {"schedule": f"{second // 60} * * * *", "duration": f"{WINDOW_LENGTH}s", "timeZone": "Europe/Rome"}
     for second in range(FIRST_OPENING, 3600, WINDOW_PERIOD)
 ]
+TIMEOUT = 45
 PASS_TIME = 5.0
 """A pass that has read a commit can decide about it a moment after the next commit."""
 
@@ -45,6 +47,7 @@ class Judge:
         self._urgent: set[int] = set()
         self._released: set[int] = set()
         self._is_rolling_back = False
+        self._began_at = 0.0
 
     def committed(self, number: int) -> None:
         now = self._clock.monotonic()
@@ -65,6 +68,7 @@ class Judge:
         if (kind, name) == ("Component", NAME):
             self._is_rolling_back = dig(obj, "status", "operation", "rollback") is not None
             self.has_rolled_back |= self._is_rolling_back
+            self._check_timeout(old, obj)
         elif (kind, name) == ("ConfigMap", CHILD) and verb != "DELETED":
             self._check_child(obj["data"]["text"])
         elif (kind, name, verb) == ("PersistentVolumeClaim", "volume", "DELETED") and not self.volume_may_go:
@@ -72,6 +76,12 @@ class Judge:
         number = dig(obj, "metadata", "annotations", VERSION)
         if number and verb != "DELETED" and number != dig(old, "metadata", "annotations", VERSION):
             self._check_version(int(number), f"{kind} {name}")
+
+    def _check_timeout(self, old: Object | None, component: Object) -> None:
+        """Each release has the whole timeout, also if it replaces one that has used up its own."""
+        was_late, is_late = (ready_condition(obj or {}).get("reason") == "Timeout" for obj in (old, component))
+        if is_late and not was_late and self._clock.monotonic() < self._began_at + TIMEOUT - PASS_TIME:
+            self._fail(f"version {self.running} has timed out early")
 
     def _check_version(self, number: int, subject: str) -> None:
         if number == self.running:
@@ -81,7 +91,7 @@ class Judge:
             self._fail(f"{subject} got version {number}, which has not passed the gate; {self.running} was running")
         self._result.log(f"version {number} begins{' as a rollback' * is_rollback}")
         self._result.counts["rollbacks" if is_rollback else "releases"] += 1
-        self.running = number
+        self.running, self._began_at = number, self._clock.monotonic()
         self._released.add(number)
         if not is_rollback:
             self._approved.pop(number, None)

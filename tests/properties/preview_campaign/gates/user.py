@@ -12,7 +12,7 @@ from hooks.common.kube_types.objects import dig
 from hooks.component.model.names import APPROVE, RECONCILE_AT, ROLLBACK
 from tests.properties.driver.result import Result, ViolationError
 from tests.properties.preview_campaign.environment import Environment
-from tests.properties.preview_campaign.gates.judge import WINDOW_PERIOD, Judge
+from tests.properties.preview_campaign.gates.judge import TIMEOUT, WINDOW_PERIOD, Judge
 from tests.properties.preview_campaign.gates.repository import CHILD, NAME, SOURCE, VERSION, Shape, Version, files_of
 from tests.support.artifacts import pack
 from tests.support.component.user import component, secret
@@ -37,7 +37,12 @@ class GateUser:
         self._password = 0
         self._old_approvals: list[str] = []
         rollback = {"history": 5, "automatic": rng.random() < 0.5}
-        spec = {"valuesFrom": [{"name": "values"}], "rollback": rollback, "timeout": "45s", "requeueInterval": "80s"}
+        spec = {
+            "valuesFrom": [{"name": "values"}],
+            "rollback": rollback,
+            "timeout": f"{TIMEOUT}s",
+            "requeueInterval": "80s",
+        }
         self._manifest = component(NAME, sourceRef=SOURCE.ref, path=NAME, release=judge.rules, **spec)
 
     async def run(self, steps: int) -> None:

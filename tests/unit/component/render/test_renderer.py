@@ -90,7 +90,7 @@ async def test_lookups_are_limited(monkeypatch, limit):
 
 async def test_the_cache_is_bounded():
     job = build_render_job({"a.yaml": config_map_template('repeat 1000 "x"')})
-    caching = Renderer(WorkerPool([InProcessWorker()]), cache_bytes=24_000)  # room for two results
+    caching = Renderer(WorkerPool([InProcessWorker()]), cache_bytes=28_000)  # room for two results
     for uid in "12121231":
         await caching.render(uid, job, FINDS_NOTHING)
     assert caching.renders == 4  # 1, 2, 3, and 1 again after 3 has displaced it
