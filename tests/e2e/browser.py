@@ -83,6 +83,7 @@ class Browser:
 
 @asynccontextmanager
 async def chromium(folder: Path) -> AsyncIterator[Browser]:
+    await asyncio.to_thread(folder.mkdir, exist_ok=True)
     log = folder / "chromedriver.log"
     with log.open("w") as out:
         driver = await asyncio.create_subprocess_exec("chromedriver", "--port=0", stdout=out, start_new_session=True)

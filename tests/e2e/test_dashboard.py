@@ -120,6 +120,31 @@ async def test_the_page_follows_a_stack_from_apply_to_deletion(new_reader, secon
     assert "Traceback" not in new_reader.output + second_reader.output
 
 
+async def test_both_pages_mark_their_rows_as_old_and_recover_when_local_mode_restarts(
+    new_reader, second_reader, checkout, tmp_path
+):
+    new_reader.start_local_mode()
+    new_reader.run("kubectl apply -f hooks/cli/first-component.yaml")
+    second_reader.start(f"source ~/{STATE_FOLDER}/env\naruba-hooks dashboard")
+    async with chromium(tmp_path) as page, chromium(tmp_path / "second") as second_page:
+        pages = (page, second_page)
+        await page.visit(page_url(new_reader))
+        await second_page.visit(page_url(second_reader))
+        for tab in pages:
+            await tab.until_text("#objects", "^Component hello .*Ready")
+        new_reader.interrupt()
+        for tab in pages:
+            await tab.until_text("#objects", r"^Component hello .*Ready, old, as of \d")
+            await tab.until_text("#summary", "^Old, as of")
+        with closing(GuideReader(checkout)) as restarted:
+            restarted.start_local_mode()
+            restarted.run("kubectl apply -f hooks/cli/first-steps.yaml")
+            for tab in pages:
+                await tab.until_text("#summary", "^9 of 9 ready$")
+                await tab.until_text("#calls", "POST")
+                assert await tab.evaluate("problems.innerText") == ""
+
+
 async def test_the_page_is_an_inventory_whose_details_open_by_keyboard_and_by_mouse(checkout, tmp_path):
     with closing(GuideReader(checkout, ARUBA_EVENTS="all")) as reader:
         reader.start_local_mode()
@@ -137,9 +162,12 @@ async def test_the_page_is_an_inventory_whose_details_open_by_keyboard_and_by_mo
             await page.type("#routine", " ")
             await page.until_text("#events", r"Active The resource \w+ is ready")
 
+            await page.click("#attention")
+            await page.until_text("#tree", "^Objects 1 of 11 match Subnet shop-back")
+            await page.click("#attention")
             await page.type("#filter", "failed")
             await page.until_text("#objects", "^Subnet shop-back")
-            for key in (TAB, TAB, ENTER):  # from the filter to the list, and to its first link
+            for key in (TAB, TAB, TAB, ENTER):  # from the filter to the button, to the list, and to its first link
                 await page.press(key)
             await page.until_text("#why", r"^Subnet default/shop-back is Failed \(TenantMismatch\) .*spec.tenant")
             assert await page.evaluate(FOCUSED) == "details"
@@ -191,6 +219,9 @@ async def test_a_component_has_its_own_view_with_its_own_url(new_reader, tmp_pat
         assert await page.evaluate("document.querySelectorAll('main img').length") == 0
         # The passwords, also in Base64.
         assert not re.search("example-[12]|ZXhhbXBsZS0", await page.evaluate("document.body.innerHTML"))
+        await page.screenshot(tmp_path / "laptop.png", width=1366, height=650)
+        assert await page.evaluate("recent.offsetHeight") > 180  # the Events, in pixels
+        assert await page.evaluate("back.hash") == "#filter=hello"
         for name, width, height, scheme in (("one-phone", 390, 1400, "light"), ("one", 1400, 900, "dark")):
             await page.screenshot(tmp_path / f"{name}.png", width, height, scheme)
             assert not await page.evaluate(SCROLLS_SIDEWAYS), name

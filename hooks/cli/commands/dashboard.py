@@ -1,12 +1,13 @@
 """`dashboard`: serves a page on this machine that shows objects and Events as they change. See `live_page`."""
 
 import asyncio
+import os
 from argparse import Namespace
 from functools import partial
 
-from hooks.cli.connection.cluster import open_client
 from hooks.cli.connection.cluster_flags import with_cluster_flags
 from hooks.cli.live_page.board import Board
+from hooks.cli.live_page.reconnection import Connector, follow_simulator
 from hooks.cli.live_page.server import serve_dashboard
 from hooks.cli.output.formatting import report_failure
 from hooks.common.clock import SystemClock
@@ -27,9 +28,14 @@ def run(args: Namespace) -> int:
 async def _serve_until_stopped(args: Namespace) -> None:
     if not 0 <= args.port < 1 << 16:
         raise ValueError(f"--port {args.port} is not between 0 and 65535")
-    kube, _ = open_client(args)
-    async with kube, stop_signal() as stop:
-        board = Board(kube, SystemClock(), args.namespace, partial(with_cluster_flags, args=args))
-        async with serve_dashboard(board, args.simulator, args.port) as url:
-            print(f"The live page for {board.source} is at {url}\nPress Ctrl-C to stop.", flush=True)
+    clock = SystemClock()
+    connector = Connector(args.kubeconfig, args.context, os.environ, clock)
+    find_simulator = follow_simulator(args.simulator, connector.files)
+    with_flags = partial(with_cluster_flags, args=args)
+    board = Board(connector.connect(), clock, args.namespace, with_flags, connector.reconnect)
+    try:
+        async with stop_signal() as stop, serve_dashboard(board, find_simulator, args.port) as url:
+            print(f"The live page for {board.mirror.source} is at {url}\nPress Ctrl-C to stop.", flush=True)
             await stop.wait()
+    finally:
+        await board.mirror.cluster.client.aclose()

@@ -1,111 +1,91 @@
 """The data of the dashboard: the objects of both operators as a tree, and their Events."""
 
-import asyncio
-import heapq
-from collections import Counter, defaultdict
-from collections.abc import Iterable
+from collections import Counter
+from collections.abc import Callable, Hashable, Sequence
 from functools import partial
-from operator import itemgetter
 from typing import Any, NamedTuple
 
-from hooks.aruba.engine.report.events import ROUTINE_REASONS
 from hooks.aruba.kinds import discover
-from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION, GROUP
-from hooks.aruba.schedules.model import SCHEDULE, has_schedules
-from hooks.cli.connection.cluster import ARUBA_API, ApiClient, meta
+from hooks.aruba.schedules.model import SCHEDULE
+from hooks.cli.connection.cluster import ARUBA_API
 from hooks.cli.diagnosis.output import WithFlags
-from hooks.cli.live_page.informer import REFUSED_RETRY_DELAY, Informer
-from hooks.cli.live_page.rows import BoardRow, build_rows, select_component
+from hooks.cli.live_page.events import mark_past_warnings, parse_event, select_newest
+from hooks.cli.live_page.filtering import Filter
+from hooks.cli.live_page.informer import Informer
+from hooks.cli.live_page.mirror import Mirror, Reconnect
+from hooks.cli.live_page.rows import BoardRow, build_rows, select_component, strip_object
 from hooks.cli.objects.billable import summarize_billable
 from hooks.cli.objects.facts import ObjectFacts, combine_facts, read_facts
 from hooks.cli.objects.inventory import InventoryEntry, inventory_of
 from hooks.cli.objects.object_tree import ObjectTree
-from hooks.cli.objects.views import ObjectView, parse_cloud_object, parse_component, parse_schedule
+from hooks.cli.objects.views import ObjectKey, ObjectView, parse_cloud_object, parse_component, parse_schedule
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient
-from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.model.names import OWNER_ID, ROUTINE_EVENT
+from hooks.common.kube_types.objects import Raw
+from hooks.common.times import format_time
 from hooks.component.model.resources import COMPONENT
 from hooks.kube.transport import path_of
 
-MAX_EVENTS = 100
-"""Maximum number of Warnings, of routine Events, of other Events, and of cloud calls on the page."""
 MAX_ROWS = 500
 """Maximum number of objects on the page. Users find the others with the filter."""
 COMPONENT_API_VERSION = f"{COMPONENT.group}/{COMPONENT.version}"
-NO_CRDS_MESSAGE = "neither operator is installed in this cluster: check the context, or install an operator"
 
 
-class _CloudEntry(NamedTuple):
+class _Entry(NamedTuple):
     view: ObjectView
     facts: ObjectFacts
+    inventory: list[InventoryEntry]
+
+
+class _Selection(NamedTuple):
+    query: str
+    component: str
+    only_attention: bool
 
 
 class Board:
     """Watches the objects and Events of one namespace, or of all. Raises ValueError for an invalid namespace."""
 
     def __init__(
-        self, kube: AsyncClient, clock: Clock, namespace: str = "", with_flags: WithFlags = lambda advice: advice
+        self,
+        kube: AsyncClient,
+        clock: Clock,
+        namespace: str = "",
+        with_flags: WithFlags = lambda advice: advice,
+        reconnect: Reconnect = lambda: None,
     ) -> None:
         try:
-            events = path_of("/api/v1", "events", namespace)
+            path_of("/api/v1", "events", namespace)
         except ValueError:
             raise ValueError(f"--namespace {namespace!r} is not a valid namespace name") from None
-        self._clock = clock
-        self._catalog = discover()
-        self.served_kinds = self._catalog
+        self._namespace = namespace
         self.with_flags = with_flags
-        self.cluster = ApiClient(kube, clock)
-        kube = self.cluster.client
-        self._without_crd: list[Informer[_CloudEntry]] = []
         self._rows: list[BoardRow] | None = None
-        self._cached_views: dict[str, tuple[tuple[str, str, bool], Raw]] = {}
+        self._cached_views: dict[str, tuple[Hashable, Raw]] = {}
         """The parts of the last state that are still valid, each with the inputs that it was built from."""
-        self._cloud_informers = [
-            Informer(
-                kube,
-                path_of(ARUBA_API, kind.names.plural, namespace),
-                partial(_to_cloud_entry, kind),
-                self._invalidate_rows,
-            )
-            for kind in self._catalog
-        ]
-        schedules = path_of(ARUBA_API, SCHEDULE.plural, namespace)
-        self._schedule_informer = Informer(kube, schedules, _to_schedule_entry, self._invalidate_rows)
-        components = path_of(f"/apis/{COMPONENT_API_VERSION}", COMPONENT.plural, namespace)
-        self._component_informer = Informer(kube, components, _to_component_entry, self._invalidate_rows)
+        self._informers: dict[tuple[str, str], Informer[_Entry]] = {}
+        """By group and kind."""
+        for kind in discover():
+            parse = partial(parse_cloud_object, kind)
+            self._informers[GROUP, kind.names.kind] = self._new_informer(ARUBA_API, kind.names.plural, parse)
+        self._informers[GROUP, SCHEDULE.kind] = self._new_informer(ARUBA_API, SCHEDULE.plural, parse_schedule)
+        self._informers[COMPONENT.group, COMPONENT.kind] = self._new_informer(
+            f"/apis/{COMPONENT_API_VERSION}", COMPONENT.plural, parse_component
+        )
+        forget_events = partial(self._cached_views.pop, "events", None)
         self._event_informers = [
-            Informer(
-                kube,
-                events,
-                _to_event_entry,
-                partial(self._cached_views.pop, "events", None),
-                f"involvedObject.apiVersion={version}",
-            )
+            Informer("/api/v1", "events", namespace, parse_event, forget_events, f"involvedObject.apiVersion={version}")
             for version in (API_VERSION, COMPONENT_API_VERSION)
         ]
-        self._informers: list[Informer[Any]] = [
-            *self._cloud_informers,
-            self._schedule_informer,
-            self._component_informer,
-        ]
-        self._informers += self._event_informers
-        self.source = kube.base_url.netloc.decode() + (f", namespace {namespace}" if namespace else "")
+        self.mirror = Mirror(kube, clock, namespace, list(self._informers.values()), self._event_informers, reconnect)
+
+    def _new_informer(self, api: str, plural: str, parse: Callable[[Raw], ObjectView]) -> Informer[_Entry]:
+        return Informer(api, plural, self._namespace, lambda raw: _to_entry(parse(raw)), self._invalidate_rows)
 
     async def run(self) -> None:
-        """Runs all informers until it is cancelled."""
-        await asyncio.gather(self._poll_missing_crds(), *(informer.run(self._clock) for informer in self._informers))
-
-    async def _poll_missing_crds(self) -> None:
-        """Tracks the kinds without a CRD. Listing them is forbidden for most users, which is no problem to report."""
-        while True:
-            self.served_kinds = await self.cluster.served_kinds(self._catalog)
-            kinds = zip(self._catalog, self._cloud_informers, strict=True)
-            self._without_crd = [informer for kind, informer in kinds if self.served_kinds.get(str(kind)) is None]
-            if not has_schedules(self.served_kinds):
-                self._without_crd.append(self._schedule_informer)
-            await self._clock.sleep(REFUSED_RETRY_DELAY)
+        """Follows the cluster until it is cancelled."""
+        await self.mirror.run()
 
     def _invalidate_rows(self) -> None:
         self._rows = None
@@ -114,138 +94,105 @@ class Board:
     def rows(self) -> list[BoardRow]:
         """Returns all objects, each owner before its dependents, and failures first."""
         if self._rows is None:
-            components = self._component_informer.items.values()
-            inventories = {item.key: inventory for item, inventory in components}
-            members = [item for item, _ in components]
-            informers = (*self._cloud_informers, self._schedule_informer)
-            cloud = [entry for informer in informers for entry in informer.items.values()]
-            members += (entry.view for entry in cloud)
-            facts = combine_facts({entry.view.key: entry.facts for entry in cloud})
-            self._rows = build_rows(ObjectTree(members, lambda item: inventories[item.key]).walk(), facts)
+            entries = {
+                entry.view.key: entry for informer in self._informers.values() for entry in informer.items.values()
+            }
+            tree = ObjectTree((entry.view for entry in entries.values()), lambda obj: entries[obj.key].inventory)
+            facts = combine_facts({key: entry.facts for key, entry in entries.items()})
+            inventories = {key: entry.inventory for key, entry in entries.items()}
+            self._rows = build_rows(tree.walk(), facts, inventories, self._is_watched)
         return self._rows
 
-    def build_state(self, query: str = "", component: str = "") -> Raw:
-        """Returns the JSON for the page, with the objects and Events that contain each word of `query`.
+    def _is_watched(self, key: ObjectKey) -> bool:
+        """Whether the object would be on the board if it existed."""
+        informer = self._informers.get((key.group, key.kind))
+        return informer is not None and informer.is_current and self._namespace in ("", key.namespace)
+
+    def old_since(self, row: BoardRow) -> str:
+        """Returns the time at which the row was last current. Empty if it still is."""
+        key = row.listed_by or row.key
+        return self._old_since(self._informers[key.group, key.kind])
+
+    def _old_since(self, informer: Informer[Any]) -> str:
+        time = self.mirror.old_since(informer)
+        return format_time(time) if time else ""
+
+    def build_state(self, query: str = "", component: str = "", *, only_attention: bool = False) -> Raw:
+        """Returns the JSON for the page, with the objects and Events that match `query`.
 
         `component` is `NAMESPACE/NAME`, and limits the page to that Component and its objects.
         """
-        loading = any(informer.status is None for informer in self._informers)
-        state = {"source": self.source, "loading": loading, "problems": self._list_problems()}
-        inputs = (query, component, self._has_unread_kinds())
+        is_current = tuple(map(self.mirror.is_current, self._informers.values()))
+        state = {
+            "source": self.mirror.source,
+            "loading": self.mirror.is_loading,
+            "problems": self.mirror.list_problems(),
+            "refusals": self.mirror.describe_refusals(),
+            "complete": all(is_current),
+            "eventsComplete": all(map(self.mirror.is_current, self._event_informers)),
+            "eventsAsOf": min(filter(None, map(self._old_since, self._event_informers)), default=""),
+        }
+        selection = _Selection(query, component, only_attention)
+        inputs = (selection, is_current, tuple(map(self.mirror.old_since, self._informers.values())))
         for part, view in (("objects", self._objects_view), ("events", self._events_view)):
             if part not in self._cached_views or self._cached_views[part][0] != inputs:
-                self._cached_views[part] = inputs, view(query.lower().split(), component)
+                self._cached_views[part] = inputs, view(selection)
             state |= self._cached_views[part][1]
         return state
 
-    def _objects_view(self, terms: list[str], component: str) -> Raw:
-        rows = select_component(self.rows(), component) if component else self.rows()
-        found = [row for row in rows if _matches(terms, row.searchable)] if terms else rows
-        has_unread = any(row.listed_by and row.key.group == GROUP for row in found)
-        is_complete = not (has_unread or self._has_unread_kinds())
-        facts = {row.key: row.facts for row in found if not row.listed_by}
+    def _rows_of(self, component: str) -> list[BoardRow]:
+        return select_component(self.rows(), component) if component else self.rows()
+
+    def _objects_view(self, selection: _Selection) -> Raw:
+        rows = self._rows_of(selection.component)
+        found = _narrow(rows, selection)
+        times = {self.old_since(row) for row in rows}
         return {
-            "objects": [row.as_json(self.with_flags) for row in found[:MAX_ROWS]],
-            "billable": list(summarize_billable(facts, is_complete=is_complete)),
+            "objects": [row.as_json(self.with_flags, self.old_since(row)) for row in found[:MAX_ROWS]],
+            "billable": self._summarize_billable(found),
             "found": len(found),
+            "ready": sum(row.ready for row in rows),
+            "attention": sum(row.needs_attention for row in rows),
             "tones": Counter(row.style for row in rows),
+            "asOf": min(times, default=""),  # set only if all rows are old
             "namespaces": len({row.key.namespace for row in rows} - {""}),
         }
 
-    def _events_view(self, terms: list[str], component: str) -> Raw:
-        events = (entry for informer in self._event_informers for entry in informer.items.values())
-        if component:
-            shown = {row.key[:3] for row in select_component(self.rows(), component)}
-            events = (entry for entry in events if _subject_of(entry[1]) in shown)
-        # Each class has its own limit, so that frequent Events do not displace the Warnings.
-        by_class: dict[tuple[str, bool], list[tuple[str, Raw]]] = defaultdict(list)
-        for order, event in events:
-            if not terms or _matches(terms, (value for value in event.values() if isinstance(value, str))):
-                by_class[event["type"], event["routine"]].append((order, event))
-        newest = []
-        for entries in by_class.values():
-            newest += heapq.nlargest(MAX_EVENTS, entries, key=itemgetter(0))
-        latest_first = [event for _, event in sorted(newest, key=itemgetter(0), reverse=True)]
-        return {"events": self._mark_past_warnings(latest_first)}
+    def _summarize_billable(self, rows: Sequence[BoardRow]) -> list[str]:
+        informers = (informer for (group, _), informer in self._informers.items() if group == GROUP)
+        has_unread_kinds = any(not self.mirror.is_current(item) and item.current_at is None for item in informers)
+        has_unread_objects = any(row.listed_by and row.key.group == GROUP for row in rows)
+        facts = {row.key: row.facts for row in rows if not row.listed_by}
+        return list(summarize_billable(facts, is_complete=not (has_unread_kinds or has_unread_objects)))
 
-    def _mark_past_warnings(self, events: list[Raw]) -> list[Raw]:
-        """Adds `since` to each Warning whose object is now ready or deleted, so that it does not look current."""
-        styles = {row.key[:3]: row.style for row in self.rows() if not row.listed_by}
-        knows_all_objects = not self._has_unread_kinds() and self._component_informer.status in (200, 404)
-        marked = []
-        for event in events:
-            style = styles.get(_subject_of(event))
-            if event["type"] == "Warning" and style == "good":
-                marked.append(event | {"since": "now ready"})
-            elif event["type"] == "Warning" and style is None and knows_all_objects:
-                marked.append(event | {"since": "now deleted"})
-            else:
-                marked.append(event)
-        return marked
+    def _events_view(self, selection: _Selection) -> Raw:
+        events = [event for informer in self._event_informers for event in informer.items.values()]
+        rows = self._rows_of(selection.component)
+        if selection.component or selection.only_attention:
+            subjects = {row.key for row in rows if row.needs_attention or not selection.only_attention}
+            events = [event for event in events if event.subject in subjects]
+        if selection.query:
+            wanted = Filter(selection.query, [row.key for row in rows])
+            found = {row.key for row in _narrow(rows, selection)}
+            events = [item for item in events if item.subject in found or wanted.matches(item.subject, item.searchable)]
+        by_key = {row.key: row for row in self.rows() if not row.listed_by}
+        return {"events": mark_past_warnings(select_newest(events), by_key, self._is_known)}
 
-    def _has_unread_kinds(self) -> bool:
-        informers = (informer for informer in self._cloud_informers if informer not in self._without_crd)
-        return any(informer.status not in (200, 404) for informer in informers)
-
-    def _list_problems(self) -> list[str]:
-        """Describes the collections that cannot be read. Users of one operator need no permission for the other."""
-        cloud = [*self._cloud_informers, self._schedule_informer]
-        operators: tuple[list[Informer[Any]], ...] = (cloud, [self._component_informer])
-        in_use = [item for group in operators if any(m.status not in (403, 404) for m in group) for item in group]
-        relevant = (*(in_use or self._informers), *self._event_informers)
-        found = [informer.problem for informer in relevant if informer.problem and informer not in self._without_crd]
-        return list(dict.fromkeys(found)) if found or in_use else [NO_CRDS_MESSAGE]
+    def _is_known(self, key: ObjectKey) -> bool:
+        """An old row counts, so that the Warnings that were over do not turn red when the cluster is lost."""
+        informer = self._informers.get((key.group, key.kind))
+        return informer is not None and informer.current_at is not None
 
 
-def _matches(terms: list[str], values: Iterable[object]) -> bool:
-    text = " ".join(map(str, values)).lower()
-    return all(term in text for term in terms)
+def _narrow(rows: list[BoardRow], selection: _Selection) -> list[BoardRow]:
+    """Returns the selected rows. They form a flat list, because their owners may not be among them."""
+    if not (selection.query or selection.only_attention):
+        return rows
+    wanted = Filter(selection.query, [row.key for row in rows])
+    candidates = (row for row in rows if row.needs_attention or not selection.only_attention)
+    return [row._replace(depth=0) for row in candidates if wanted.matches(row.key, row.searchable)]
 
 
-def _subject_of(event: Raw) -> tuple[str, str, str]:
-    return event["kind"], event["namespace"], event["name"]
-
-
-def _to_schedule_entry(raw: Raw) -> _CloudEntry:
-    obj = parse_schedule(raw)
-    return _CloudEntry(_strip_object(obj), read_facts(obj))
-
-
-def _to_cloud_entry(kind: Kind, raw: Raw) -> _CloudEntry:
-    obj = parse_cloud_object(kind, raw)
-    return _CloudEntry(_strip_object(obj), read_facts(obj))
-
-
-def _to_component_entry(raw: Raw) -> tuple[ObjectView, list[InventoryEntry]]:
-    obj = parse_component(raw)
-    return _strip_object(obj), inventory_of(obj)
-
-
-def _strip_object(obj: ObjectView) -> ObjectView:
-    """Keeps only what an `ObjectTree` and `build_rows` read."""
-    metadata = {"annotations": {OWNER_ID: obj.annotations.get(OWNER_ID, "")}, "deletionTimestamp": obj.deleting}
-    applied, attempted = obj.revisions
-    status = {
-        "waits": dig(obj.raw, "status", "waits"),
-        "gate": {"waitsFor": dig(obj.raw, "status", "gate", "waitsFor")},
-        "lastAppliedRevision": applied,
-        "lastAttemptedRevision": attempted,
-    }
-    return obj._replace(references=(), raw={"metadata": metadata, "status": status})
-
-
-def _to_event_entry(event: Raw) -> tuple[str, Raw]:
-    """Returns a sort key and the fields that the page shows. The resourceVersion orders Events within a second."""
-    time = str(event.get("lastTimestamp") or meta(event)["creationTimestamp"])
-    involved = {part: dig(event, "involvedObject", part) or "" for part in ("kind", "namespace", "name")}
-    fields = involved | {part: event.get(part, "") for part in ("type", "reason", "message")} | {"time": time}
-    return time + meta(event)["resourceVersion"].zfill(20), fields | {"routine": _is_routine(event)}
-
-
-def _is_routine(event: Raw) -> bool:
-    """Whether an Event only repeats the status. The operators record such Events with the setting `events: all`."""
-    if event.get("type") == "Warning":
-        return False
-    if dig(event, "involvedObject", "apiVersion") == API_VERSION:
-        return event.get("reason") in ROUTINE_REASONS
-    return bool(dig(event, "metadata", "labels", ROUTINE_EVENT))
+def _to_entry(obj: ObjectView) -> _Entry:
+    inventory = inventory_of(obj) if obj.key.is_component else []
+    return _Entry(strip_object(obj), read_facts(obj), inventory)

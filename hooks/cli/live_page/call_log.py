@@ -1,6 +1,8 @@
 """Reads the newest calls from the record of a simulated cloud."""
 
-from hooks.cli.live_page.board import MAX_EVENTS
+from collections.abc import Callable
+
+from hooks.cli.live_page.events import MAX_EVENTS
 from hooks.common.http import AsyncClient, HTTPError, InvalidURL
 from hooks.common.kube_types.objects import Raw
 
@@ -9,16 +11,23 @@ SHOWN_FIELDS = ("n", "time", "method", "path", "status")
 
 
 class CallLogReader:
-    """Fetches new calls. Limits reads and writes separately, so that the many reads do not displace the writes."""
+    """Fetches new calls. Limits reads and writes separately, so that the many reads do not displace the writes.
 
-    def __init__(self, http: AsyncClient, admin_url: str) -> None:
+    `find_url` returns the admin URL of the simulator, which changes when local mode restarts.
+    """
+
+    def __init__(self, http: AsyncClient, find_url: Callable[[], str]) -> None:
         self._http = http
-        self._admin_url = admin_url
+        self._find_url = find_url
+        self._admin_url = ""
         self._since = 0
         self._calls: list[Raw] = []
 
     async def fetch_newest(self) -> list[Raw] | None:
         """Returns the calls, the newest first; None if the simulator does not respond."""
+        if (url := self._find_url()) != self._admin_url:
+            self._admin_url = url
+            self._since = 0
         since = self._since
         try:
             response = await self._http.get(f"{self._admin_url}/calls", params={"since": since})

@@ -18,6 +18,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.times import format_time
 
 GONE = "Unknown, because the object was not found."
+LOST = "Unknown, because the cluster is lost."
 
 
 async def read_details(board: Board, component: str, object_id: str = "") -> Raw:
@@ -27,11 +28,15 @@ async def read_details(board: Board, component: str, object_id: str = "") -> Raw
     """
     row = _find_row(board, component, object_id)
     if row is None:
-        return _unknown(GONE)
+        return _unknown(GONE) | {"title": _title_of(object_id)}
     about = {"title": str(row.key), "facts": [_fact_as_json(fact) for fact in row.facts.facts]}
-    reader = CachedReader(ObjectClient(board.cluster, board.served_kinds, timeout=0))
-    # `why` takes only the operators' objects. It reaches the others through their Component.
-    obj = await reader.get_view(row.listed_by or row.key)
+    if board.mirror.is_lost:
+        return _unknown(LOST) | about
+    reader = CachedReader(ObjectClient(board.mirror.cluster, board.mirror.served_kinds, timeout=0))
+    # `why` takes only the operators' objects. It reaches the others through their Component, which also knows
+    # why an object will be deleted.
+    dropped_by = row.dropped_by if object_id else None
+    obj = await reader.get_view(row.listed_by or dropped_by or row.key)
     if not isinstance(obj, ObjectView):
         return _unknown(f"Unknown: {obj.text}" if obj else GONE) | about
     diagnoses = await diagnose_objects(reader, [obj])
@@ -41,7 +46,7 @@ async def read_details(board: Board, component: str, object_id: str = "") -> Raw
         details["edits"] = _edits_section(diagnosis.live_edits or LiveEdits(), board.with_flags)
         details["history"] = _history_section(obj.raw)
         diagnoses[obj.key] = diagnosis._replace(live_edits=None)  # they have their own section
-    subject = row.key if row.key in diagnoses else obj.key
+    subject = row.key if row.key in diagnoses and not dropped_by else obj.key
     return details | {"why": _why_section(subject, diagnoses, board.with_flags)}
 
 
@@ -49,6 +54,12 @@ def _find_row(board: Board, component: str, object_id: str) -> BoardRow | None:
     if object_id:
         return next((row for row in board.rows() if row.id == object_id), None)
     return next((row for row in board.rows() if component and row.component == component), None)
+
+
+def _title_of(object_id: str) -> str:
+    """Returns the usual name for the ID of a row."""
+    kind, _, name = object_id.partition("/")
+    return f"{kind.partition('.')[0]} {name}".strip()
 
 
 def _unknown(note: str) -> Raw:

@@ -3,12 +3,22 @@ const EVERY = 500;
 const DETAILS_EVERY = 5000; // The details of an object cost requests to the cluster.
 const REST = 4; // After a slow answer, it waits this many times as long, so that the command does not need a whole core.
 const SCREEN = 30; // About as many rows as fit into a window.
-const LOST = "The command that serves this page is not responding. Start it again, and open the address that it prints.";
+const LOST = "The command that serves this page is not responding. Start it again. If it prints another address, open that.";
 
 const byId = (id) => document.getElementById(id);
-const clock = (time) => new Date(time).toLocaleTimeString("en-GB");
 const TITLE = document.title;
-const EMPTY = { source: "", loading: true, problems: [], objects: [], found: 0, tones: {}, billable: [], events: [], calls: null };
+const EMPTY = {
+  source: "",
+  loading: true,
+  problems: [],
+  refusals: "",
+  objects: [],
+  found: 0,
+  tones: {},
+  billable: [],
+  events: [],
+  calls: null,
+};
 const NO_DETAILS = {
   title: "",
   facts: [],
@@ -17,11 +27,27 @@ const NO_DETAILS = {
   history: { items: [], note: "Reading the history…" },
 };
 let [state, details] = [EMPTY, NO_DETAILS];
-let view = {}; // What the address asks for: a filter, a Component as NAMESPACE/NAME, and the ID of an open object.
+let view = {}; // What the address asks for: a filter, attention, a Component as NAMESPACE/NAME, and the ID of an open object.
+let answeredAt = null; // When the command last sent the state.
 let linkToFocus = null; // The `subject` of a link that gets the focus when it is drawn.
 let openDepth = null; // Groups at this depth or below start folded. It is chosen once, so that rows do not move later.
 const foldedByUser = new Map(); // Whether the user has folded or opened a group, by the ID of its owner.
 const wakers = new Set();
+
+// Adds the date unless it is today, because a page can stay open for days.
+function clock(time) {
+  const date = new Date(time);
+  const isToday = date.toDateString() === new Date().toDateString();
+  return isToday ? date.toLocaleTimeString("en-GB") : date.toLocaleString("en-GB");
+}
+
+function asOf(time) {
+  return time ? `as of ${clock(time)}` : "";
+}
+
+function isNarrowed() {
+  return Boolean(view.filter || view.attention);
+}
 
 function element(tag, className, textContent = "") {
   return Object.assign(document.createElement(tag), { className, textContent });
@@ -62,16 +88,17 @@ function factElements({ marks = [], facts = [] }) {
 
 function objectRow(object) {
   const made = row(
-    object.tone,
+    object.asOf ? `${object.tone} old` : object.tone,
     ["quiet", object.kind],
     ["quiet place", [object.place, object.revision].filter(Boolean).join(", ")],
     ["facts"],
-    ["phase", [object.phase, object.words].filter(Boolean).join(", ")],
+    ["phase", [object.phase, object.words, object.asOf && `old, ${asOf(object.asOf)}`].filter(Boolean).join(", ")],
     ["message", object.message],
   );
   made.append(...object.advice.map((advice) => adviceElement("p", advice)));
   made.querySelector(".facts").append(...factElements(object).flatMap((fact) => [fact, " "]));
   made.classList.toggle("with-facts", Boolean(object.facts || object.marks));
+  made.classList.toggle("with-advice", object.advice.length > 0);
   const link = element("a", object.component ? "name component" : "name", object.name);
   const opens = object.component ? { component: object.component } : { object: object.id };
   made.firstChild.after(Object.assign(link, { opens, subject: object.component || object.id }));
@@ -100,21 +127,23 @@ function fittingDepth(objects) {
   return objects.filter((object) => object.depth === 0).length === 1 ? Math.max(depth, 1) : depth;
 }
 
-// Leaves out the members of folded groups. A group with an object that is not ready is open unless the user folds it.
+// Leaves out the members of folded groups. A group with an object that needs attention is open unless the user folds it.
 function withoutFolded(objects) {
-  if (view.filter) return objects;
-  if (!state.loading) openDepth ??= fittingDepth(objects);
+  if (isNarrowed()) return objects;
+  if (!state.loading && state.found && !state.narrowed) openDepth ??= fittingDepth(objects);
   const shown = [];
   for (let index = 0; index < objects.length; index += 1) {
     const object = objects[index];
     let end = index + 1;
     while (objects[end]?.depth > object.depth) end += 1;
     const members = objects.slice(index + 1, end);
-    const unready = members.filter((member) => member.tone !== "good").length;
-    const startsFolded = !unready && object.depth >= (openDepth ?? Infinity);
+    const notable = members.filter((member) => member.tone !== "good").length;
+    const startsFolded = !notable && object.depth >= (openDepth ?? Infinity);
     const folded = members.length > 0 && (foldedByUser.get(object.id) ?? startsFolded);
-    const summary = [`${members.length} inside`, ...(unready ? [`${unready} of them not ready`] : [])];
-    const facts = folded ? [...summary, ...(object.facts ?? [])] : object.facts;
+    const mayBeCut = end === objects.length && state.found > objects.length;
+    const contents = [`${mayBeCut ? "at least " : ""}${members.length} inside`];
+    if (notable) contents.push(`attention needed for ${notable}`);
+    const facts = folded ? [...contents, ...(object.facts ?? [])] : object.facts;
     shown.push({ ...object, facts, folded, isGroup: members.length > 0 });
     if (folded) index = end - 1;
   }
@@ -191,17 +220,37 @@ function share([name, count]) {
 function note(total) {
   const more = state.found - state.objects.length;
   if (more) return `${more} more objects. Use the filter to find them.`;
-  if (state.found || state.problems.length) return "";
+  if (state.found) return "";
   if (state.loading) return "Reading the cluster…";
-  if (total) return "No object matches the filter.";
+  if (!state.complete) return "Nothing to show, but not all objects can be read.";
+  if (state.problems.length) return "";
+  if (total && view.filter) return `No object ${view.attention ? "that needs attention " : ""}matches the filter.`;
+  if (total) return "Nothing needs attention.";
   return view.component ? `There is no Component ${view.component}.` : "No objects yet. They appear when you apply them.";
 }
 
 function eventsNote(shown) {
-  if (shown.length || state.problems.length) return "";
+  if (shown.length) return "";
   if (state.loading) return "Reading the Events…";
+  if (!state.eventsComplete) return "The Events cannot be read.";
   if (state.events.length) return "There are only routine Events.";
-  return view.filter ? "No Event matches the filter." : "No recent Events.";
+  return isNarrowed() ? "No Event matches the filter." : "No recent Events.";
+}
+
+function summary(total) {
+  if (!total) return "";
+  const parts = [`${state.ready} of ${total} ready`];
+  for (const [tone, words] of [["bad", "failed"], ["warn", "failing"], ["held", "on hold"]]) {
+    if (state.tones[tone]) parts.push(`${state.tones[tone]} ${words}`);
+  }
+  if (state.asOf) return `Old, ${asOf(state.asOf)}: ${parts.join(", ")}`;
+  if (!state.complete) parts.push(state.loading ? "still loading" : "others unknown");
+  return parts.join(", ");
+}
+
+function billable() {
+  const lines = state.narrowed && state.billable.length ? ["Only the matching objects:", ...state.billable] : state.billable;
+  return lines.join("\n").replace(/(\b\d+) /g, "$1\u00a0"); // A number stays with its noun.
 }
 
 function address(parts) {
@@ -222,12 +271,12 @@ function placed(item) {
   return { ...item, place: state.namespaces > 1 && item.namespace ? `in ${item.namespace}` : "" };
 }
 
-// Names a namespace only if it is not that of the owner. With a filter, the owner may not be shown.
+// Names a namespace only if it is not that of the owner.
 function placedInTree(objects) {
   const namespaceByDepth = [];
   return objects.map((object) => {
     namespaceByDepth[object.depth] = object.namespace;
-    const isImplied = !view.filter && namespaceByDepth[object.depth - 1] === object.namespace;
+    const isImplied = namespaceByDepth[object.depth - 1] === object.namespace;
     return isImplied ? object : placed(object);
   });
 }
@@ -235,20 +284,26 @@ function placedInTree(objects) {
 function draw() {
   const count = (name) => state.tones[name] ?? 0;
   const total = Object.values(state.tones).reduce((sum, some) => sum + some, 0);
-  const counted = (name, words) => (count(name) ? `, ${count(name)} ${words}` : "");
-  const remarks = counted("bad", "failed") + counted("warn", "failing") + (state.loading ? ", still loading" : "");
   const focused = linkToFocus ?? document.activeElement.closest("#objects a")?.subject;
   const routine = state.events.filter((event) => event.routine).length;
   const events = state.events.filter((event) => byId("routine").checked || !event.routine);
   document.title = view.component ? `Component ${view.component}` : TITLE;
   write("title", document.title);
   write("source", state.source && `Cluster at ${state.source}`);
-  write("summary", total ? `${count("good")} of ${total} ready${remarks}` : "");
+  write("summary", summary(total));
+  write("matches", state.narrowed ? `${state.found} of ${total} match` : "");
+  write("refusals", state.refusals);
+  write("attention", total ? `Needs attention (${state.attention})` : "Needs attention");
+  byId("attention").ariaPressed = Boolean(view.attention);
+  byId("attention").classList.toggle("some", state.attention > 0);
+  document.body.classList.toggle("lost", Boolean(state.asOf));
+  write("events-title", ["Events", asOf(state.eventsAsOf)].filter(Boolean).join(", old, "));
+  byId("recent").classList.toggle("old", Boolean(state.eventsAsOf));
   write("note", note(total));
   write("events-note", eventsNote(events));
   write("routine-label", `include ${routine} routine`);
   byId("routine").parentElement.hidden = !routine;
-  write("billable", state.billable.join("\n").replace(/(\b\d+) /g, "$1\u00a0")); // A number stays with its noun.
+  write("billable", billable());
   document.body.classList.toggle("one-component", Boolean(view.component));
   byId("back").hidden = !view.component;
   for (const part of document.querySelectorAll(".detail")) part.hidden = !view.component || Boolean(view.object);
@@ -262,7 +317,7 @@ function draw() {
     write(`${part}-note`, details[part].note);
   }
   fill("edits-advice", details.edits.advice ?? [], (advice) => adviceElement("li", advice));
-  fill("bar", ["good", "busy", "leaving", "warn", "bad", "idle"].map((name) => [name, count(name)]), share);
+  fill("bar", ["good", "busy", "leaving", "held", "warn", "bad", "idle"].map((name) => [name, count(name)]), share);
   fill("problems", state.problems, (text) => element("li", "", text));
   fill("objects", placedInTree(withoutFolded(state.objects)), objectRow);
   updateLinks();
@@ -280,25 +335,44 @@ function read(path, query, timeout) {
     .catch(() => null);
 }
 
+// Returns the last state with everything marked as old, for when the command itself does not respond.
+function withoutCommand() {
+  const marks = { loading: false, complete: false, eventsComplete: false, problems: [LOST] };
+  return {
+    ...state,
+    ...marks,
+    asOf: state.asOf || answeredAt,
+    eventsAsOf: state.eventsAsOf || answeredAt,
+    objects: state.objects.map((object) => ({ ...object, asOf: object.asOf ?? answeredAt })),
+  };
+}
+
 async function refreshState(asked) {
   const fresh = await read("state", asked, 15000);
   if (asked.component !== view.component) return;
-  const next = fresh ?? { ...state, problems: [LOST] };
-  document.body.classList.toggle("lost", !fresh);
+  if (fresh) answeredAt = Date.now();
+  const next = fresh ? { ...fresh, narrowed: Boolean(asked.filter || asked.attention) } : withoutCommand();
   if (JSON.stringify(next) !== JSON.stringify(state)) {
     state = next;
     draw();
-    for (const wake of wakers) wake(); // The details wait until the objects are loaded.
+    for (const wake of wakers) wake(); // The details follow their row.
   }
 }
 
 async function refreshDetails(asked) {
   if (!subjectOf(asked) || state.loading || document.hidden) return;
-  const fresh = await read("details", { component: asked.component, object: asked.object }, 120000);
+  const query = { component: asked.component, object: asked.object };
+  const fresh = state.problems.includes(LOST) ? null : await read("details", query, 120000);
   if (subjectOf(asked) !== subjectOf(view)) return;
   const unknown = { items: [], note: "Unknown, because the command did not respond." };
   details = fresh ?? { ...NO_DETAILS, why: unknown, edits: unknown, history: unknown };
   draw();
+}
+
+// Returns a text that changes whenever the details must be read again.
+function detailsVersion() {
+  const shown = state.objects.find((object) => (view.object ? object.id : object.component) === subjectOf(view));
+  return JSON.stringify([subjectOf(view), state.loading, document.hidden, shown, view.component && state.tones]);
 }
 
 // Repeats a request, and does so at once when the part of the view that `subject` returns has changed.
@@ -318,8 +392,9 @@ async function poll(refresh, every, subject) {
 
 function followAddress() {
   const [before, query] = [view, new URLSearchParams(location.hash.slice(1))];
-  view = Object.fromEntries(["component", "filter", "object"].map((name) => [name, query.get(name) ?? ""]));
+  view = Object.fromEntries(["component", "filter", "attention", "object"].map((name) => [name, query.get(name) ?? ""]));
   if (byId("filter").value !== view.filter) byId("filter").value = view.filter;
+  if (!view.component) byId("back").href = address({ ...view, object: "" });
   if (view.component !== before.component) {
     [state, details] = [{ ...EMPTY, source: state.source }, NO_DETAILS];
     linkToFocus = before.component || null;
@@ -331,6 +406,8 @@ function followAddress() {
     linkToFocus = view.object ? null : before.object;
     draw();
     if (view.object) byId("details").focus();
+  } else if (view.attention !== before.attention) {
+    draw();
   }
   updateLinks();
   for (const wake of wakers) wake();
@@ -349,7 +426,11 @@ byId("filter").addEventListener("input", () => {
   history.replaceState(null, "", address({ ...view, filter: byId("filter").value }));
   followAddress();
 });
+byId("attention").addEventListener("click", () => {
+  location.hash = address({ ...view, attention: view.attention ? "" : "only" });
+});
 addEventListener("hashchange", followAddress);
+document.addEventListener("visibilitychange", followAddress); // A browser slows the timers of a hidden tab.
 followAddress();
 poll(refreshState, EVERY, () => view);
-poll(refreshDetails, DETAILS_EVERY, () => !state.loading && subjectOf(view));
+poll(refreshDetails, DETAILS_EVERY, detailsVersion);

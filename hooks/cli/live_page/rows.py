@@ -1,19 +1,25 @@
 """The rows of the dashboard: a tree of objects as a flat list, in which each row follows its owner. No I/O."""
 
-from collections.abc import Iterable, Mapping, Sequence
-from itertools import dropwhile, islice, takewhile
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from itertools import dropwhile, islice, pairwise, takewhile
 from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.cli.diagnosis.output import WithFlags
+from hooks.cli.live_page.filtering import NOT_READY
+from hooks.cli.objects.consents import is_waiting, message_with_confirm, waits_for_approval
 from hooks.cli.objects.facts import ObjectFacts
 from hooks.cli.objects.inventory import InventoryEntry, summary_of
 from hooks.cli.objects.object_tree import TreeNode
 from hooks.cli.objects.views import ObjectKey, ObjectView
 from hooks.cli.output.formatting import introduce
 from hooks.common.advice import Advice, Message
+from hooks.common.advice.remedies import CONFIRM, SHOW_OPTIONS
+from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
+from hooks.component.model.names import OWNER_ID
+from hooks.component.model.remedies import PASS_WINDOW
 from hooks.component.model.status import Phase
 
 STYLE_BY_PHASE = MappingProxyType(
@@ -21,8 +27,10 @@ STYLE_BY_PHASE = MappingProxyType(
     | dict.fromkeys(("Deleting", "Deleted", "DeletionPending"), "leaving")
 )
 """The style of an object that is not ready, by its phase."""
-_RANK_BY_STYLE = MappingProxyType({"bad": 0, "warn": 1})
+_RANK_BY_STYLE = MappingProxyType({"bad": 0, "warn": 1, "held": 2})
 """Objects that are merely in progress keep their place, so that the rows do not move during a rollout."""
+_KEPT_STATUS_FIELDS = ("waits", "gate", "processingDigest", "unconfirmed", "observedGeneration")
+_WAITS_FOR_CONFIRMATION = "waits for confirmation"
 
 
 class BoardRow(NamedTuple):
@@ -45,6 +53,13 @@ class BoardRow(NamedTuple):
     """Set for an object that is only known from the inventory of this Component."""
     waits_for: str = ""
     """What the gate of a Component waits for."""
+    hold: str = ""
+    """Why the object does not move on without a person. This is also possible while it is ready."""
+    transition: str = ""
+    """Why the state of a ready object is about to change."""
+    dropped_by: ObjectKey | None = None
+    """The Component that will delete the object, because its manifests no longer have it."""
+    readiness_changed_at: str = ""
 
     @property
     def id(self) -> str:
@@ -55,14 +70,27 @@ class BoardRow(NamedTuple):
     @property
     def style(self) -> str:
         style = "good" if self.ready else STYLE_BY_PHASE.get(self.phase, "busy")
-        return "warn" if self.failing and style != "bad" else style
+        if style == "bad":
+            return style
+        if self.failing:
+            return "warn"
+        if self.hold:
+            return "held"
+        return "busy" if self.transition else style
+
+    @property
+    def needs_attention(self) -> bool:
+        """Whether the object is not ready, is suspended, or waits for a person."""
+        return self.style != "good"
 
     @property
     def readiness_note(self) -> str:
         """A note for what the phase alone does not show, such as a create that the cloud refuses."""
+        if self.hold:
+            return self.hold
         if self.style == "warn":
-            return "not ready" if self.phase == "Active" else "failing"
-        return f"waits for {self.waits_for}" if self.waits_for else ""
+            return NOT_READY if self.phase == "Active" else "failing"
+        return f"waits for {self.waits_for}" if self.waits_for else self.transition
 
     @property
     def text(self) -> str:
@@ -71,10 +99,17 @@ class BoardRow(NamedTuple):
     @property
     def searchable(self) -> tuple[object, ...]:
         """The values in which the filter looks for its words."""
-        state = (self.phase, self.ready, self.text, self.readiness_note)
-        return (*self.key[:3], *state, self.component, self.facts.line)
+        values = [self.phase, self.text, self.readiness_note, self.facts.line]
+        values += (fact.value for fact in self.facts.facts if isinstance(fact.value, str))
+        if not self.ready:
+            values.append(NOT_READY)
+        if self.needs_attention:
+            values.append("problems")
+        if self.style in ("bad", "warn"):
+            values.append("errors failed failing")
+        return tuple(values)
 
-    def as_json(self, with_flags: WithFlags) -> Raw:
+    def as_json(self, with_flags: WithFlags, old_since: str = "") -> Raw:
         """Omits empty facts and marks, because the page reads all rows twice a second."""
         row: Raw = {
             "id": self.id,
@@ -92,7 +127,7 @@ class BoardRow(NamedTuple):
             "tone": self.style,
             "words": self.readiness_note,
         }
-        optional = {"facts": self.facts.texts, "marks": self.facts.marks}
+        optional = {"facts": self.facts.texts, "marks": self.facts.marks, "asOf": old_since}
         return row | {name: texts for name, texts in optional.items() if texts}
 
 
@@ -102,12 +137,36 @@ def advice_for_page(advice: Iterable[Advice]) -> list[Raw]:
     ]
 
 
-def build_rows(tree: Iterable[TreeNode], facts: Mapping[ObjectKey, ObjectFacts]) -> list[BoardRow]:
-    """Returns the rows of a tree. Among siblings, those that have failed or contain a failure come first."""
+def strip_object(obj: ObjectView) -> ObjectView:
+    """Keeps only what an `ObjectTree` and `build_rows` read."""
+    metadata = {
+        "annotations": {OWNER_ID: obj.annotations.get(OWNER_ID, "")},
+        "deletionTimestamp": obj.deleting,
+        "generation": obj.raw["metadata"].get("generation"),
+    }
+    status = {field: dig(obj.raw, "status", field) for field in _KEPT_STATUS_FIELDS}
+    status["lastAppliedRevision"], status["lastAttemptedRevision"] = obj.revisions
+    status["conditions"] = [{"type": "Ready", "lastTransitionTime": _readiness_changed_at(obj)}]
+    return obj._replace(references=(), raw={"metadata": metadata, "status": status})
+
+
+def build_rows(
+    tree: Iterable[TreeNode],
+    facts: Mapping[ObjectKey, ObjectFacts],
+    inventories: Mapping[ObjectKey, Sequence[InventoryEntry]] = MappingProxyType({}),
+    is_watched: Callable[[ObjectKey], bool] = lambda _: False,
+) -> list[BoardRow]:
+    """Returns the rows of a tree. Among siblings, those that have failed or contain a failure come first.
+
+    `is_watched` says whether an object would be in the tree if it existed.
+    """
     nodes = list(tree)
     deleting = {node.item.key[:4] for node in nodes if isinstance(node.item, ObjectView) and node.item.deleting}
     nodes = [_without_expected_wait(node, deleting) for node in nodes]
+    existing = {node.item.key for node in nodes} | {item.former_key for item in facts.values()}
+    nodes = [_with_missing_references(node, lambda key: key not in existing and is_watched(key)) for node in nodes]
     rows = [_to_row(nodes, index, facts) for index in range(len(nodes))]
+    rows = _mark_dropped(rows, inventories)
     paths: list[tuple[int, ...]] = []  # for each row, the indexes of its owners and its own index
     ranks = [len(_RANK_BY_STYLE)] * len(rows)
     for index, row in enumerate(rows):
@@ -136,12 +195,87 @@ def _without_expected_wait(node: TreeNode, deleting: set[tuple[str, str, str, st
     return node._replace(item=obj._replace(failing=False)) if users and users <= deleting else node
 
 
+def _with_missing_references(node: TreeNode, is_missing: Callable[[ObjectKey], bool]) -> TreeNode:
+    """Sets `failing` if the object waits for one that does not exist. Without a person, that wait never ends."""
+    obj = node.item
+    if not isinstance(obj, ObjectView) or obj.reason != "WaitingForReferences":
+        return node
+    has_missing = any(is_missing(ObjectKey(*name)) for name in obj.message.objects)
+    return node._replace(item=obj._replace(failing=True)) if has_missing else node
+
+
+def _mark_dropped(rows: list[BoardRow], inventories: Mapping[ObjectKey, Sequence[InventoryEntry]]) -> list[BoardRow]:
+    """Marks the objects that their Component will delete. Their own status does not show that."""
+    droppers = {entry.key: key for key, entries in inventories.items() for entry in entries if entry.is_dropped}
+    asking = {row.key for row in rows if row.hold == _WAITS_FOR_CONFIRMATION}
+    marked = []
+    for row in rows:
+        component = droppers.get(row.key)
+        if component is None or row.style == "leaving":
+            marked.append(row)
+        elif component in asking:
+            marked.append(row._replace(dropped_by=component, hold=f"deletion {_WAITS_FOR_CONFIRMATION}"))
+        else:
+            marked.append(row._replace(dropped_by=component, transition="removed from the manifests"))
+    return marked
+
+
+def _describe_hold(obj: ObjectView) -> str:
+    if obj.suspended:
+        return "suspended"
+    if dig(obj.raw, "status", "unconfirmed"):
+        return _WAITS_FOR_CONFIRMATION
+    if waits_for_approval(obj):
+        return f"waits for {dig(obj.raw, 'status', 'gate', 'waitsFor')}"
+    return _WAITS_FOR_CONFIRMATION if is_waiting(obj) else ""
+
+
+def _describe_transition(obj: ObjectView) -> str:
+    if not obj.ready:
+        return ""
+    if obj.deleting:
+        return "being deleted"
+    return "change not processed yet" if obj.is_outdated else ""
+
+
+def _readiness_changed_at(obj: ObjectView) -> str:
+    return str(ready_condition(obj.raw).get("lastTransitionTime") or "")
+
+
+def _advice_for_row(obj: ObjectView) -> tuple[Advice, ...]:
+    """Returns the advice without the commands that delete at once, because a row has no room to show the loss.
+
+    It offers `confirm` instead, which shows the loss and asks, or `why`, which shows the other commands.
+    """
+    confirm = obj.key.advise(CONFIRM)
+    others = [advice for advice in message_with_confirm(obj).advice if advice.command != confirm.command]
+    offered = [advice for advice in others if not _may_delete(advice)]
+    has_other_options = offered != others
+    if is_waiting(obj) or dig(obj.raw, "status", "unconfirmed"):
+        offered.append(confirm)
+    if has_other_options:
+        offered.append(obj.key.advise(SHOW_OPTIONS))
+    return tuple(offered)
+
+
+def _may_delete(advice: Advice) -> bool:
+    """A release that passes its window also deletes what it has removed from the manifests."""
+    return advice.destroys_data or ("kubectl", "delete") in pairwise(advice.command) or advice.name == PASS_WINDOW.name
+
+
 def _to_row(nodes: Sequence[TreeNode], index: int, facts: Mapping[ObjectKey, ObjectFacts]) -> BoardRow:
     obj, depth = nodes[index].item, nodes[index].depth
-    row = BoardRow(depth, obj.key, obj.phase, obj.ready, obj.message.cause, advice=obj.message.advice)
+    row = BoardRow(depth, obj.key, obj.phase, obj.ready, obj.message.cause)
     if not isinstance(obj, ObjectView):
         return row._replace(listed_by=nodes[index].parent)
-    row = row._replace(failing=obj.failing, facts=facts.get(obj.key, ObjectFacts()))
+    row = row._replace(
+        advice=_advice_for_row(obj),
+        failing=obj.failing,
+        facts=facts.get(obj.key, ObjectFacts()),
+        hold=_describe_hold(obj),
+        transition=_describe_transition(obj),
+        readiness_changed_at=_readiness_changed_at(obj),
+    )
     if not obj.key.is_component:
         return row
     if obj.deleting and dig(obj.raw, "status", "waits"):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import json
-from collections.abc import AsyncIterator, Coroutine
+from collections.abc import AsyncIterator, Callable, Coroutine
 from contextlib import asynccontextmanager, suppress
 from pathlib import Path
 from types import MappingProxyType
@@ -22,6 +22,8 @@ from hooks.server import Server
 
 ALLOWED_HOSTS = ("127.0.0.1", "localhost")
 """Accepted Host headers. Another site can point its name at 127.0.0.1, but the browser then sends that name."""
+SIMULATOR_TIMEOUT = 2.0
+"""Seconds. The rows wait for the simulator, so a long timeout would delay the news that the cluster is lost."""
 STATIC_FILES = (
     ("", "index.html", "text/html"),
     ("style", "page.css", "text/css"),
@@ -47,10 +49,11 @@ def create_app(board: Board, calls: CallLogReader | None) -> Starlette:
             return PlainTextResponse("Open this page at 127.0.0.1 or localhost.", 403, HEADERS)
         path, component = request.path_params["path"], request.query_params.get("component", "")
         if path == "state":
-            state = board.build_state(request.query_params.get("filter", ""), component) | {
-                "calls": await calls.fetch_newest() if calls else None
-            }
-            if calls and state["calls"] is None:
+            only_attention = bool(request.query_params.get("attention"))
+            newest_calls = await calls.fetch_newest() if calls and not board.mirror.is_lost else None
+            state = board.build_state(request.query_params.get("filter", ""), component, only_attention=only_attention)
+            state["calls"] = newest_calls
+            if calls and newest_calls is None and not state["problems"]:
                 state["problems"].append("the simulated cloud does not respond: check --simulator or SIMULATOR_ADMIN")
             return Response(json.dumps(state), 200, HEADERS, "application/json")
         if path == "details":
@@ -65,10 +68,14 @@ def create_app(board: Board, calls: CallLogReader | None) -> Starlette:
 
 
 @asynccontextmanager
-async def serve_dashboard(board: Board, simulator: str, port: int = 0) -> AsyncIterator[str]:
-    """Serves the page while the block runs, and yields its URL. Raises `CannotListen`."""
-    async with AsyncClient(timeout=10, trust_env=False) as http:
-        server = Server(create_app(board, CallLogReader(http, simulator) if simulator else None), port=port)
+async def serve_dashboard(board: Board, find_simulator: Callable[[], str], port: int = 0) -> AsyncIterator[str]:
+    """Serves the page while the block runs, and yields its URL. Raises `CannotListen`.
+
+    `find_simulator` returns the admin URL of the simulated cloud, or an empty string if there is none.
+    """
+    async with AsyncClient(timeout=SIMULATOR_TIMEOUT, trust_env=False) as http:
+        calls = CallLogReader(http, find_simulator) if find_simulator() else None
+        server = Server(create_app(board, calls), port=port)
         try:
             await server.start()
             async with run_in_background(board.run()):

@@ -272,11 +272,13 @@ def _describe_doubt(obj: ObjectView, facts: Iterable[Fact]) -> Fact | None:
     if _resource_id(obj):
         uncertain = _uncertain_fields(obj)
         fields = ", ".join(sorted(fact.field for fact in requested if fact.field in uncertain))
+        label = "May differ"
         text = f"{fields} may differ in the cloud"
     else:
         fields = ", ".join(sorted(fact.field for fact in requested))
+        label = "Only requested"
         text = "not in the cloud" if any(fact.text for fact in requested) else ""
-    return Fact("mayDiffer", "May differ", fields, text) if fields else None
+    return Fact("mayDiffer", label, fields, text) if fields else None
 
 
 def _uncertain_fields(obj: ObjectView) -> set[str]:

@@ -11,6 +11,7 @@ import yaml
 from hooks.cli.bundles import writes as deploy
 from hooks.cli.installation.releases import api as install
 from hooks.cli.live_page.board import Board
+from hooks.cli.live_page.details import read_details
 from hooks.cli.live_page.server import run_in_background
 from hooks.cli.objects import object_client
 from hooks.cli.objects.object_client import CommandError
@@ -236,8 +237,10 @@ async def test_a_deleting_component_shows_its_cause_and_is_undeleted_as_a_whole(
         async with run_in_background((board := Board(user.client, user.clock)).run()):
             await asyncio.sleep(1)
             top, *_, blocked = board.build_state()["objects"]
+            *_, last_paragraph = (await read_details(board, "", blocked["id"]))["why"]["items"]
         assert ("is protected" in top["message"], "finalizers" in top["message"]) == (True, False), top
-        assert blocked["advice"][-1]["command"] == text.splitlines()[-1].strip()
+        assert blocked["advice"][-1]["command"] == "kubectl aruba why vpc/net-a -n default"
+        assert last_paragraph["advice"][-1]["command"] == text.splitlines()[-1].strip()
 
 
 async def test_why_searches_all_namespaces_for_dependents_or_says_what_it_cannot_read() -> None:

@@ -6,6 +6,7 @@ import asyncio
 from base64 import b64encode
 from contextlib import asynccontextmanager
 
+import pytest
 import yaml
 
 from hooks.cli.live_page.board import Board
@@ -86,6 +87,25 @@ async def test_the_details_show_the_revisions_and_the_manual_edits_but_no_secret
                 assert (await read_other("details", name))["edits"] == {"items": [], "note": NOT_FOUND_NOTE}
             for name in ("Secret/default/login", "Component.core.cs.sap.com/default/app"):
                 assert (await read_other("details", object=name))["why"] == {"items": [], "note": NOT_FOUND_NOTE}
+
+
+@pytest.mark.quick
+async def test_a_volume_whose_deletion_waits_needs_attention_and_its_component_offers_only_the_review() -> None:
+    spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+    claim = {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data"}, "spec": spec}
+    async with running_user() as user, live_page(user) as read:
+        await user.deploy(config_map("a"), yaml.safe_dump(claim))
+        await user.until_ready(revision=1)
+        assert (await read("state", attention="only"))["objects"] == []
+        await user.deploy(config_map("a"))
+        await asyncio.sleep(60)
+        app, volume = (await read("state", attention="only"))["objects"]
+        assert (app["words"], volume["words"]) == ("waits for confirmation", "deletion waits for confirmation")
+        confirm = "kubectl component confirm app -n default"
+        assert {advice["command"] for advice in app["advice"]} == {confirm, f"{confirm} --keep"}
+        assert confirm in str((await read("details", object=volume["id"]))["why"])
+        gone = await read("details", object="BlockStorage.arubacloud.com/default/gone")
+        assert gone["title"] == "BlockStorage default/gone"
 
 
 async def test_a_workload_is_explained_through_its_component() -> None:

@@ -101,6 +101,8 @@ async def test_the_live_page_says_what_a_component_waits_for():
         async with run_in_background(board.run()):
             await asyncio.sleep(1)
             rows = {row["name"]: row for row in board.build_state()["objects"]}
+            (waiting,) = board.build_state(only_attention=True)["objects"]
+        assert (waiting["name"], waiting["ready"], waiting["tone"]) == ("shop", True, "held")
         assert (rows["root"]["words"], rows["shop"]["words"]) == ("", "waits for approval")
         assert [advice["command"] for advice in rows["shop"]["advice"]] == [CONFIRM]
 

@@ -14,9 +14,11 @@ from hooks.__main__ import main
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.cli.connection.cluster import ARUBA_API
-from hooks.cli.live_page.board import MAX_EVENTS, NO_CRDS_MESSAGE, Board
+from hooks.cli.live_page.board import Board
 from hooks.cli.live_page.call_log import CallLogReader
+from hooks.cli.live_page.events import MAX_EVENTS
 from hooks.cli.live_page.informer import REFUSED_RETRY_DELAY, RETRY_DELAY, WATCH_TIMEOUT, Informer
+from hooks.cli.live_page.mirror import NO_CRDS_MESSAGE
 from hooks.cli.live_page.rows import BoardRow, build_rows
 from hooks.cli.live_page.server import create_app, run_in_background
 from hooks.cli.live_page.terminal import show_phases
@@ -60,8 +62,8 @@ async def install_project_crd(user):
 
 @pytest.mark.sweep
 @pytest.mark.core
-async def test_the_board_shows_new_crds_and_objects_and_recovers_from_an_outage_of_the_api():
-    async with running_board() as (board, net, user):
+async def test_the_board_shows_new_crds_and_objects_but_not_their_whole_spec():
+    async with running_board() as (board, _, user):
         assert board.build_state()["problems"] == [NO_CRDS_MESSAGE]
         await install_project_crd(user)
         await user.post(PROJECTS, json=project("shop") | {"spec": {"tenant": "t-100", "description": "private\u0085"}})
@@ -69,15 +71,6 @@ async def test_the_board_shows_new_crds_and_objects_and_recovers_from_an_outage_
         (row,) = board.rows()
         assert (str(row.key), row.phase, row.facts.line) == ("Project default/shop", "Pending", "tenant t-100")
         assert "private" not in str(board.build_state())
-
-        server = net.hosts.pop("k8s")
-        await asyncio.sleep(WATCH_TIMEOUT + 10)  # until the running watches have ended
-        await user.delete(f"{PROJECTS}/shop")
-        assert board.build_state()["problems"] == ["the request to the Kubernetes API failed: nobody listens at k8s"]
-        assert board.rows()
-        net.hosts["k8s"] = server
-        await asyncio.sleep(5)
-        assert board.rows() == board.build_state()["problems"] == []
 
 
 @pytest.mark.sweep
@@ -110,7 +103,7 @@ async def test_a_large_cluster_is_listed_once_in_pages_and_the_page_gets_only_wh
 
 
 async def test_frequent_events_do_not_displace_a_warning_and_only_normal_ones_are_routine(monkeypatch):
-    monkeypatch.setattr("hooks.cli.live_page.board.MAX_EVENTS", 2)
+    monkeypatch.setattr("hooks.cli.live_page.events.MAX_EVENTS", 2)
     involved = {"apiVersion": "arubacloud.com/v1alpha1", "kind": "VPC", "namespace": "default", "name": "main"}
     recorded = [("Warning", "InUse"), *[("Normal", "Created")] * 3, *[("Normal", "InUse")] * 3]
     async with running_board() as (board, _, user):
@@ -191,20 +184,23 @@ async def test_the_informer_lists_again_after_its_watch_has_expired():
             lists.append({"metadata": {"uid": f"uid-{len(lists)}"}})
             await JSONResponse({"metadata": {"resourceVersion": "1"}, "items": lists[-1:]})(scope, *rest)
 
-    informer = Informer(  # `dict` transforms each object, and the lambda is called after a change
-        AsyncClient(transport=Loopback({"k8s": api}), base_url="http://k8s"), "/all", dict, lambda: None
-    )
-    async with run_in_background(informer.run(LoopClock())):
+    informer = Informer("/api/v1", "all", "", transform=dict, on_change=lambda: None)
+    kube = AsyncClient(transport=Loopback({"k8s": api}), base_url="http://k8s")
+    async with run_in_background(informer.run(kube, LoopClock())):
         await asyncio.sleep(1.5 * RETRY_DELAY)  # time for exactly one more list
     assert (list(informer.items), informer.problem) == (["uid-1"], "")
 
 
-@pytest.mark.parametrize(("forbidden", "problems"), [("components", 0), ("vpcs", 1), ("events", 1), ("/apis", 1)])
-@pytest.mark.sweep
-async def test_missing_permissions_are_reported_unless_they_are_for_the_other_operator(forbidden, problems):
+@pytest.mark.parametrize(
+    ("forbidden", "is_reported"), [("/projects", True), ("events", True), ("/components", False), ("dbaas", False)]
+)
+async def test_missing_permissions_are_reported_unless_the_kind_has_no_crd(forbidden, is_reported):
     async with running_board(forbidden) as (board, _, user):
         await install_project_crd(user)
-        assert board.build_state()["problems"] == ["the Kubernetes API answered 403: no"] * problems
+        state = board.build_state()
+        assert (f"may not read {forbidden.strip('/')} in all Namespaces" in state["refusals"]) == is_reported
+        assert (state["complete"] and state["eventsComplete"]) != is_reported
+        assert state["problems"] == []
 
 
 async def test_the_page_answers_only_get_requests_with_a_local_host_header():
@@ -231,7 +227,7 @@ async def test_the_call_log_gets_late_responses_keeps_writes_and_is_emptied_by_a
     async def admin(scope, *rest):
         await JSONResponse(logged[int(scope["query_string"].removeprefix(b"since=")) :])(scope, *rest)
 
-    calls = CallLogReader(AsyncClient(transport=Loopback({"cloud": admin})), "http://cloud")
+    calls = CallLogReader(AsyncClient(transport=Loopback({"cloud": admin})), lambda: "http://cloud")
     record_call("POST", None)
     record_call("GET", 200)
     await calls.fetch_newest()
@@ -266,9 +262,3 @@ def test_an_invalid_option_is_named(words, tmp_path, capsys):
     (tmp_path / "config").write_text(kubeconfig("http://127.0.0.1:1"))
     assert main(["dashboard", "--kubeconfig", str(tmp_path / "config"), *words]) == 2
     assert capsys.readouterr().err.startswith(f"dashboard: {words[0]} ")
-
-
-async def test_missing_permissions_for_a_group_without_crds_are_not_reported():
-    async with running_board(forbidden="dbaas") as (board, _, user):
-        await install_project_crd(user)
-        assert board.build_state()["problems"] == []

@@ -7,6 +7,7 @@ from argparse import Namespace
 from collections.abc import AsyncIterator, Callable, Mapping
 from contextlib import AsyncExitStack, asynccontextmanager, redirect_stderr
 from dataclasses import replace
+from functools import partial
 from importlib import import_module
 from pathlib import Path
 from shlex import quote
@@ -22,7 +23,7 @@ from hooks.cli.installation.operators import OperatorInfo, operator_info
 from hooks.cli.usage.options import BOTH
 from hooks.common.clock import SystemClock
 from hooks.kube import connect
-from hooks.server import stop_signal
+from hooks.server import CannotListen, stop_signal
 
 WELCOME = """\
 The operator is up, with a small Kubernetes API on this machine. Try this in another terminal:
@@ -69,7 +70,9 @@ async def _serve(operator: str, options: LocalOptions, live: bool, announce: Cal
         endpoints = await exit_stack.enter_async_context(run_mode(replace(options, ready_file=None), os.environ))
         announce(_write_env(state / "env", operator, endpoints))
         if live:
-            endpoints["dashboard"] = await exit_stack.enter_async_context(_run_dashboard(endpoints))
+            endpoints["dashboard"] = await exit_stack.enter_async_context(
+                _run_dashboard(endpoints, state / "page-port")
+            )
         publish_endpoints(endpoints, options)
         sys.stdout.write(_format_welcome(operator, endpoints, state, is_default_dir, options.repository))
         sys.stdout.flush()
@@ -78,18 +81,33 @@ async def _serve(operator: str, options: LocalOptions, live: bool, announce: Cal
 
 
 @asynccontextmanager
-async def _run_dashboard(endpoints: Mapping[str, Any]) -> AsyncIterator[str]:
-    """Shows the phases on stdout, and yields the URL of the live page."""
+async def _run_dashboard(endpoints: Mapping[str, Any], port_file: Path) -> AsyncIterator[str]:
+    """Shows the phases on stdout, and yields the URL of the live page.
+
+    The page gets the port of the previous run if that is free, so that an open tab continues after a restart.
+    """
     from hooks.cli.live_page import board, server, terminal  # noqa: PLC0415 - they import both operators
 
     clock = SystemClock()
-    async with connect(Path(endpoints["kubeconfig"]), "aruba-hooks-dashboard") as kube:
+    async with connect(Path(endpoints["kubeconfig"]), "aruba-hooks-dashboard") as kube, AsyncExitStack() as stack:
         data = board.Board(kube, clock)
-        async with (
-            server.serve_dashboard(data, endpoints.get("admin", "")) as url,
-            server.run_in_background(terminal.show_phases(data.rows, clock)),
-        ):
+        serve = partial(server.serve_dashboard, data, lambda: endpoints.get("admin", ""))
+        try:
+            url = await stack.enter_async_context(serve(_read_port(port_file)))
+        except CannotListen:
+            url = await stack.enter_async_context(serve(0))
+        await asyncio.to_thread(port_file.write_text, url.rpartition(":")[2], "utf-8")
+        async with server.run_in_background(terminal.show_phases(data.rows, clock)):
             yield url
+
+
+def _read_port(file: Path) -> int:
+    """Returns 0, which selects a free port, if the file has no port."""
+    try:
+        port = int(file.read_text("utf-8"))
+    except (OSError, ValueError):
+        return 0
+    return port if 0 < port < 1 << 16 else 0
 
 
 @asynccontextmanager
