@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import gc
 import os
 import signal
 
@@ -61,6 +62,8 @@ async def allow_reading(admin, user: str) -> None:
     await apply(admin, f"/apis/{RBAC}/v1/clusterrolebindings", header | binding)
 
 
+# If a request is cancelled during its TLS handshake, the HTTP library leaves the socket to the garbage collector.
+@pytest.mark.filterwarnings("ignore:unclosed:ResourceWarning")
 async def test_the_page_shows_only_what_is_current(forgetful_cluster, expired, tmp_path):
     cluster = forgetful_cluster
     (tmp_path / "kubeconfig").write_text(cluster.user_kubeconfig("viewer", "viewers"))
@@ -93,3 +96,4 @@ async def test_the_page_shows_only_what_is_current(forgetful_cluster, expired, t
                 (await reconnected.delete(f"{PROJECTS}/first")).raise_for_status()
             await page.until_text("#objects", "^Project second (?!.*old)")
             await page.until_text("#problems", "^$")
+    gc.collect()
