@@ -131,7 +131,10 @@ def _next_steps(obj: ObjectView) -> Message:
         return Message("", obj.advise_resume())
     # If the files cannot be rendered, or the operator knows a remedy, a retry alone does not help.
     may_help = obj.phase == State.ERROR and has_rendered(obj.raw) and not obj.message.advice
-    return Message("", (obj.key.advise(RECONCILE, verb="retry"),) if may_help else ())
+    if not may_help:
+        return Message()
+    remark = "If the mistake is in the files or the values, correct them, because a retry does not help then."
+    return Message(remark, (obj.key.advise(RECONCILE, verb="retry"),))
 
 
 def _needs_attention(obj: ObjectView) -> bool:

@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Callable, Hashable, Sequence
 from functools import partial
+from operator import attrgetter
 from typing import Any, NamedTuple
 
 from hooks.aruba.kinds import discover
@@ -100,13 +101,13 @@ class Board:
             tree = ObjectTree((entry.view for entry in entries.values()), lambda obj: entries[obj.key].inventory)
             facts = combine_facts({key: entry.facts for key, entry in entries.items()})
             inventories = {key: entry.inventory for key, entry in entries.items()}
-            self._rows = build_rows(tree.walk(), facts, inventories, self._is_watched)
+            self._rows = build_rows(tree.walk(), facts, inventories, self._is_known)
         return self._rows
 
-    def _is_watched(self, key: ObjectKey) -> bool:
-        """Whether the object would be on the board if it existed."""
+    def _is_known(self, key: ObjectKey) -> bool:
+        """Whether the object would be on the board if it existed. This remains so while the rows are old."""
         informer = self._informers.get((key.group, key.kind))
-        return informer is not None and informer.is_current and self._namespace in ("", key.namespace)
+        return informer is not None and informer.current_at is not None and self._namespace in ("", key.namespace)
 
     def old_since(self, row: BoardRow) -> str:
         """Returns the time at which the row was last current. Empty if it still is."""
@@ -178,19 +179,15 @@ class Board:
         by_key = {row.key: row for row in self.rows() if not row.listed_by}
         return {"events": mark_past_warnings(select_newest(events), by_key, self._is_known)}
 
-    def _is_known(self, key: ObjectKey) -> bool:
-        """An old row counts, so that the Warnings that were over do not turn red when the cluster is lost."""
-        informer = self._informers.get((key.group, key.kind))
-        return informer is not None and informer.current_at is not None
-
 
 def _narrow(rows: list[BoardRow], selection: _Selection) -> list[BoardRow]:
-    """Returns the selected rows. They form a flat list, because their owners may not be among them."""
+    """Returns the selected rows, the most urgent first. The list is flat, because their owners may be missing."""
     if not (selection.query or selection.only_attention):
         return rows
     wanted = Filter(selection.query, [row.key for row in rows])
     candidates = (row for row in rows if row.needs_attention or not selection.only_attention)
-    return [row._replace(depth=0) for row in candidates if wanted.matches(row.key, row.searchable)]
+    found = [row._replace(depth=0) for row in candidates if wanted.matches(row.key, row.searchable)]
+    return sorted(found, key=attrgetter("rank"))
 
 
 def _to_entry(obj: ObjectView) -> _Entry:

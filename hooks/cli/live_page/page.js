@@ -409,6 +409,7 @@ function followAddress() {
   } else if (view.attention !== before.attention) {
     draw();
   }
+  if (view.filter !== before.filter || view.attention !== before.attention) byId("objects").scrollTop = 0;
   updateLinks();
   for (const wake of wakers) wake();
 }

@@ -79,6 +79,11 @@ class BoardRow(NamedTuple):
         return "busy" if self.transition else style
 
     @property
+    def rank(self) -> int:
+        """Lower for a more urgent row."""
+        return _RANK_BY_STYLE.get(self.style, len(_RANK_BY_STYLE))
+
+    @property
     def needs_attention(self) -> bool:
         """Whether the object is not ready, is suspended, or waits for a person."""
         return self.style != "good"
@@ -154,17 +159,17 @@ def build_rows(
     tree: Iterable[TreeNode],
     facts: Mapping[ObjectKey, ObjectFacts],
     inventories: Mapping[ObjectKey, Sequence[InventoryEntry]] = MappingProxyType({}),
-    is_watched: Callable[[ObjectKey], bool] = lambda _: False,
+    is_known: Callable[[ObjectKey], bool] = lambda _: False,
 ) -> list[BoardRow]:
     """Returns the rows of a tree. Among siblings, those that have failed or contain a failure come first.
 
-    `is_watched` says whether an object would be in the tree if it existed.
+    `is_known` says whether an object would be in the tree if it existed.
     """
     nodes = list(tree)
     deleting = {node.item.key[:4] for node in nodes if isinstance(node.item, ObjectView) and node.item.deleting}
     nodes = [_without_expected_wait(node, deleting) for node in nodes]
     existing = {node.item.key for node in nodes} | {item.former_key for item in facts.values()}
-    nodes = [_with_missing_references(node, lambda key: key not in existing and is_watched(key)) for node in nodes]
+    nodes = [_with_missing_references(node, lambda key: key not in existing and is_known(key)) for node in nodes]
     rows = [_to_row(nodes, index, facts) for index in range(len(nodes))]
     rows = _mark_dropped(rows, inventories)
     paths: list[tuple[int, ...]] = []  # for each row, the indexes of its owners and its own index
@@ -172,7 +177,7 @@ def build_rows(
     for index, row in enumerate(rows):
         paths.append((*(paths[-1][: row.depth] if paths else ()), index))
         for member in paths[-1] if row.style in _RANK_BY_STYLE else ():
-            ranks[member] = min(ranks[member], _RANK_BY_STYLE[row.style])
+            ranks[member] = min(ranks[member], row.rank)
     paths.sort(key=lambda path: [(ranks[member], member) for member in path])
     return [rows[path[-1]] for path in paths]
 

@@ -108,6 +108,15 @@ async def test_a_volume_whose_deletion_waits_needs_attention_and_its_component_o
         assert gone["title"] == "BlockStorage default/gone"
 
 
+@pytest.mark.quick
+async def test_the_advice_for_a_refused_manifest_is_to_correct_it() -> None:
+    invalid = deployment("web").replace("replicas: 1", "replicas: two")
+    async with running_user() as user, live_page(user) as read:
+        await user.deploy(invalid)
+        await user.until_state("Error", "app")
+        assert "the files or the values, correct them" in str((await read("details", "default/app"))["why"])
+
+
 async def test_a_workload_is_explained_through_its_component() -> None:
     async with running_user() as user, live_page(user) as read:
         await user.apply(blueprint("web", deployment("web", ready_after=FAILED)), component("web", timeout="10s"))

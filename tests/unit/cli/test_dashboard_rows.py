@@ -7,15 +7,19 @@ import asyncio
 import pytest
 
 from hooks.aruba.kinds import discover
+from hooks.aruba.manifests import crds
 from hooks.cli.live_page.events import Event, mark_past_warnings
 from hooks.cli.live_page.filtering import Filter
+from hooks.cli.live_page.informer import REFUSED_RETRY_DELAY
 from hooks.cli.live_page.rows import BoardRow, build_rows, strip_object
 from hooks.cli.objects.inventory import inventory_of
 from hooks.cli.objects.object_tree import ObjectTree
 from hooks.cli.objects.views import ObjectKey, parse_cloud_object, parse_component
 from hooks.common.advice import Advice, Message, ObjectName
 from hooks.common.advice.details import details_of
-from tests.support.manifests import project
+from tests.fakes.kubernetes.widgets import CRDS
+from tests.support.manifests import project, vpc
+from tests.support.types import MERGE_PATCH_HEADERS
 from tests.unit.cli.test_dashboard import PROJECTS, install_project_crd, running_board
 
 DISK = ObjectKey("BlockStorage", "prod", "disk-1")
@@ -87,6 +91,20 @@ async def test_a_filtered_list_has_the_matches_but_the_header_counts_all_objects
             assert (state["found"], state["attention"]) == (found, 2), query
 
 
+async def test_a_filtered_list_is_flat_and_begins_with_the_most_urgent_object():
+    async with running_board() as (board, _, user):
+        await install_project_crd(user)
+        await user.post(CRDS, json=next(crd for crd in crds(discover()) if crd["spec"]["names"]["kind"] == "VPC"))
+        vpcs = PROJECTS.replace("projects", "vpcs")
+        await user.post(PROJECTS, json=project("prj-a"))
+        await user.post(vpcs, json=vpc("net-a"))
+        await user.patch(f"{vpcs}/net-a/status", json={"status": {"phase": "Failed"}}, headers=MERGE_PATCH_HEADERS)
+        await asyncio.sleep(REFUSED_RETRY_DELAY)
+        for only_attention, rows in ((False, [(0, "Project"), (1, "VPC")]), (True, [(0, "VPC"), (0, "Project")])):
+            state = board.build_state(only_attention=only_attention)
+            assert [(row["depth"], row["kind"]) for row in state["objects"]] == rows
+
+
 def test_a_ready_object_needs_attention_if_it_is_suspended_asks_or_has_an_unprocessed_change():
     asking = volume(message=Message("It waits", (Advice("allow", "To allow it", CONSENT),)))
     rows = [row_of(obj) for obj in (volume(), volume(suspended=True), asking, volume(generation=2))]
@@ -98,10 +116,10 @@ def test_a_ready_object_needs_attention_if_it_is_suspended_asks_or_has_an_unproc
     ]
 
 
-@pytest.mark.parametrize(("is_watched", "style"), [(True, "warn"), (False, "idle")])
-def test_an_object_is_failing_if_it_waits_for_one_that_is_known_to_be_missing(is_watched, style):
+@pytest.mark.parametrize(("is_known", "style"), [(True, "warn"), (False, "idle")])
+def test_an_object_is_failing_if_it_waits_for_one_that_is_known_to_be_missing(is_known, style):
     message = Message("It waits", objects=(ObjectName("Project", "prod", "typo", DISK.group),))
-    assert row_of(volume("WaitingForReferences", message), is_watched=lambda _: is_watched).style == style
+    assert row_of(volume("WaitingForReferences", message), is_known=lambda _: is_known).style == style
 
 
 @pytest.mark.parametrize(
