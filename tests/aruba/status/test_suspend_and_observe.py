@@ -229,3 +229,14 @@ async def test_a_rejected_update_is_reported_again_after_suspend_and_resume(kind
         await set_suspended(system, kind, "object", suspend=True)
         await set_suspended(system, kind, "object", suspend=False)
         assert await subject_message(system, kind) == message
+
+
+@pytest.mark.quick
+@pytest.mark.kinds("BlockStorage")
+async def test_a_suspension_records_no_warning() -> None:
+    async with running_system() as system:
+        await kinds.create_subject(system, "BlockStorage")
+        for suspend in (True, False):
+            await set_suspended(system, "BlockStorage", "object", suspend=suspend)
+        await asyncio.sleep(5)
+        assert await system.events(kind="BlockStorage", reason="Noticed") == []

@@ -152,8 +152,12 @@ def _status_events(assessment: Assessment, status: Raw) -> Iterator[PassEvent]:
         yield from _phase_events(before, after, str(status.get("resourceID") or ""))
         if reason == "Available" and status.get("message") and assessment.kind.notes:
             yield PassEvent(True, "Noticed", message)
-    elif reason == "Available" and status.get("message") not in (None, assessment.previous.raw.get("message")):
+    elif reason == "Available" and message != old_message and _has_new_note(assessment, status):
         yield PassEvent(True, "Noticed", message)
+
+
+def _has_new_note(assessment: Assessment, status: Raw) -> bool:
+    return status.get("message") not in (None, assessment.previous.raw.get("message"))
 
 
 def _phase_events(before: str, after: str, resource_id: str) -> Iterator[PassEvent]:
