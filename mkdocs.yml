@@ -66,7 +66,6 @@ nav:
       - cloud/database.md
       - cloud/kubernetes.md
       - cloud/backups.md
-      - cloud/deletion.md
       - cloud/rename.md
       - cloud/import.md
       - cloud/from-go-operator.md
@@ -88,7 +87,6 @@ nav:
       - apps/upgrades.md
       - apps/releases.md
       - apps/drift.md
-      - apps/deletion.md
       - apps/other-cluster.md
       - apps/cloud-objects.md
       - apps/from-helm.md
@@ -115,7 +113,7 @@ nav:
       - operate/install.md
       - operate/upgrade.md
       - operate/uninstall.md
-      - operate/protect-data.md
+      - operate/deletion.md
       - operate/gitops.md
       - operate/monitor.md
       - operate/restore.md

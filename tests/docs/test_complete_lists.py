@@ -97,7 +97,7 @@ def test_each_group_lists_its_kinds() -> None:
 
 
 def test_the_guide_names_the_kinds_with_data() -> None:
-    sentence = re.split(r"\*kinds with\sdata\* are ", read_section("cloud/deletion.md"))[1].split(".")[0]
+    sentence = re.split(r"\*kinds with\sdata\* are ", read_section("operate/deletion.md"))[1].split(".")[0]
     assert set(re.findall(r"[A-Z]\w+", sentence)) == {str(kind) for kind in CATALOG if kind.holds_data}
 
 

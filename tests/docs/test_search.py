@@ -96,7 +96,7 @@ def test_punctuation_stop_words_and_endings_do_not_count(text, same_as):
         ("Slack", "operate/monitor.md"),
         ("Prometheus", "operate/monitor.md"),
         ("stuck terminating", "troubleshooting.md"),
-        ("prevent destroy", "cloud/deletion.md"),
+        ("prevent destroy", "operate/deletion.md"),
         ("dependsOn", "apps/order.md"),
         ("health checks", "apps/order.md"),
         ("suspend reconciliation", "apps/drift.md"),

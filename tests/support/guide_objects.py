@@ -41,6 +41,13 @@ metadata: {name: before-change}
 spec:
   volumeReference: {name: web-boot-debian}
 """
+SCRATCH_VOLUME = """
+apiVersion: arubacloud.com/v1alpha1
+kind: BlockStorage
+metadata: {name: scratch}
+spec:
+  projectReference: {name: website}
+"""
 VOLUME_WITH_BACKUP = """
 apiVersion: arubacloud.com/v1alpha1
 kind: BlockStorage
@@ -73,6 +80,30 @@ spec:
   securityGroupReferences: [{name: web-servers}]
   keyPairReference: {name: web-key}
   bootVolumeReference: {name: web-2-boot}
+"""
+SITE_SETTINGS = """
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: site}
+"""
+VOLUME_WITH_WORKLOAD = """
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: uploads}
+spec:
+  accessModes: [ReadWriteOnce]
+  resources: {requests: {storage: 1Gi}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: uploads}
+spec:
+  selector: {matchLabels: {app: uploads}}
+  template:
+    metadata: {labels: {app: uploads}}
+    spec:
+      containers: [{name: web, image: "nginx:1.29", volumeMounts: [{name: uploads, mountPath: /uploads}]}]
+      volumes: [{name: uploads, persistentVolumeClaim: {claimName: uploads}}]
 """
 
 

@@ -320,20 +320,20 @@ Each pass that could delete something reads the facts live (hooks/aruba/engine/o
 owners and their policies, the descendants and their users, other objects that ask to adopt the resource, and related
 cloud resources that no object manages. If one of these facts cannot be read, nothing is deleted.
 
-Each rule that protects data (docs/cloud/deletion.md#protect-a-resource-prevent_destroy-in-terraform) can stop a
+Each rule that protects data (docs/operate/deletion.md#protect-a-resource-prevent_destroy-in-terraform) can stop a
 deletion in one of three ways. It can give the object `delete-policy: orphan`, block the deletion, or delay it. If
 several rules apply, `orphan` wins over a block, and a block wins over a delay.
 
 ### 9.5 Objects that are deleted together
 
 Only the pass of an owner checks all objects below that owner. So a child that is deleted together with an owner
-(docs/cloud/deletion.md#find-out-why-a-deletion-waits) waits for the result of that check. `deleted_together.py` has
+(docs/operate/deletion.md#find-out-why-a-deletion-waits) waits for the result of that check. `deleted_together.py` has
 the rules.
 
 ### 9.6 Leftovers
 
 When the resource is gone, the operator searches for the helper resources that the cloud created for it
-(docs/cloud/deletion.md#what-the-cloud-leaves-behind). The proof of ownership
+(docs/operate/deletion.md#what-the-cloud-leaves-behind). The proof of ownership
 (hooks/aruba/engine/observe/deletion/leftovers.py) is in the cloud: for example, a helper subnet has the owner tag as
 its name. So a restart of the operator does not lose the proof.
 

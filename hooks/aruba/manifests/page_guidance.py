@@ -19,7 +19,7 @@ _EXAMPLES = {
     "Project": PageExample(
         "shop-prod",
         "This creates the project `shop-prod`, to which the other examples belong. Deleting it [deletes their "
-        "resources too](../../cloud/deletion.md). `tenant` names an Aruba account. You need this field only if "
+        "resources too](../../operate/deletion.md). `tenant` names an Aruba account. You need this field only if "
         "the operator reads its API keys from [Vault](../../operate/vault.md).",
     ),
     "VPC": PageExample(
@@ -49,7 +49,7 @@ _EXAMPLES = {
         "shop-web1-data",
         "This creates an empty volume of 20 GB, which a server attaches through `dataVolumeReferences`. Deleting the"
         " object deletes the data, unless you"
-        " [protect it](../../cloud/deletion.md#protect-a-resource-prevent_destroy-in-terraform)."
+        " [protect it](../../operate/deletion.md#protect-a-resource-prevent_destroy-in-terraform)."
         "\n\nYou can [increase `sizeGB` later](../../cloud/servers.md#grow-a-disk), but"
         " [Aruba's sources disagree](../../background/aruba-api.md#14-reports-from-the-live-cloud) on whether the live"
         " cloud can grow a volume.",
@@ -67,7 +67,7 @@ _EXAMPLES = {
     "DBaaSDatabase": PageExample(
         "shop",
         "This creates the empty database `shop` on the server `shop-dbaas`. Deleting the object drops the database,"
-        " unless you [protect it](../../cloud/deletion.md#protect-a-resource-prevent_destroy-in-terraform).",
+        " unless you [protect it](../../operate/deletion.md#protect-a-resource-prevent_destroy-in-terraform).",
     ),
     "DBaaSUser": PageExample(
         "shop",
@@ -149,7 +149,7 @@ FIELD_LINKS = {
     "KaaS.nodePools": _SCALING,
     "KaaS.nodePools.flavorName": "../catalog.md#kubernetes-clusters",
     "KaaS.nodePools.zone": _ZONES,
-    "KaaS.deleteLoadBalancerIPs": "../../cloud/deletion.md#what-the-cloud-leaves-behind",
+    "KaaS.deleteLoadBalancerIPs": "../../operate/deletion.md#what-the-cloud-leaves-behind",
     "Project.maxUnavailableServers": "../../cloud/servers.md#replace-several-servers-one-at-a-time-rolling-update",
     "ScheduledJob.until": _LAST_RUN,
     "ScheduledJob.at": _LAST_RUN,

@@ -25,7 +25,7 @@ always true:
 In two cases, the Component stops managing an object on purpose. The object then keeps the owner label, but has no
 record:
 
-- The object's manifest was removed, and a delete policy (docs/apps/deletion.md#keep-objects) prevented the deletion.
+- The object's manifest was removed, and a delete policy (docs/operate/deletion.md#keep-objects-of-a-component) prevented the deletion.
 - An upgrade adopted an existing object, and was then rolled back. The rollback leaves that object in the cluster.
 
 ## 2. Why this is difficult
@@ -93,7 +93,7 @@ A pass deletes an object only after it has read the object and has seen the Comp
 contains the UID and the resourceVersion of that object. If somebody has changed or replaced the object since, the API
 server refuses, and the operator decides again for the object as it is now.
 
-`decide_deletion` applies the policies (docs/apps/deletion.md) to one object. It returns the verdict, the data that
+`decide_deletion` applies the policies (docs/operate/deletion.md) to one object. It returns the verdict, the data that
 would be lost, and whether the deletion waits for a confirmation. `decide_deletions` adds the relations between the
 objects, and the other reasons to wait. The previews print the same answer.
 

@@ -10,7 +10,8 @@ import pytest
 from tests.process.local import cloudnative_pg
 from tests.process.local.get_started import deploy_application, write_chart
 from tests.process.local.reader import GuideReader
-from tests.support.pages import steps
+from tests.support.guide_objects import SITE_SETTINGS, VOLUME_WITH_WORKLOAD
+from tests.support.pages import Step, steps
 
 pytestmark = pytest.mark.real_time
 
@@ -51,9 +52,21 @@ def test_the_guides_about_deploying_can_be_followed(reader: GuideReader) -> None
     reader.run(FAKE_CHART_DOWNLOAD)
     for step in steps("docs/apps/charts.md"):
         reader.follow(step if step.file else step._replace(text=f"chart=podinfo-6.9.2.tgz\n{step.text}"))
-    for page in ("kustomize", "order", "deletion"):
+    for page in ("kustomize", "order"):
         reader.follow_page(f"docs/apps/{page}.md")
     assert reader.run(LIST_ALL_OBJECTS) == ""
+
+
+def test_a_volume_outlasts_the_split_and_the_rename_of_its_component(reader: GuideReader) -> None:
+    reader.follow(Step("", SITE_SETTINGS, "site/settings.yaml"))
+    reader.follow(Step("", VOLUME_WITH_WORKLOAD, "site/uploads.yaml"))
+    reader.run("kubectl component deploy site ./site --profile recommended-v1")
+    get_uid = "kubectl get pvc uploads -o jsonpath='{.metadata.uid}'"
+    uid = reader.run(get_uid)
+
+    reader.follow_page("docs/operate/deletion.md", "Split or rename")
+    assert "PersistentVolumeClaim/uploads" in reader.run("kubectl component tree media")
+    assert reader.run(get_uid) == uid
 
 
 def test_the_guide_about_many_components_can_be_followed(new_reader: GuideReader, checkout: Path) -> None:

@@ -17,6 +17,7 @@ from tests.process.local.reader import GuideReader
 from tests.support.foreign_project import make_foreign_project
 from tests.support.guide_objects import (
     BOOT_SNAPSHOT,
+    SCRATCH_VOLUME,
     SECOND_VPC,
     SERVER_WITHOUT_USER_DATA,
     VOLUME_WITH_BACKUP,
@@ -30,10 +31,15 @@ pytestmark = pytest.mark.real_time
 SERVERS = "docs/cloud/servers.md"
 NETWORKS = "docs/cloud/networks.md"
 BACKUPS = "docs/cloud/backups.md"
-DELETION = "docs/cloud/deletion.md"
+DELETION = "docs/operate/deletion.md"
 DATABASE = "docs/cloud/database.md"
 IMPORT = "docs/cloud/import.md"
 GET_RESOURCE_IDS = "kubectl get aruba -A -o jsonpath='{.items[*].status.resourceID}'"
+DELETE_BOOT_VOLUME = """
+kubectl delete blockstorages.arubacloud.com web-boot --wait=false
+kubectl wait --for=jsonpath='{.status.phase}'=Deleting blockstorage/web-boot
+"""
+"""Starts a deletion that waits, because the server uses the volume."""
 TOO_SHORT_NAME = '{"apiVersion": "arubacloud.com/v1alpha1", "kind": "Project", "metadata": {"name": "db"}, "spec": {}}'
 
 
@@ -99,6 +105,7 @@ def test_the_guides_that_change_the_server_can_be_followed(reader: GuideReader, 
     apply_diffs(SERVERS, "Resize a server", checkout / "website/server.yaml")
     reader.follow_page(SERVERS, "Resize a server")
     before = reader.resource_ids()
+    reader.follow(Step("", DELETE_BOOT_VOLUME))
     reader.follow_page(DELETION, "Cancel a deletion")
     apply_diffs("docs/cloud/rename.md", "Rename an object in its Namespace", checkout / "website/server.yaml")
     reader.follow_page("docs/cloud/rename.md")
@@ -210,20 +217,26 @@ def test_the_guides_to_databases_and_clusters_can_be_followed(reader: GuideReade
 def test_a_volume_is_deleted_kept_and_protected(reader: GuideReader, checkout: Path) -> None:
     create_network(reader)
     before = reader.resource_ids()
+    create(reader, "scratch.yaml", SCRATCH_VOLUME)
     reader.follow_page(DELETION, "Delete a resource")
     assert reader.resource_ids() == before
 
-    reader.follow_page(DELETION, "Keep a resource/1.", "Keep a resource/2.")
+    manifest, keep, adopt = steps(DELETION, "Keep a resource")
+    reader.follow(manifest)
+    reader.follow(keep)
     assert reader.resource_ids() - before == {(checkout / "archive.id").read_text()}
-    reader.follow_page(DELETION, "Keep a resource/3.", "Keep a resource/Clean up")
+    reader.follow(adopt)
+    delete(reader, "archive.yaml")
     assert reader.resource_ids() == before
 
-    reader.follow_page(DELETION, "Protect a resource/Set")
+    (protected,) = steps(DELETION, "Protect a resource")
+    create(reader, protected.file, protected.text)
     reader.run("kubectl delete -f ledger.yaml --wait=false")
     is_blocked = """jsonpath='{.status.conditions[?(@.type=="Ready")].reason}'=DeletionBlocked"""
     reader.run(f"kubectl wait --for={is_blocked} -f ledger.yaml --timeout=20s")
     assert len(reader.resource_ids() - before) == 1
-    reader.follow_page(DELETION, "Protect a resource/Clean up")
+    reader.run("kubectl annotate --overwrite -f ledger.yaml arubacloud.com/deletion-protection=false")
+    reader.run("kubectl delete -f ledger.yaml --ignore-not-found")
     assert reader.resource_ids() == before
 
 

@@ -38,7 +38,6 @@ pinning: semver specific
 power: stop start shut
 preview a pull request: see before merge
 prun: garbage collection
-re-create: force replace
 readiness: health check wait
 reboot: restart
 rebuild: taint force recreate reinstall
@@ -60,6 +59,7 @@ spec.namespace: target
 spec.path: exclude sourceignore
 spec.requeueinterval: sync frequency
 spec.timeout: increase
+spec.updatepolicy: force replace recreate immutable
 split: move between kustomizations another resources
 stuck in terminating: not deleted
 tenan: account

@@ -77,7 +77,7 @@ async def _check_held_objects(cluster: ApiClient, chart: OperatorChart, values: 
     for value, objects, guards_data in dropped:
         names = [str(obj.key) for obj in objects if not is_waiting(obj)]
         if guards_data:
-            step = "confirm the deletion first, or keep its data (docs/operate/protect-data.md)"
+            step = "confirm the deletion first, or keep its data (docs/operate/deletion.md)"
             findings += (fail(f"{name}: only the value {value} keeps its data", step) for name in names)
         elif names:
             findings.append(warn(f"without {value}, nothing holds back {list_first(names)}"))

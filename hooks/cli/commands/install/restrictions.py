@@ -24,7 +24,7 @@ from hooks.component.model.names import GROUP as COMPONENT_GROUP
 
 Account = tuple[str, str]
 """The Namespace and the name of a ServiceAccount."""
-_END_DELETIONS = "Confirm each of these deletions first, or keep its data (docs/operate/protect-data.md)"
+_END_DELETIONS = "Confirm each of these deletions first, or keep its data (docs/operate/deletion.md)"
 
 
 class ValueChange(NamedTuple):
