@@ -151,6 +151,16 @@ def test_each_field_of_a_component_has_one_heading():
     assert sorted(titles) == sorted(ComponentSpec.model_json_schema()["properties"])
 
 
+@pytest.mark.parametrize("field", ComponentSpec.model_json_schema()["properties"])
+def test_each_field_of_a_component_has_a_valid_example(field):
+    blocks = re.findall(r"```yaml\n(spec:\n.*?)```", spec_section(field), re.DOTALL)
+    assert blocks
+    for block in blocks:
+        spec = {"sourceRef": {"blueprint": {"name": "shop"}}} | yaml.safe_load(block)["spec"]
+        assert field in spec
+        assert ComponentSpec.model_validate(spec).model_dump(mode="json", exclude_unset=True).keys() >= spec.keys()
+
+
 def test_each_link_of_a_field_is_on_its_page():
     for path, target in field_links.SPEC_GUIDES.items():
         label = "the guide" if path.count(".") == 1 else f"`{path.rpartition('.')[2]}`"

@@ -21,11 +21,6 @@ aruba-hooks install --operator component --registry registry.example --export | 
 """
 
 
-def policy_command(page: str) -> str:
-    (command,) = (step.text for step in steps(page) if "network-policy.yaml" in step.text)
-    return command
-
-
 async def test_the_default_policies_of_flux_are_reported_until_the_command_of_the_guides_has_run(
     empty_cluster, tmp_path
 ) -> None:
@@ -38,8 +33,8 @@ async def test_the_default_policies_of_flux_are_reported_until_the_command_of_th
     assert printed.index(f"warning: {BLOCKED} on port 9090") < printed.index("1. Suspend")
     assert "flux-policy --namespace component-system --flux-namespace flux-system | kubectl apply -f -" in printed
 
-    assert policy_command("docs/apps/sources.md") == policy_command("docs/apps/from-flux.md")
-    await shell.sh(policy_command("docs/apps/sources.md"))
+    (add_policy,) = steps("docs/reference/component-operator/spec.md", "spec.sourceRef/Flux's NetworkPolicies")
+    await shell.sh(add_policy.text)
     assert "NetworkPolic" not in await shell.sh(IMPORT)
     report = await shell.sh("aruba-hooks doctor --operator component", fails=True)  # no Pod runs here
     assert "ok    a NetworkPolicy admits the operator to Flux's source controller" in report

@@ -105,6 +105,10 @@ spec:
       containers: [{name: web, image: "nginx:1.29", volumeMounts: [{name: uploads, mountPath: /uploads}]}]
       volumes: [{name: uploads, persistentVolumeClaim: {claimName: uploads}}]
 """
+OVERLAY_FILES = {
+    "shop/base/kustomization.yaml": "configMapGenerator: [{name: settings, literals: [level=debug]}]",
+    "shop/production/kustomization.yaml": "{resources: [../base], namePrefix: shop-}",
+}
 
 
 def creation_steps(file: str, manifests: str) -> list[Step]:

@@ -19,7 +19,7 @@ A field that is marked **blocks** prevents the switch from Flux: the command rep
 Component. A field that is not listed has the same effect.
 
 The Component for a Kustomization always gets `skipTemplates: true` and
-[`postBuild.syntax: Flux`](../../apps/kustomize.md#flux-syntax).
+[`postBuild.syntax: Flux`](../../reference/component-operator/spec.md#flux-syntax).
 """
 
 

@@ -46,7 +46,7 @@ async def _check_controller(cluster: ApiClient, controller: Workload, operator: 
     if not policies:
         return ok(f"no NetworkPolicy restricts the access to {name}")
     if operator is None:
-        fix = "make sure that they admit the operator (docs/apps/sources.md#fluxs-networkpolicies)"
+        fix = "make sure that they admit the operator (docs/reference/component-operator/spec.md#fluxs-networkpolicies)"
         return warn(f"{subject} not checked: the Deployment of the Component operator was not found", fix)
     port = _find_artifact_port(controller)
     if port is None:

@@ -121,7 +121,7 @@ The promise of §1 holds only within these limits:
 A test tries every order of events in a model (tests/properties/inventory_protocol.py). It checks the promise of §1,
 and finds a fault if one of the rules is removed. A second model (tests/properties/release_protocol.py) covers two
 replicas that have rendered different manifests for one Component. It checks that both apply only the manifests in the
-stored release (docs/reference/component-operator/release.md).
+stored release (`hooks.component.stored.release`).
 
 ### 7.2 Campaign
 

@@ -30,7 +30,7 @@ _EXAMPLE_SPEC = {
 }
 _COMPONENT_EXPLANATION = (
     "When the Component `database` is ready, the operator installs the chart in `charts/web` of"
-    " [the Git repository](../../../apps/sources.md#deploy-from-git) `shop`, with these values. Each change of the"
+    " [the Git repository](../spec.md#deploy-from-git) `shop`, with these values. Each change of the"
     " chart upgrades the objects. Deleting the Component deletes its objects.\n\n"
     "The samples in `docs/reference/component-operator/samples` show the other fields."
     " [Annotations](../annotations.md#on-a-manifest) override the policies for single objects."

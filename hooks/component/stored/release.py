@@ -10,7 +10,16 @@
 | `sealed-` and a digest | the Helm hooks, if they may contain the Secrets of another Namespace |
 
 Anybody who can write Secrets can change all of this. So manifests count only if the status has their digest, and plain
-values only for objects in the Secret's own Namespace.
+values only for objects in the Secret's own Namespace. The history is protected likewise: such a writer can remove
+revisions from a backup, or substitute an older backup of the same Component, but cannot add other manifests.
+
+The operator stores a version here before it applies any of it. The release also records which fields depend on secret
+inputs, which costs one more render for each change of such a Component.
+
+If the Secret is deleted or damaged, the operator writes it again, and records the Warning `ReleaseLost`. If it cannot
+write the Secret, for example because of a quota or its size, the Component's message says so. Neither problem causes an
+object to be pruned, or an existing password to change without a confirmation. If the operator's key is lost, the
+running revision and its hooks are stored again with a new key.
 """
 
 import json

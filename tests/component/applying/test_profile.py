@@ -17,7 +17,7 @@ TEMPLATE = PackedFiles("templates", {"a.yaml": config_map("a", text="{{ add 1 2 
 
 
 def component_of_the_git_guide():
-    page = (REPO_ROOT / "docs/apps/sources.md").read_text()
+    page = (REPO_ROOT / "docs/reference/component-operator/spec.md").read_text()
     _, component = yaml.safe_load_all(page.partition("# podinfo.yaml\n")[2].partition("```")[0])
     return component
 

@@ -10,11 +10,12 @@ import pytest
 from tests.process.local import cloudnative_pg
 from tests.process.local.get_started import deploy_application, write_chart
 from tests.process.local.reader import GuideReader
-from tests.support.guide_objects import SITE_SETTINGS, VOLUME_WITH_WORKLOAD
+from tests.support.guide_objects import OVERLAY_FILES, SITE_SETTINGS, VOLUME_WITH_WORKLOAD
 from tests.support.pages import Step, steps
 
 pytestmark = pytest.mark.real_time
 
+FIELDS = "docs/reference/component-operator/spec.md"
 GET_IMAGE = "kubectl get deployment myapp -o jsonpath='{.spec.template.spec.containers[0].image}'"
 LIST_ALL_OBJECTS = (
     "kubectl get aruba,components,blueprints,blueprintversions,deployments,services,pvc,secrets --all-namespaces"
@@ -36,7 +37,8 @@ def test_a_change_is_previewed(reader: GuideReader) -> None:
 
 def test_the_guides_about_changes_can_be_followed(reader: GuideReader) -> None:
     deploy_application(reader)
-    reader.follow_page("docs/apps/drift.md")
+    reader.follow_page(FIELDS, "spec.reapplyInterval")
+    reader.run("kubectl annotate component myapp component-operator.cs.sap.com/drift-")
     reader.follow_page("docs/apps/upgrades.md")
     assert reader.run(GET_IMAGE) == "nginx:1.29"
 
@@ -52,8 +54,15 @@ def test_the_guides_about_deploying_can_be_followed(reader: GuideReader) -> None
     reader.run(FAKE_CHART_DOWNLOAD)
     for step in steps("docs/apps/charts.md"):
         reader.follow(step if step.file else step._replace(text=f"chart=podinfo-6.9.2.tgz\n{step.text}"))
-    for page in ("kustomize", "order"):
-        reader.follow_page(f"docs/apps/{page}.md")
+    reader.run("kubectl component remove podinfo --namespace podinfo")
+
+    for file, text in OVERLAY_FILES.items():
+        reader.follow(Step("", text, file))
+    reader.follow_page(FIELDS, "spec.path")
+    reader.run("kubectl component remove shop")
+
+    reader.follow_page("docs/reference/component-operator/annotations.md", "`apply-order`")
+    reader.run("kubectl component remove backend")
     assert reader.run(LIST_ALL_OBJECTS) == ""
 
 
@@ -86,6 +95,7 @@ def test_the_guide_about_secrets_can_be_followed(reader: GuideReader, checkout: 
     for step in steps("docs/apps/secrets.md"):
         reader.follow(step if step.file else step._replace(text=f"{keygen}\n{step.text}"))
     assert "ENC[" in (checkout / "encrypted/password.yaml").read_text()
+    reader.run("kubectl delete component/shop blueprint/shop secret/shop-keys")
     assert reader.run(LIST_ALL_OBJECTS) == ""
 
 

@@ -11,6 +11,8 @@ import yaml
 _LISTS = ("contents.md",)
 """These pages name every subject without explaining it, so they would match most queries."""
 _GUIDES = ("start/", "cloud/", "apps/", "operate/", "troubleshooting.md", "incident.md")
+_FIELDS = "reference/component-operator/spec.md"
+"""This page is also the guide to sources, patches, variables, readiness and drift."""
 _LONG_TABLES = ("repository/helm/", "reference/messages.md")
 """Their many names, such as `DependencyInUse`, begin with common words. A whole name still finds its entry."""
 _REPETITIONS = ("it/", "repository/CHANGELOG.md")
@@ -23,7 +25,7 @@ def search_settings(page: str) -> dict[str, float]:
     """Returns the page's entry `search` for the theme. Most who search want to do something, and read English."""
     if page.startswith(_LISTS):
         return {"exclude": True}
-    if page.startswith(_GUIDES):
+    if page.startswith(_GUIDES) or page == _FIELDS:
         return {"boost": 2}
     if page.startswith(_LONG_TABLES):
         return {"boost": 0.5}

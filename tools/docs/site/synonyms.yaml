@@ -24,7 +24,6 @@ grow: increase expand
 hangs: stuck
 hook failed: helmrelease error
 how a server is replaced: before destroy
-ignor: diff disable exclude skip
 is not ready: failed error debug
 is unreachable: unable connect
 jobs and database: before deployment
@@ -38,6 +37,7 @@ pinning: semver specific
 power: stop start shut
 preview a pull request: see before merge
 prun: garbage collection
+re-create: force replace
 readiness: health check wait
 reboot: restart
 rebuild: taint force recreate reinstall
@@ -54,12 +54,11 @@ schedule: automatic cron nightly
 secret values: sensitive
 see the results: ssh login
 server: instance vm machine
+spec.ignorefields: diff disable exclude skip
 spec.missingnamespacespolicy: automatically
 spec.namespace: target
-spec.path: exclude sourceignore
 spec.requeueinterval: sync frequency
 spec.timeout: increase
-spec.updatepolicy: force replace recreate immutable
 split: move between kustomizations another resources
 stuck in terminating: not deleted
 tenan: account

@@ -11,13 +11,13 @@ from hooks.component.render.envsubst import expand
 from hooks.component.render.fault import BadInput
 
 DOCS = Path(__file__).parents[4] / "docs"
-PAGES = (DOCS / "apps/kustomize.md", DOCS / "reference/component-operator/variables.md")
+PAGE = DOCS / "reference/component-operator/spec.md"
 VARIABLES = {"v": "web.eu.web", "U": "ABC", "utf8": "größe", "with_syntax": "${v}$$\\\\"}
 
 
 def test_the_examples_of_the_reference_page():
-    pages = "".join(page.read_text("utf-8") for page in PAGES)
-    rows = dict(re.findall(r"(?m)^\| `([^`]+)` \| `([^`]+)` \|", pages))
+    section = PAGE.read_text("utf-8").partition("### Expressions in variables")[2].partition("\n### ")[0]
+    rows = dict(re.findall(r"(?m)^\| `([^`]+)` \| `([^`]+)` \|", section))
     assert len(rows) > 20  # the pattern still finds the table
     assert {text: expand(text, VARIABLES) for text in rows} == rows
 
