@@ -16,7 +16,7 @@ DOCS = Path(__file__).parents[2] / "docs"
 def generate_files() -> dict[str, str]:
     """Returns the contents by their paths below docs/."""
     pictures = draw_pictures(architecture, cascade, component, life)
-    pages = {flux_fields.PATH: flux_fields.flux_fields_page(), kept_fields.PATH: kept_fields.kept_fields_page()}
+    pages = {flux_fields.PATH: flux_fields.flux_guide_page(DOCS), kept_fields.PATH: kept_fields.kept_fields_page()}
     pages |= commands.command_pages(DOCS)
     pages[component_spec.PATH] = component_spec.spec_page(DOCS)
     pages[contents.PATH] = contents.contents_page(DOCS, pages)

@@ -1,4 +1,4 @@
-"""The page sap-differences.md lists exactly the fields and annotations that this operator adds to those of SAP's."""
+"""The page from-sap.md lists exactly the fields and annotations that this operator adds to those of SAP's."""
 
 from __future__ import annotations
 
@@ -37,14 +37,14 @@ SPECS = {crd["spec"]["names"]["kind"]: schema_of(crd)["properties"]["spec"] for 
 
 def listed_names(place: str) -> set[str]:
     """Returns the names in the page's row for this place, or none if there is no such row."""
-    page = (REPO_ROOT / "docs/reference/component-operator/sap-differences.md").read_text()
+    page = (REPO_ROOT / "docs/apps/from-sap.md").read_text()
     section = page.partition("## Features that SAP's operator lacks")[2]
     cell = section.partition(f"\n| {place} |")[2].partition("\n")[0]
     return set(re.findall(r"`(.+?)`", cell))
 
 
 def advice_for(place: str) -> str:
-    return f"""Update the row "{place}" under "Features that SAP's operator lacks" in sap-differences.md"""
+    return f"""Update the row "{place}" under "Features that SAP's operator lacks" in from-sap.md"""
 
 
 @pytest.mark.parametrize("place", SAP_FIELDS)
