@@ -41,13 +41,6 @@ metadata: {name: before-change}
 spec:
   volumeReference: {name: web-boot-debian}
 """
-SCRATCH_VOLUME = """
-apiVersion: arubacloud.com/v1alpha1
-kind: BlockStorage
-metadata: {name: scratch}
-spec:
-  projectReference: {name: website}
-"""
 VOLUME_WITH_BACKUP = """
 apiVersion: arubacloud.com/v1alpha1
 kind: BlockStorage
@@ -109,6 +102,17 @@ OVERLAY_FILES = {
     "shop/base/kustomization.yaml": "configMapGenerator: [{name: settings, literals: [level=debug]}]",
     "shop/production/kustomization.yaml": "{resources: [../base], namePrefix: shop-}",
 }
+
+
+def volume_manifest(name: str) -> str:
+    return f"""
+apiVersion: arubacloud.com/v1alpha1
+kind: BlockStorage
+metadata:
+  name: {name}
+spec:
+  projectReference: {{name: website}}
+"""
 
 
 def creation_steps(file: str, manifests: str) -> list[Step]:

@@ -70,8 +70,9 @@ the volume if you [restore the objects from Git](../../operate/restore.md).
 """,
     "Deleting a volume that has copies": """
 The deletion waits with the reason `InUse`. **It continues as soon as the last Snapshot or Backup object of the volume
-is gone**, unless you [cancel the deletion](../../operate/deletion.md#cancel-a-deletion). Copies that have no object stop
-the deletion with [`SnapshotsExist`](../messages.md#snapshotsexist) or [`BackupsExist`](../messages.md#backupsexist).
+is gone**, unless you [cancel the deletion](../../operate/deletion.md#cancel-a-deletion). Copies that have no object
+stop the deletion with [`SnapshotsExist`](../messages.md#snapshotsexist) or
+[`BackupsExist`](../messages.md#backupsexist).
 """,
 }
 _DATABASE_RESTORE = {

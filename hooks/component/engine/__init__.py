@@ -25,7 +25,8 @@ always true:
 In two cases, the Component stops managing an object on purpose. The object then keeps the owner label, but has no
 record:
 
-- The object's manifest was removed, and a delete policy (docs/operate/deletion.md#keep-objects-of-a-component) prevented the deletion.
+- The object's manifest was removed, and a delete policy (docs/operate/deletion.md#keep-objects-of-a-component)
+  prevented the deletion.
 - An upgrade adopted an existing object, and was then rolled back. The rollback leaves that object in the cluster.
 
 ## 2. Why this is difficult

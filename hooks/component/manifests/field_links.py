@@ -18,7 +18,6 @@ SPEC_GUIDES = {
     "spec.kubeConfig": "../../apps/other-cluster.md",
     "spec.deletePolicy": "../../operate/deletion.md#keep-objects-of-a-component",
     "spec.argoOrder": "../../apps/from-argo.md",
-    "spec.retries": "../../apps/upgrades.md#retry-a-failed-release",
     "spec.rollback": "../../apps/upgrades.md#keep-a-history",
     "spec.rollback.automatic": "../../apps/upgrades.md#roll-back-automatically",
     "spec.release": "../../apps/releases.md",

@@ -17,11 +17,11 @@ from tests.process.local.reader import GuideReader
 from tests.support.foreign_project import make_foreign_project
 from tests.support.guide_objects import (
     BOOT_SNAPSHOT,
-    SCRATCH_VOLUME,
     SECOND_VPC,
     SERVER_WITHOUT_USER_DATA,
     VOLUME_WITH_BACKUP,
     creation_steps,
+    volume_manifest,
 )
 from tests.support.pages import REPO_ROOT, Step, steps, warnings_in
 from tests.support.skips import needs_linux
@@ -217,20 +217,13 @@ def test_the_guides_to_databases_and_clusters_can_be_followed(reader: GuideReade
 def test_a_volume_is_deleted_kept_and_protected(reader: GuideReader, checkout: Path) -> None:
     create_network(reader)
     before = reader.resource_ids()
-    create(reader, "scratch.yaml", SCRATCH_VOLUME)
+    create(reader, "scratch.yaml", volume_manifest("scratch"))
     reader.follow_page(DELETION, "Delete a resource")
     assert reader.resource_ids() == before
 
-    manifest, keep, adopt = steps(DELETION, "Keep a resource")
-    reader.follow(manifest)
-    reader.follow(keep)
-    assert reader.resource_ids() - before == {(checkout / "archive.id").read_text()}
-    reader.follow(adopt)
-    delete(reader, "archive.yaml")
-    assert reader.resource_ids() == before
-
-    (protected,) = steps(DELETION, "Protect a resource")
-    create(reader, protected.file, protected.text)
+    create(reader, "ledger.yaml", volume_manifest("ledger"))
+    apply_diffs(DELETION, "Protect a resource (prevent_destroy in Terraform)", checkout / "ledger.yaml")
+    reader.run("kubectl apply -f ledger.yaml")
     reader.run("kubectl delete -f ledger.yaml --wait=false")
     is_blocked = """jsonpath='{.status.conditions[?(@.type=="Ready")].reason}'=DeletionBlocked"""
     reader.run(f"kubectl wait --for={is_blocked} -f ledger.yaml --timeout=20s")
@@ -238,6 +231,16 @@ def test_a_volume_is_deleted_kept_and_protected(reader: GuideReader, checkout: P
     reader.run("kubectl annotate --overwrite -f ledger.yaml arubacloud.com/deletion-protection=false")
     reader.run("kubectl delete -f ledger.yaml --ignore-not-found")
     assert reader.resource_ids() == before
+
+    create(reader, "archive.yaml", volume_manifest("archive"))
+    apply_diffs(DELETION, "Keep a resource when you delete its object (orphan)", checkout / "archive.yaml")
+    reader.follow_page(DELETION, "Keep a resource")
+    assert reader.resource_ids() - before == {(checkout / "archive.id").read_text()}
+
+    volume_id = (checkout / "archive.id").read_text()
+    annotation = f"  annotations: {{arubacloud.com/resource-id: '{volume_id}'}}\n"
+    create(reader, "archive.yaml", volume_manifest("archive").replace("spec:", f"{annotation}spec:"))
+    assert len(reader.resource_ids() - before) == 1, "the kept volume is adopted again"
 
 
 def test_drift_can_be_tried_in_local_mode(reader: GuideReader) -> None:
