@@ -10,6 +10,7 @@ import re
 from pathlib import Path
 
 import pytest
+import yaml
 
 from tests.process.local.component_reader import ComponentReader
 from tests.process.local.get_started import create_network, create_server
@@ -238,8 +239,12 @@ def test_a_volume_is_deleted_kept_and_protected(reader: GuideReader, checkout: P
     assert reader.resource_ids() - before == {(checkout / "archive.id").read_text()}
 
     volume_id = (checkout / "archive.id").read_text()
-    annotation = f"  annotations: {{arubacloud.com/resource-id: '{volume_id}'}}\n"
-    create(reader, "archive.yaml", volume_manifest("archive").replace("spec:", f"{annotation}spec:"))
+    adopting = yaml.safe_load(volume_manifest("archive"))
+    adopting["metadata"]["annotations"] = {
+        "arubacloud.com/resource-id": volume_id,
+        "arubacloud.com/adoption-policy": "always",
+    }
+    create(reader, "archive.yaml", yaml.safe_dump(adopting))
     assert len(reader.resource_ids() - before) == 1, "the kept volume is adopted again"
 
 
