@@ -74,6 +74,45 @@ spec:
   keyPairReference: {name: web-key}
   bootVolumeReference: {name: web-2-boot}
 """
+SITE_SETTINGS = """
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: site}
+"""
+VOLUME_WITH_WORKLOAD = """
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: uploads}
+spec:
+  accessModes: [ReadWriteOnce]
+  resources: {requests: {storage: 1Gi}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: uploads}
+spec:
+  selector: {matchLabels: {app: uploads}}
+  template:
+    metadata: {labels: {app: uploads}}
+    spec:
+      containers: [{name: web, image: "nginx:1.29", volumeMounts: [{name: uploads, mountPath: /uploads}]}]
+      volumes: [{name: uploads, persistentVolumeClaim: {claimName: uploads}}]
+"""
+OVERLAY_FILES = {
+    "shop/base/kustomization.yaml": "configMapGenerator: [{name: settings, literals: [level=debug]}]",
+    "shop/production/kustomization.yaml": "{resources: [../base], namePrefix: shop-}",
+}
+
+
+def volume_manifest(name: str) -> str:
+    return f"""
+apiVersion: arubacloud.com/v1alpha1
+kind: BlockStorage
+metadata:
+  name: {name}
+spec:
+  projectReference: {{name: website}}
+"""
 
 
 def creation_steps(file: str, manifests: str) -> list[Step]:

@@ -10,10 +10,12 @@ import pytest
 from tests.process.local import cloudnative_pg
 from tests.process.local.get_started import deploy_application, write_chart
 from tests.process.local.reader import GuideReader
-from tests.support.pages import steps
+from tests.support.guide_objects import OVERLAY_FILES, SITE_SETTINGS, VOLUME_WITH_WORKLOAD
+from tests.support.pages import Step, steps
 
 pytestmark = pytest.mark.real_time
 
+FIELDS = "docs/reference/component-operator/spec.md"
 GET_IMAGE = "kubectl get deployment myapp -o jsonpath='{.spec.template.spec.containers[0].image}'"
 LIST_ALL_OBJECTS = (
     "kubectl get aruba,components,blueprints,blueprintversions,deployments,services,pvc,secrets --all-namespaces"
@@ -35,7 +37,8 @@ def test_a_change_is_previewed(reader: GuideReader) -> None:
 
 def test_the_guides_about_changes_can_be_followed(reader: GuideReader) -> None:
     deploy_application(reader)
-    reader.follow_page("docs/apps/drift.md")
+    reader.follow_page(FIELDS, "spec.reapplyInterval")
+    reader.run("kubectl annotate component myapp component-operator.cs.sap.com/drift-")
     reader.follow_page("docs/apps/upgrades.md")
     assert reader.run(GET_IMAGE) == "nginx:1.29"
 
@@ -51,9 +54,28 @@ def test_the_guides_about_deploying_can_be_followed(reader: GuideReader) -> None
     reader.run(FAKE_CHART_DOWNLOAD)
     for step in steps("docs/apps/charts.md"):
         reader.follow(step if step.file else step._replace(text=f"chart=podinfo-6.9.2.tgz\n{step.text}"))
-    for page in ("kustomize", "order", "deletion"):
-        reader.follow_page(f"docs/apps/{page}.md")
+    reader.run("kubectl component remove podinfo --namespace podinfo")
+
+    for file, text in OVERLAY_FILES.items():
+        reader.follow(Step("", text, file))
+    reader.follow_page(FIELDS, "spec.path")
+    reader.run("kubectl component remove shop")
+
+    reader.follow_page("docs/reference/component-operator/annotations.md", "`apply-order`")
+    reader.run("kubectl component remove backend")
     assert reader.run(LIST_ALL_OBJECTS) == ""
+
+
+def test_a_volume_outlasts_the_split_and_the_rename_of_its_component(reader: GuideReader) -> None:
+    reader.follow(Step("", SITE_SETTINGS, "site/settings.yaml"))
+    reader.follow(Step("", VOLUME_WITH_WORKLOAD, "site/uploads.yaml"))
+    reader.run("kubectl component deploy site ./site --profile recommended-v1")
+    get_uid = "kubectl get pvc uploads -o jsonpath='{.metadata.uid}'"
+    uid = reader.run(get_uid)
+
+    reader.follow_page("docs/operate/deletion.md", "Split or rename")
+    assert "PersistentVolumeClaim/uploads" in reader.run("kubectl component tree media")
+    assert reader.run(get_uid) == uid
 
 
 def test_the_guide_about_many_components_can_be_followed(new_reader: GuideReader, checkout: Path) -> None:
@@ -73,6 +95,7 @@ def test_the_guide_about_secrets_can_be_followed(reader: GuideReader, checkout: 
     for step in steps("docs/apps/secrets.md"):
         reader.follow(step if step.file else step._replace(text=f"{keygen}\n{step.text}"))
     assert "ENC[" in (checkout / "encrypted/password.yaml").read_text()
+    reader.run("kubectl delete component/shop blueprint/shop secret/shop-keys")
     assert reader.run(LIST_ALL_OBJECTS) == ""
 
 

@@ -10,6 +10,7 @@ import re
 from pathlib import Path
 
 import pytest
+import yaml
 
 from tests.process.local.component_reader import ComponentReader
 from tests.process.local.get_started import create_network, create_server
@@ -21,6 +22,7 @@ from tests.support.guide_objects import (
     SERVER_WITHOUT_USER_DATA,
     VOLUME_WITH_BACKUP,
     creation_steps,
+    volume_manifest,
 )
 from tests.support.pages import REPO_ROOT, Step, steps, warnings_in
 from tests.support.skips import needs_linux
@@ -30,10 +32,15 @@ pytestmark = pytest.mark.real_time
 SERVERS = "docs/cloud/servers.md"
 NETWORKS = "docs/cloud/networks.md"
 BACKUPS = "docs/cloud/backups.md"
-DELETION = "docs/cloud/deletion.md"
+DELETION = "docs/operate/deletion.md"
 DATABASE = "docs/cloud/database.md"
 IMPORT = "docs/cloud/import.md"
 GET_RESOURCE_IDS = "kubectl get aruba -A -o jsonpath='{.items[*].status.resourceID}'"
+DELETE_BOOT_VOLUME = """
+kubectl delete blockstorages.arubacloud.com web-boot --wait=false
+kubectl wait --for=jsonpath='{.status.phase}'=Deleting blockstorage/web-boot
+"""
+"""Starts a deletion that waits, because the server uses the volume."""
 TOO_SHORT_NAME = '{"apiVersion": "arubacloud.com/v1alpha1", "kind": "Project", "metadata": {"name": "db"}, "spec": {}}'
 
 
@@ -99,6 +106,7 @@ def test_the_guides_that_change_the_server_can_be_followed(reader: GuideReader, 
     apply_diffs(SERVERS, "Resize a server", checkout / "website/server.yaml")
     reader.follow_page(SERVERS, "Resize a server")
     before = reader.resource_ids()
+    reader.follow(Step("", DELETE_BOOT_VOLUME))
     reader.follow_page(DELETION, "Cancel a deletion")
     apply_diffs("docs/cloud/rename.md", "Rename an object in its Namespace", checkout / "website/server.yaml")
     reader.follow_page("docs/cloud/rename.md")
@@ -210,21 +218,34 @@ def test_the_guides_to_databases_and_clusters_can_be_followed(reader: GuideReade
 def test_a_volume_is_deleted_kept_and_protected(reader: GuideReader, checkout: Path) -> None:
     create_network(reader)
     before = reader.resource_ids()
+    create(reader, "scratch.yaml", volume_manifest("scratch"))
     reader.follow_page(DELETION, "Delete a resource")
     assert reader.resource_ids() == before
 
-    reader.follow_page(DELETION, "Keep a resource/1.", "Keep a resource/2.")
-    assert reader.resource_ids() - before == {(checkout / "archive.id").read_text()}
-    reader.follow_page(DELETION, "Keep a resource/3.", "Keep a resource/Clean up")
-    assert reader.resource_ids() == before
-
-    reader.follow_page(DELETION, "Protect a resource/Set")
+    create(reader, "ledger.yaml", volume_manifest("ledger"))
+    apply_diffs(DELETION, "Protect a resource (prevent_destroy in Terraform)", checkout / "ledger.yaml")
+    reader.run("kubectl apply -f ledger.yaml")
     reader.run("kubectl delete -f ledger.yaml --wait=false")
     is_blocked = """jsonpath='{.status.conditions[?(@.type=="Ready")].reason}'=DeletionBlocked"""
     reader.run(f"kubectl wait --for={is_blocked} -f ledger.yaml --timeout=20s")
     assert len(reader.resource_ids() - before) == 1
-    reader.follow_page(DELETION, "Protect a resource/Clean up")
+    reader.run("kubectl annotate --overwrite -f ledger.yaml arubacloud.com/deletion-protection=false")
+    reader.run("kubectl delete -f ledger.yaml --ignore-not-found")
     assert reader.resource_ids() == before
+
+    create(reader, "archive.yaml", volume_manifest("archive"))
+    apply_diffs(DELETION, "Keep a resource when you delete its object (orphan)", checkout / "archive.yaml")
+    reader.follow_page(DELETION, "Keep a resource")
+    assert reader.resource_ids() - before == {(checkout / "archive.id").read_text()}
+
+    volume_id = (checkout / "archive.id").read_text()
+    adopting = yaml.safe_load(volume_manifest("archive"))
+    adopting["metadata"]["annotations"] = {
+        "arubacloud.com/resource-id": volume_id,
+        "arubacloud.com/adoption-policy": "always",
+    }
+    create(reader, "archive.yaml", yaml.safe_dump(adopting))
+    assert len(reader.resource_ids() - before) == 1, "the kept volume is adopted again"
 
 
 def test_drift_can_be_tried_in_local_mode(reader: GuideReader) -> None:

@@ -24,7 +24,6 @@ grow: increase expand
 hangs: stuck
 hook failed: helmrelease error
 how a server is replaced: before destroy
-ignor: diff disable exclude skip
 is not ready: failed error debug
 is unreachable: unable connect
 jobs and database: before deployment
@@ -55,9 +54,9 @@ schedule: automatic cron nightly
 secret values: sensitive
 see the results: ssh login
 server: instance vm machine
+spec.ignorefields: diff disable exclude skip
 spec.missingnamespacespolicy: automatically
 spec.namespace: target
-spec.path: exclude sourceignore
 spec.requeueinterval: sync frequency
 spec.timeout: increase
 split: move between kustomizations another resources
