@@ -222,7 +222,7 @@ requirements: $(RUN) ## update the pins to the newest allowed versions; UPGRADE=
 	$(FOLLOW) --output-file requirements/local.txt
 	$(FOLLOW) --extra audit --output-file requirements/audit.txt
 	$(NOT_IN_IMAGE) $(ONLY_FOR_ARUBA) $(COMMAND_OF_CEL) | $(FOLLOW) --excludes - --extra component --output-file requirements/runtime-component.txt
-	$(NOT_IN_IMAGE) common-expression-language | $(FOLLOW) --excludes - --output-file requirements/runtime.txt
+	$(NOT_IN_IMAGE) common-expression-language pathspec | $(FOLLOW) --excludes - --output-file requirements/runtime.txt
 	$(PIN) --group build --constraint requirements/test.txt --output-file requirements/build.txt
 	$(PIN) --group docs --constraint requirements/test.txt --constraint requirements/audit.txt --output-file requirements/docs.txt
 

@@ -11,7 +11,7 @@ from benchmarks.figures import Figure
 from hooks.cli.checkout.source_folder import SourceFolder
 from hooks.cli.commands.demo.component import CHART
 from hooks.component.engine.read.validation import MAX_OBJECTS
-from hooks.component.planning.offline import Files
+from hooks.component.planning.local_files import Files
 from hooks.component.render.pool import KUSTOMIZE_CAPACITY, RENDER_TIMEOUT, WorkerPool
 from hooks.component.render.process import WorkerProcess
 from hooks.component.render.renderer import Renderer

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Coroutine
+from functools import partial
 from typing import Any, NamedTuple
 
 from benchmarks import large_cluster
+from benchmarks.command_times import INPUTS, time_commands
 from benchmarks.commands import commands
 from benchmarks.components import many_components
 from benchmarks.deletion import delete_all, delete_project
@@ -16,7 +18,6 @@ from benchmarks.hostile import hostile
 from benchmarks.long_run import long_run
 from benchmarks.lookups import lookups
 from benchmarks.neighbours import neighbours
-from benchmarks.plans import plan_checkout
 from benchmarks.platform import platform
 from benchmarks.policies import cloud_policies, component_policies
 from benchmarks.random_calls import random_calls
@@ -64,7 +65,7 @@ SCENARIOS = {
     "kustomize": Scenario(kustomizing),
     "lookups": Scenario(lookups),
     "startup": Scenario(startup),
-    "plan": Scenario(plan_checkout),
+    **{f"{name}_commands": Scenario(partial(time_commands, name)) for name in INPUTS},
     "commands": Scenario(commands, (10_000,), default=False),
     "chart": Scenario(comparisons.chart, needs=(*REAL, "CHART")),
     "deploy": Scenario(comparisons.deploy_chart, needs=(*REAL, "CHART")),

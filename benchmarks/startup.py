@@ -12,7 +12,6 @@ from benchmarks import shapes
 from benchmarks.commands import filled_cluster
 from benchmarks.environment import bench_environment
 from benchmarks.figures import Figure
-from benchmarks.plans import copy_example
 from benchmarks.shipped import PYTHON, ROOT
 from tests.support.stacks import stack_of
 
@@ -42,15 +41,7 @@ async def startup() -> list[Figure]:
             )
             if requests := cluster.requests - before:
                 figures.append(Figure(f"{name}_requests", requests / RUNS, "requests"))
-        return [*figures, *await _check(env.folder, baseline)]
-
-
-async def _check(folder: Path, baseline: float) -> list[Figure]:
-    """Measures `check` on the example, and on a copy with ten times its environments."""
-    larger = copy_example(folder / "larger", times=10)
-    once = await _least_cpu(folder, "-m", "hooks", "check", str(ROOT / "examples/shop"))
-    tenfold = await _least_cpu(folder, "-m", "hooks", "check", str(larger))
-    return [Figure("check", once / baseline, "times"), Figure("check_tenfold", tenfold / once, "times", limit=10)]
+    return figures
 
 
 async def _least_cpu(folder: Path, *arguments: str) -> float:

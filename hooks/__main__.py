@@ -26,7 +26,10 @@ from hooks.cli.usage.options import add_scope
 
 _ONLY_FOR_THE_CLOUD = ("download", "probe")
 """`kubectl component` runs these commands too, but does not list them."""
-_SHORT_COMMANDS = ("why", "tree", "graph", "history", "reconcile", "suspend", "resume", "deploy", "remove", "rollback")
+_SHORT_COMMANDS = (
+    *("why", "tree", "graph", "history", "reconcile", "suspend", "resume", "deploy", "remove", "rollback"),
+    *("check", "plan", "confirm", "import"),
+)
 """They spend much of their time on imports."""
 _PLUGIN_NAME = re.compile(r"kubectl(?P<completes>_complete)?-(?P<name>[a-z]+)")
 """Matches the names under which kubectl calls a plugin or its completion. pyproject.toml lists our plugins."""
@@ -117,8 +120,10 @@ def _complete(words: list[str], listed: list[str], default_kind: str, *, for_kub
 def _shorten_start() -> None:
     gc.set_threshold(100_000)  # imports leave little garbage
     atexit.register(gc.freeze)
+    from hooks.common.cel_command import skip_cel_command  # noqa: PLC0415 - not for the help
     from hooks.common.model_config import build_models_on_demand  # noqa: PLC0415 - it imports pydantic
 
+    skip_cel_command()
     build_models_on_demand()
 
 

@@ -8,12 +8,11 @@ from functools import partial
 from typing import Any, TypeVar
 
 from hooks.aruba.cloud.client import ClientLimits, CloudClient
-from hooks.aruba.cloud.session import CloudUrls
 from hooks.aruba.cloud.shapes import BodyParser
 from hooks.aruba.credential_selection import VaultPort, credential_source
+from hooks.aruba.derived_settings import cloud_urls, engine_settings
 from hooks.aruba.disabled_groups import find_groups_in_use
 from hooks.aruba.engine.controllers import build_controllers
-from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.engine.read.summary import summarize
 from hooks.aruba.engine.reply_delay import ReplyDelayer
 from hooks.aruba.kinds import discover
@@ -122,24 +121,3 @@ def _derive_from_settings(read_settings: Callable[[], Settings], derive: Callabl
         return value
 
     return current
-
-
-def engine_settings(settings: Settings) -> EngineSettings:
-    return EngineSettings(
-        phase_timeout=settings.phase_timeout,
-        deletion_delay=settings.deletion_delay,
-        confirms_deletion=settings.confirm_deletion,
-        protects_old_volumes=not settings.confirm_deletion,
-        create_window=settings.create_window,
-        act_within=min(EngineSettings().act_within, settings.create_window / 5),
-        listing_age=settings.listing_age,
-        default_policies=settings.policies,
-        vault=settings.vault_enabled,
-        cluster_name=settings.cluster_name,
-        all_events=settings.events == "all",
-    )
-
-
-def cloud_urls(settings: Settings) -> CloudUrls:
-    """Returns the URLs of the API and of its token endpoint."""
-    return CloudUrls(settings.api_gateway, settings.token_url)

@@ -15,10 +15,10 @@ from typing import Any, NamedTuple
 
 import pytest
 
+from hooks.aruba.derived_settings import engine_settings
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests.samples import stack_samples  # a kind's objects in a consistent set of samples
 from hooks.aruba.model.published import unpublished as fields_with_unpublished_values  # not in Aruba's catalog
-from hooks.aruba.operator import engine_settings
 from hooks.aruba.planning import FinalStatus, PlannedAction, ShadowCloud, simulate
 from hooks.aruba.planning.simulation import ShadowClock
 from hooks.aruba.settings import Settings

@@ -7,7 +7,9 @@ from typing import Any
 
 from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.model.resources import COMPONENT
-from hooks.component.planning.offline import ClusterFacts, Files, OfflineComponent, load_offline
+from hooks.component.planning.cluster_facts import ClusterFacts
+from hooks.component.planning.local_files import Files
+from hooks.component.planning.offline import OfflineComponent, load_offline
 from tests.support.time import EPOCH
 
 KUBE_VERSION = "v1.35.2"

@@ -1,14 +1,18 @@
 """`Exchange`, one request to the cloud with its response, and its line in the log."""
 
+from __future__ import annotations
+
 from collections.abc import Callable, Mapping
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from hooks.aruba.cloud.errors import redact_failure, to_failure
 from hooks.aruba.cloud.masking import HIDDEN, confidential_values, mask
 from hooks.aruba.cloud.problem import read_json
 from hooks.aruba.model.failure import Failure
 from hooks.common.http.responses import RawResponse
-from hooks.common.telemetry.log import Log
+
+if TYPE_CHECKING:  # the commands do not load the libraries of the log
+    from hooks.common.telemetry.log import Log
 
 VERBOSE_LEVELS = ("debug", "trace")
 """The log levels that show every exchange."""

@@ -4,6 +4,7 @@ import json
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from copy import deepcopy
+from typing import NamedTuple
 
 from hooks.aruba.engine.customize import related_rules
 from hooks.aruba.engine.decide.failures import WRITE_RULES
@@ -35,13 +36,21 @@ SecretName = tuple[str, str]
 Followers = dict[ObjectKey, set[str]]
 """The objects that follow a Secret, each with the keys that it uses."""
 _IndexKey = tuple[str, ...]
-"""What a rule of `customize` selects by: plural, namespace and name; or plural and `label=value`."""
+"""What a rule of `customize` selects by: plural, namespace and name; or plural and `label` or `label=value`."""
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 _PLANNED_VERSION = "planned"
 _REFUSAL_CAUSES = (Cause.SEMANTIC, Cause.NOT_READY, Cause.TRANSIENT, Cause.CONFLICT, Cause.ACCOUNT, Cause.FORBIDDEN)
 _REFUSAL_REASONS = frozenset(WRITE_RULES[cause].reason for cause in _REFUSAL_CAUSES)
 _IDENTITY_ANNOTATIONS = (RESOURCE_ID, RESOURCE_NAME, ADOPTION_POLICY)
 """With another value in one of these annotations, the operator sends another request."""
+
+
+class _CachedRules(NamedTuple):
+    """What `customize` has selected for one generation of an object. Metacontroller caches that too (mc §4.1)."""
+
+    version: tuple[str, int | None, bool]
+    namespaces: list[str]
+    entries: list[_IndexKey]
 
 
 class ShadowObjects(KubePort):
@@ -53,6 +62,7 @@ class ShadowObjects(KubePort):
         self._items: dict[ObjectKey, Raw] = {}
         self._index: dict[_IndexKey, dict[ObjectKey, None]] = defaultdict(dict)
         self._watchers: dict[_IndexKey, dict[ObjectKey, None]] = defaultdict(dict)
+        self._rules: dict[ObjectKey, _CachedRules] = {}
         self._changed: set[_IndexKey] = set()
         self._new_deletions: list[ObjectKey] = []
         self.names: dict[str, str] = {}
@@ -86,6 +96,10 @@ class ShadowObjects(KubePort):
 
     def get(self, key: ObjectKey) -> Raw | None:
         return self._items.get(key)
+
+    def is_new(self, key: ObjectKey) -> bool:
+        """Whether the object exists, and has had no pass."""
+        return key in self._items and not self._items[key].get("status")
 
     def find(self, kind: str, path: str) -> Raw | None:
         """Returns the object of a cloud kind with this `namespace/name`."""
@@ -280,18 +294,28 @@ class ShadowObjects(KubePort):
 
     def watch_related(self, key: ObjectKey, parent: Parent) -> Related:
         """Returns the related objects that Metacontroller would send with this one, and watches them for it."""
+        meta = parent.metadata
+        version = meta.uid, meta.generation, meta.deleting
+        if key not in self._rules or self._rules[key].version != version:
+            rules = related_rules(self._catalog[self._items[key]["kind"]], self._catalog, parent)
+            entries = [entry for rule in rules if rule.resource != "namespaces" for entry in _rule_index_keys(rule)]
+            namespaces = [name for rule in rules if rule.resource == "namespaces" for name in rule.names or ()]
+            self._rules[key] = _CachedRules(version, namespaces, entries)
+        self.watch_again(key)
+        _, namespaces, entries = self._rules[key]
         groups: Related = {}
-        for rule in related_rules(self._catalog[self._items[key]["kind"]], self._catalog, parent):
-            if rule.resource == "namespaces":
-                names = rule.names or ()
-                groups["Namespace.v1"] = {name: self._namespaces[name] for name in names if name in self._namespaces}
-                continue
-            for entry in _rule_index_keys(rule):
-                self._watchers[entry][key] = None
-                for other in self._index.get(entry, ()):
-                    item = self._items[other]
-                    groups.setdefault(f"{item['kind']}.{API_VERSION}", {})[f"{other[1]}/{other[2]}"] = item
+        if namespaces:
+            groups["Namespace.v1"] = {name: self._namespaces[name] for name in namespaces if name in self._namespaces}
+        for entry in entries:
+            for other in self._index.get(entry, ()):
+                item = self._items[other]
+                groups.setdefault(f"{item['kind']}.{API_VERSION}", {})[f"{other[1]}/{other[2]}"] = item
         return groups
+
+    def watch_again(self, key: ObjectKey) -> None:
+        """Watches the related objects of the last pass."""
+        for entry in self._rules[key].entries:
+            self._watchers[entry][key] = None
 
     def pop_triggered(self) -> set[ObjectKey]:
         """Returns and forgets the objects whose related objects have changed since their last pass."""
@@ -324,6 +348,10 @@ class ShadowObjects(KubePort):
         self.names.pop(_resource_id(before or {}), None)
         if resource_id := _resource_id(item):
             self.names[resource_id] = f"{key[1]}/{key[2]}"
+
+    def _without_label(self, plural: str, label: str) -> list[ObjectKey]:
+        everything, labelled = self._index[plural, ""], self._index[plural, label]
+        return [] if len(everything) == len(labelled) else [key for key in everything if key not in labelled]
 
     # The methods of `KubePort`
 
@@ -371,8 +399,7 @@ class ShadowObjects(KubePort):
 
     async def list_objects(self, plural: str, selector: str, deadline: Deadline) -> list[Raw] | KubeFailure:
         if selector.startswith("!"):
-            items = (self._items[key] for key in self._index.get((plural, ""), ()))
-            return [item for item in items if selector[1:] not in (item["metadata"].get("labels") or ())]
+            return [self._items[key] for key in self._without_label(plural, selector[1:])]
         label, is_set, values = selector.partition(" in (")
         labels = [f"{label}={value}" for value in values.removesuffix(")").split(",")] if is_set else [selector]
         return [self._items[key] for term in dict.fromkeys(labels) for key in self._index.get((plural, term), ())]
@@ -421,7 +448,8 @@ def _resource_id(item: Raw) -> str:
 def _index_keys(key: ObjectKey, item: Raw) -> set[_IndexKey]:
     """Returns the index keys of an object. They include the empty label, because the empty selector selects all."""
     labels = item["metadata"].get("labels") or {}
-    return {key, (key[0], ""), *((key[0], f"{label}={value}") for label, value in labels.items())}
+    terms = ("", *labels, *(f"{label}={value}" for label, value in labels.items()))
+    return {key, *((key[0], term) for term in terms)}
 
 
 def _rule_index_keys(rule: RelatedRule) -> list[_IndexKey]:

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable
 from datetime import datetime, timedelta
 from enum import StrEnum
 from functools import partial
-from math import ceil
+from math import ceil, floor
 from typing import NamedTuple
 
 from hooks.aruba.engine.observe.deletion.dependents import CONFIRMATION_REQUIRED
@@ -29,6 +29,7 @@ from hooks.aruba.model.moves import MOVED, moved_from
 from hooks.aruba.model.phases import Reason
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.wire import Call
+from hooks.aruba.planning.pass_filter import PassFilter
 from hooks.aruba.planning.shadow_cloud import ShadowCloud
 from hooks.aruba.planning.shadow_cluster import ObjectKey, ShadowObjects
 from hooks.aruba.planning.values import FieldChange, changed_values, created_values, disruptions, removed_items
@@ -44,6 +45,8 @@ from hooks.common.webhook_api.requests import Parent, SyncCall
 
 QUIET_PERIOD = 300
 """The simulation ends after these seconds without a change."""
+IDLE_PERIOD = 10
+"""After these seconds without a change, the passes that were left out run."""
 MAX_DURATION = 7200
 MAX_RESYNC = QUIET_PERIOD - 60
 TICK = 0.01
@@ -121,6 +124,13 @@ class FinalStatus(NamedTuple):
     """The object reaches its goal only after a person has confirmed its deletion, or that of another object."""
 
 
+class _PassResult(NamedTuple):
+    changed: bool
+    next_pass_after: float
+    is_retried: bool = False
+    """The pass has ended without a status."""
+
+
 class _WorkQueue:
     """The next pass of each object. Those that are due at the same time run in the order of their arrival."""
 
@@ -176,17 +186,41 @@ class PlanSimulation:
         queue, start, changed_at = _WorkQueue(), self._clock.at, 0.0
         for key in (*keys, *self._objects.set_deletion_timestamps(format_time(start))):
             queue.add(key, 0.0)
-        while entry := queue.pop(min(changed_at + QUIET_PERIOD, MAX_DURATION)):
+        passes = PassFilter(self._catalog, self._objects, keys)
+        while True:
+            patience = IDLE_PERIOD if passes.postponed else QUIET_PERIOD
+            entry = queue.pop(min(changed_at + patience, MAX_DURATION))
+            if entry is None and not passes.postponed:
+                return
+            if entry is None:
+                for key in passes.stop():
+                    queue.wake(key)
+                continue
             now, key = entry
+            if passes.postpones(key, now):
+                self._objects.watch_again(key)
+                if passes.needs_timer(key):
+                    queue.add(key, floor(now) + 1)
+                continue
             self._clock.at = start + timedelta(seconds=now)
-            changed, after = await self._run_pass(key)
+            if await self._run_and_requeue(key, now, queue, passes):
+                changed_at = now
             on_pass()
+
+    async def _run_and_requeue(self, key: ObjectKey, now: float, queue: _WorkQueue, passes: PassFilter) -> bool:
+        """Runs a pass, and queues the passes that follow from it. Returns whether it has changed anything."""
+        changed, after, is_retried = await self._run_pass(key)
+        woken = passes.record_pass(key, now, is_retried=is_retried)
+        woken += self._objects.set_deletion_timestamps(format_time(self._clock.at))
+        woken += self._objects.pop_triggered()
+        if not passes.is_complete(key):
             # Whole seconds let the timers of many objects end together, so that their owner has one pass for all.
             queue.add(key, ceil(now + max(after, TICK)))
-            deleted = self._objects.set_deletion_timestamps(format_time(self._clock.at))
-            for other in (*deleted, *self._objects.pop_triggered(), *([key] if changed else ())):
-                queue.wake(other)
-            changed_at = now if changed else changed_at
+            if changed:
+                woken.append(key)
+        for other in woken:
+            queue.wake(other)
+        return changed
 
     async def confirm_deletions(self, keys: list[ObjectKey], on_pass: Callable[[], None]) -> set[ObjectKey]:
         """Answers each question as the command `confirm` would, and continues. Returns the objects that have asked."""
@@ -200,13 +234,12 @@ class PlanSimulation:
         self.planned[first:] = [action._replace(after_confirmation=True) for action in self.planned[first:]]
         return answered
 
-    async def _run_pass(self, key: ObjectKey) -> tuple[bool, float]:
-        """Runs one pass. Returns whether it changed anything, and the seconds until the next one."""
+    async def _run_pass(self, key: ObjectKey) -> _PassResult:
         kind, item = self._kinds[key[0]], self._objects.get(key)
         finalizing = key in self._objects.deleted
         deleted_before = item is not None and item["metadata"].get("deletionTimestamp") and not finalizing
         if item is None or deleted_before or self._objects.stays_refused(key):
-            return False, MAX_DURATION
+            return _PassResult(False, MAX_DURATION)
         parent = Parent.model_validate(item)
         call = SyncCall(parent=parent, related=self._objects.watch_related(key, parent), finalizing=finalizing)
         calls_before, events_before = len(self._resources.sent), len(self._objects.events)
@@ -218,16 +251,18 @@ class PlanSimulation:
         if not isinstance(reply, RetryLater):
             self._record_ownership(kind, parent, reply.status, events)
         if isinstance(reply, RetryLater):
-            return self._objects.get(key) != item, float(reply.retry_after)
+            return _PassResult(self._objects.get(key) != item, float(reply.retry_after), is_retried=True)
         if isinstance(reply, FinalizeReply) and reply.finalized:
             self._objects.remove(key)
-            return True, MAX_DURATION
+            return _PassResult(True, MAX_DURATION)
         if (parent.status or {}).get("resize") and not reply.status.get("resize"):
             self._last_replaced[reply.status.get("projectID", "")] = f"{kind} {parent.metadata.path}"
         changed = self._objects.write_status(key, {**reply.status, "observedGeneration": parent.metadata.generation})
         # Metacontroller's resync shows a waiting object what has changed elsewhere, such as a name that became free.
         after = reply.resyncAfterSeconds or MAX_DURATION
-        return changed or self._objects.get(key) != item, after if _is_ready(reply.status) else min(after, MAX_RESYNC)
+        if not _is_ready(reply.status):
+            after = min(after, MAX_RESYNC)
+        return _PassResult(changed or self._objects.get(key) != item, after)
 
     def _record_resize(self, key: ObjectKey, call: Call, name: str, item: Raw) -> None:
         """Records the DELETE of a resize or a rebuild, which frees the volumes and the address for the new server."""

@@ -32,7 +32,7 @@ class IgnorePatterns(NamedTuple):
         file = folder / self.file_name
         if not self.file_name or file.is_symlink() or not file.is_file():
             return self
-        from pathspec import GitIgnoreSpec  # noqa: PLC0415 - it needs the extra
+        from pathspec import GitIgnoreSpec  # noqa: PLC0415 - most checkouts ask Git instead
 
         try:
             spec = GitIgnoreSpec.from_lines(normalize_text(read_file(file)).splitlines())

@@ -24,13 +24,15 @@ from hooks.cli.checkout.findings import CheckedObject, CheckFinding, FileOrigin,
 from hooks.cli.checkout.folder import Checkout
 from hooks.cli.checkout.ignore_rules import GIT_IGNORE
 from hooks.cli.checkout.sources import OwnSources
+from hooks.cli.installation.operators import check_installed
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.documents import find_objects
+from hooks.common.parsing.errors import InvalidFileError
 from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.model.kinds import CRD
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Key
-from hooks.component.planning.offline import ClusterFacts, load_offline
+from hooks.component.planning.cluster_facts import ClusterFacts
 from hooks.component.render.files import MAX_FOLDER_BYTES
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.renderer import Renderer
@@ -120,6 +122,9 @@ async def _build(
     files: Mapping[str, bytes], folder: str, namespace: str, facts: ClusterFacts, pool: WorkerPool
 ) -> Loaded:
     """Builds a kustomization in the worker, through a Component that stands for `kubectl apply -k`."""
+    require_renderer()
+    from hooks.component.planning.offline import load_offline  # noqa: PLC0415 - it imports the Component operator
+
     spec = {"sourceRef": {"blueprint": {"name": "files"}}, "path": folder, "skipTemplates": True}
     raw = {"apiVersion": COMPONENT.api_version, "kind": COMPONENT.kind, "metadata": {"name": "files"}, "spec": spec}
     offline = await load_offline(as_manifests([raw]), files, facts)
@@ -128,6 +133,12 @@ async def _build(
         report = unchecked if has_remote_base(files, folder) else error
         return [], [report(result.fault, FileOrigin(folder))]
     return with_namespace(result.objects, FileOrigin(folder), namespace)
+
+
+def require_renderer() -> None:
+    """Raises InvalidFileError without the extra `component`. Only Components and kustomizations need it."""
+    if problem := check_installed("component"):
+        raise InvalidFileError(problem)
 
 
 def with_namespace(objects: Iterable[Raw], origin: FileOrigin, namespace: str) -> Loaded:

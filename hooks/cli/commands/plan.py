@@ -23,8 +23,8 @@ from hooks.cli.installation.operators import check_installed
 from hooks.cli.machine.host import Host, this_host
 from hooks.cli.machine.interrupts import interruptible
 from hooks.cli.output.progress import ProgressLine
-from hooks.cli.previews import cloud_report, components
-from hooks.cli.previews.checkout import CheckoutRoots, Documents, read_checkout
+from hooks.cli.previews import cloud_report
+from hooks.cli.previews.checkout import CheckoutRoots, Documents, is_applied_by_component, read_checkout
 from hooks.cli.previews.cloud import check_rendered, log, plan_files, read_settings
 from hooks.cli.previews.manifests import CannotPlan
 from hooks.cli.previews.output import PlanReport, exit_code, render
@@ -35,7 +35,7 @@ from hooks.common.http import InvalidURL
 from hooks.common.parsing.documents import read_objects
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.component.model.names import SAP_OPERATOR_NAME
-from hooks.component.planning.offline import intended_kind
+from hooks.component.model.resources import intended_kind
 from hooks.kube import KubeconfigError
 
 _ADD_PRUNE = (
@@ -88,8 +88,6 @@ def _check_options(args: Namespace) -> None:
 
 
 async def _read_checkout(args: Namespace, connect: Connect, host: Host) -> CheckoutRoots:
-    if problem := check_installed("component"):
-        raise CannotPlan(problem)
     namespace = args.namespace
     if not namespace:
         async with connect(SAP_OPERATOR_NAME) as cluster:
@@ -118,7 +116,7 @@ async def _build_reports(
     has_components = _has_components(documents) or bool(args.files and not args.folder)
     if isinstance(inputs, CheckoutRoots) and not (has_components or args.delete):
         async with connect(SAP_OPERATOR_NAME) as cluster:
-            has_components = await components.is_applied_by_component(cluster, inputs, notes)
+            has_components = await is_applied_by_component(cluster, inputs, notes)
     if isinstance(inputs, CheckoutRoots) and not has_components:
         notes[:0] = inputs.notes
     if has_components and args.delete:
@@ -130,8 +128,10 @@ async def _build_reports(
         raise CannotPlan(f"the files have no object of {API_VERSION} and no Component: {step}")
     reports, rendered = {}, NOTHING_RENDERED
     if has_components:
+        from hooks.cli.previews.components import plan_components  # noqa: PLC0415 - it imports the Component operator
+
         async with connect(SAP_OPERATOR_NAME) as cluster:
-            reports["component"], rendered, documents = await components.plan_components(cluster, inputs, notes, args)
+            reports["component"], rendered, documents = await plan_components(cluster, inputs, notes, args)
     if _has_cloud_objects(documents) or not has_components:
         cloud_notes = [] if has_components else notes
         if args.folder and not (args.prune or args.delete):

@@ -21,7 +21,8 @@ from hooks.common.text import list_first
 from hooks.component.engine.read.manifest import Manifest
 from hooks.component.model.faults import Fault
 from hooks.component.model.resources import COMPONENT
-from hooks.component.planning.offline import ClusterFacts, Preview, load_offline, read_manifests
+from hooks.component.planning.cluster_facts import ClusterFacts
+from hooks.component.planning.offline import Preview, load_offline, read_manifests
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import WorkerProcess

@@ -3,17 +3,18 @@
 import sys
 from collections.abc import Awaitable, Callable, Sequence
 from copy import copy
+from functools import partial
 from typing import Self, TypeVar
 
 from hooks.aruba.cloud.client import ClientLimits, CloudClient
 from hooks.aruba.cloud.exchanges import VERBOSE_LEVELS, Exchange, ExchangeObserver, ignore_exchange, log_exchange
 from hooks.aruba.cloud.shapes import BodyParser
 from hooks.aruba.credential_selection import credential_source
+from hooks.aruba.derived_settings import cloud_urls
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call, Listing, Reading
-from hooks.aruba.operator import cloud_urls
 from hooks.aruba.settings import Settings
 from hooks.cli.remedies import START_LOCAL
 from hooks.common.advice import Message
@@ -21,7 +22,6 @@ from hooks.common.clock import Clock, system_random
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw
-from hooks.common.telemetry.log import create_logger
 
 REQUEST_TIMEOUT = 60.0
 """Seconds for one collection."""
@@ -46,6 +46,14 @@ def with_key_hints(faults: Sequence[str]) -> list[str]:
     return [*faults, VAULT_HINT, str(hint)]
 
 
+def _stderr_observer(level: str, clock: Clock) -> ExchangeObserver:
+    if level not in VERBOSE_LEVELS:
+        return ignore_exchange
+    from hooks.common.telemetry.log import create_logger  # noqa: PLC0415 - the import takes a tenth of a second
+
+    return partial(log_exchange, create_logger(sys.stderr, level, clock.now), level)
+
+
 class RetryingCloud:
     """Reads the cloud with the settings of `serve`, retries temporary failures, and reports each one with `log`.
 
@@ -63,11 +71,10 @@ class RetryingCloud:
         *,
         on_exchange: ExchangeObserver = ignore_exchange,
     ) -> None:
-        stderr = create_logger(sys.stderr, settings.log_level, clock.now)
+        log_verbosely = _stderr_observer(settings.log_level, clock)
 
         def observe(exchange: Exchange) -> None:
-            if settings.log_level in VERBOSE_LEVELS:
-                log_exchange(stderr, settings.log_level, exchange)
+            log_verbosely(exchange)
             on_exchange(exchange)
 
         limits = ClientLimits(rate=settings.rate_limit / settings.replicas)

@@ -9,10 +9,10 @@ from collections.abc import Iterator
 from textwrap import indent
 from typing import Any, NamedTuple
 
-from hooks.aruba import operator
 from hooks.aruba.cloud.exchanges import Exchange
 from hooks.aruba.cloud.masking import mask
 from hooks.aruba.cloud.overrides import override_request
+from hooks.aruba.derived_settings import engine_settings
 from hooks.aruba.model.annotations import RECONCILE_AT
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import Failure
@@ -84,7 +84,7 @@ async def _simulate_next_steps(
     key = copies.retry(obj.raw, {RECONCILE_AT: format_time(clock.now())})
     await load_secrets(cluster, copies, [key], {})
     resources = ShadowCloud(catalog, cloud.for_tenant, clock)
-    planned, outcomes = await simulate(catalog, copies, resources, clock, operator.engine_settings(settings), [key])
+    planned, outcomes = await simulate(catalog, copies, resources, clock, engine_settings(settings), [key])
     name = obj.key.kind, f"{obj.key.namespace}/{obj.key.name}"
     calls = [action.call for action in planned if action.call and (action.kind, action.path) == name]
     message = next((outcome.message.cause for outcome in outcomes if (outcome.kind, outcome.path) == name), "")

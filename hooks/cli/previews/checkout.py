@@ -15,18 +15,21 @@ from hooks.cli.checkout.folder import open_checkout, open_commit
 from hooks.cli.checkout.roots import Child, Roots, read_roots, with_namespace
 from hooks.cli.checkout.source_folder import SourceFolder
 from hooks.cli.checkout.sources import OwnSources, source_of
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.objects.component_lookup import component_path
 from hooks.cli.previews.manifests import CannotPlan
 from hooks.cli.usage.render import KUBE_VERSION
 from hooks.common.clock import SystemClock
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.component.engine.decide.other_components.parents import parent_of
 from hooks.component.engine.observe.ownership import has_owner
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.status import Key
-from hooks.component.planning.offline import ClusterFacts
-from hooks.component.planning.sources import LocalFiles
+from hooks.component.planning.cluster_facts import ClusterFacts
+from hooks.component.planning.local_files import LocalFiles
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import Worker, WorkerPool
 from hooks.component.sources.flux import BUILT_KINDS, FluxSource
@@ -117,6 +120,21 @@ async def read_checkout(folder: Path, top: Path | None, namespace: str, worker: 
     if found.errors and not any(is_component(obj.raw) for obj in readable):
         raise CannotPlan(*found.errors)
     return found
+
+
+async def is_applied_by_component(cluster: ApiClient, checkout: CheckoutRoots, notes: list[str]) -> bool:
+    """Says whether a Component in the cluster is known to apply the checkout.
+
+    A failed list only adds a note, because a user with only cloud objects need not have access to Components.
+    """
+    found = await cluster.list_items(component_path(""))
+    if isinstance(found, KubeFailure):
+        own = await cluster.list_items(component_path(checkout.namespace))
+        if isinstance(own, list) and checkout.find_appliers(own):
+            return True
+        notes.append(f"if a Component applies this checkout, the plan does not show what it would prune: {found.text}")
+        return False
+    return bool(checkout.find_appliers(found or ()))
 
 
 def replace_source(documents: Documents, folder: Path, namespace: str) -> LocalFiles:

@@ -8,7 +8,7 @@ from dataclasses import replace
 from functools import partial
 from typing import NamedTuple, Protocol, Self
 
-from hooks.aruba import operator
+from hooks.aruba.derived_settings import engine_settings
 from hooks.aruba.engine.decide.failures import KEY_CHANGED
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.kinds import discover
@@ -287,7 +287,7 @@ async def simulate_manifests(
 
 
 def _engine_settings(settings: Settings) -> EngineSettings:
-    return operator.engine_settings(settings)._replace(lets_children_settle=False)
+    return engine_settings(settings)._replace(lets_children_settle=False)
 
 
 def _with_suspensions(

@@ -38,13 +38,13 @@ from hooks.component.engine.decide.other_components.dependencies import Componen
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.status import Key
 from hooks.component.planning.changes import ChangeVerb
+from hooks.component.planning.local_files import LocalFiles
 from hooks.component.planning.offline import read_manifests
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.planning.planner import ComponentPlanner
 from hooks.component.planning.ports import NoPlanError
 from hooks.component.planning.remote_charts import DownloadChart
 from hooks.component.planning.schedule import ProgressCallback
-from hooks.component.planning.sources import LocalFiles
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import Worker, WorkerPool
 from hooks.component.settings import Settings
@@ -92,21 +92,6 @@ async def plan_components(
     report = build_report(planned.plans, planner.notes, planner.redactor, edits, planner.direct_changes)
     rendered = find_rendered(planned.plans).with_unchanged(suspended)
     return report, rendered._replace(warnings=warnings_in_cloud), planned.documents
-
-
-async def is_applied_by_component(cluster: ApiClient, checkout: CheckoutRoots, notes: list[str]) -> bool:
-    """Says whether a Component in the cluster is known to apply the checkout.
-
-    A failed list only adds a note, because a user with only cloud objects need not have access to Components.
-    """
-    found = await cluster.list_items(component_path(""))
-    if isinstance(found, KubeFailure):
-        own = await cluster.list_items(component_path(checkout.namespace))
-        if isinstance(own, list) and checkout.find_appliers(own):
-            return True
-        notes.append(f"if a Component applies this checkout, the plan does not show what it would prune: {found.text}")
-        return False
-    return bool(checkout.find_appliers(found or ()))
 
 
 class PlannedInputs(NamedTuple):

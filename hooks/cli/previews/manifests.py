@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 
 from pydantic import ValidationError
 
+from hooks.aruba.kinds import discover
 from hooks.aruba.manifests.crd import describe_kind, schedule_kind
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import API_VERSION, GROUP, VERSION
@@ -14,8 +15,7 @@ from hooks.aruba.schedules.model import SCHEDULE, BackupScheduleSpec
 from hooks.cli.connection.cluster import ARUBA_API, path_name
 from hooks.cli.previews.old_format import explain_old_field, explain_old_kind
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.model.resources import COMPONENT
-from hooks.component.planning.offline import intended_kind
+from hooks.component.model.resources import COMPONENT, intended_kind
 from hooks.kube.transport import path_of
 from hooks.manifests import custom_resource_definition
 
@@ -44,7 +44,7 @@ def validate_manifests(
         except CannotPlan as error:
             problems += error.args
             continue
-        schema = schema_of_kind(catalog, item["kind"])
+        schema = schema_of_kind(item["kind"])
         faults = list(_find_unknown_fields(item["kind"], {**item, "metadata": None, "status": None}, schema))
         if faults := faults or _check_spec(catalog, manifest):
             refusals.append(RefusedManifest(manifest, f"{file}: {'; '.join(faults)}"))
@@ -56,9 +56,9 @@ def validate_manifests(
 
 
 @cache
-def schema_of_kind(catalog: Catalog, name: str) -> Raw:
+def schema_of_kind(name: str) -> Raw:
     """Returns the schema in the CRD of a kind. Building all CRDs would take a quarter of a second."""
-    served = schedule_kind() if name == SCHEDULE.kind else describe_kind(catalog[name])
+    served = schedule_kind() if name == SCHEDULE.kind else describe_kind(discover()[name])
     return dict(custom_resource_definition(GROUP, VERSION, served)["spec"]["versions"][0]["schema"]["openAPIV3Schema"])
 
 

@@ -4,12 +4,12 @@ from collections.abc import Container, Iterable, Iterator, Sequence
 from datetime import datetime
 from math import inf
 
+from hooks.aruba.derived_settings import engine_settings
 from hooks.aruba.engine.act.outcome import patch_other
 from hooks.aruba.model.annotations import MODE
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.groups import missing_group_hint
 from hooks.aruba.model.phases import API_VERSION, Phase
-from hooks.aruba.operator import engine_settings
 from hooks.aruba.planning import FinalStatus, PlannedAction, ShadowObjects
 from hooks.aruba.planning.shadow_cluster import last_applied
 from hooks.aruba.planning.simulation import PlanVerb

@@ -25,9 +25,9 @@ from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.model.resources import BLUEPRINT, COMPONENT, NAMESPACES
 from hooks.component.model.spec import ComponentSpec, SourceRef
 from hooks.component.model.status import Key
+from hooks.component.planning.local_files import LocalFiles
 from hooks.component.planning.ports import NoPlanError, OperatorObjects, RefusedError
 from hooks.component.planning.shadow import PLANNED
-from hooks.component.planning.sources import LocalFiles
 from hooks.component.sources.blueprints import blueprint_of
 from hooks.component.sources.registry import find_source
 from hooks.component.sources.secrets import CONFIG_MAP, SECRET, referenced_objects

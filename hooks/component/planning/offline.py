@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
-from difflib import get_close_matches
 from typing import Any, NamedTuple
 from uuid import UUID
 
@@ -44,9 +43,11 @@ from hooks.component.model.faults import Fault, FaultCause, invalid, refused
 from hooks.component.model.health_checks import own_rules
 from hooks.component.model.helm import ROLLBACK_EVENTS, SUCCEEDED, TEST, annotation_values, annotations_of
 from hooks.component.model.names import HOOK_DELETE_POLICY
-from hooks.component.model.resources import BLUEPRINT, COMPONENT
+from hooks.component.model.resources import BLUEPRINT, COMPONENT, intended_kind
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Artifact, ComponentStatus, Key
+from hooks.component.planning.cluster_facts import ClusterFacts
+from hooks.component.planning.local_files import Files
 from hooks.component.planning.offline_cluster import OfflineCluster
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import select_files, select_path
@@ -62,24 +63,7 @@ from hooks.component.sources.source import source_status
 from hooks.component.sources.unpacker import Unpacker
 from hooks.component.stored.release import pack_hooks
 
-Files = Mapping[str, str | bytes]
 _OFFLINE_SOURCE = source_status(Artifact(url="offline", digest="offline", revision="offline"))
-
-
-class ClusterFacts(NamedTuple):
-    """What a pass would learn from the cluster. `kube_version` has the form v1.36.0."""
-
-    kube_version: str
-    api_versions: Sequence[str]
-    revision: int
-    seed: bytes
-    now: datetime
-    objects: Sequence[Manifest] = ()
-    """Objects that exist already, and that `lookup` finds."""
-    may_have_other_apis: bool = False
-    """A lookup in an unknown API group finds nothing, as with `helm template`, and does not fail."""
-    with_later_hooks: bool = False
-    """The preview also has the hooks that the Component would run in upgrades, rollbacks and tests."""
 
 
 class Preview(NamedTuple):
@@ -89,12 +73,6 @@ class Preview(NamedTuple):
     """Why the objects may be different in a cluster."""
     shared: frozenset[Key] = frozenset()
     """The objects that another Component may render too: a chart's CRDs, and Helm hooks that do not stay."""
-
-
-def intended_kind(group: str, kind: str) -> str | None:
-    """Returns Component or Blueprint if the kind is one of them, or a misspelling of it."""
-    kinds = {resource.kind.lower(): resource.kind for resource in (COMPONENT, BLUEPRINT) if resource.group == group}
-    return next((kinds[near] for near in get_close_matches(kind.lower(), kinds, 1, 0.85)), None)
 
 
 def read_manifests(documents: Sequence[tuple[str, Raw]]) -> list[Manifest]:

@@ -41,6 +41,7 @@ from hooks.component.model.resources import COMPONENT, NAMESPACES
 from hooks.component.model.status import Key
 from hooks.component.planning import input_files
 from hooks.component.planning.changes import ObjectChange, direct_change
+from hooks.component.planning.local_files import LocalFiles
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.planning.ports import (
     GraphCache,
@@ -57,7 +58,7 @@ from hooks.component.planning.remote_charts import DownloadChart
 from hooks.component.planning.run import PASS_TIMEOUT
 from hooks.component.planning.schedule import ProgressCallback, Schedule
 from hooks.component.planning.shadow import ShadowCluster, ShadowState, dry_run_client
-from hooks.component.planning.sources import LocalFiles, PlannedSources
+from hooks.component.planning.sources import PlannedSources
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.renderer import Renderer
 from hooks.component.settings import Settings

@@ -241,10 +241,15 @@ class Schedule:
         return run
 
     def _predecessors(self, name: ComponentName) -> Iterator[ComponentName]:
-        """A dropped Component comes after those that may take over its objects."""
+        """A dropped Component comes after those that may take over its objects.
+
+        A parent that waits for its children is continued after them. Otherwise each level would need another round.
+        """
         run = self._runs[name]
         if name not in self._started:
             yield from self._ancestors(run.raw)
+        elif run.is_held_by_child:
+            yield from (child for child in run.children if child in self._started)
         if not run.is_deleted:
             yield from dependency_names(run.raw)
         planned = self._own.state.objects.get(Key(*COMPONENT_KIND, *name))

@@ -1,7 +1,6 @@
 """Decides which files a Component gets in a plan: those of the checkout, those in the cluster, or unknown ones."""
 
 import posixpath
-from collections.abc import Collection
 from contextlib import suppress
 from typing import NamedTuple
 
@@ -15,7 +14,7 @@ from hooks.component.archive import CHART_FILE
 from hooks.component.engine.report.diff import changed_fields
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Key
-from hooks.component.planning.offline import Files
+from hooks.component.planning.local_files import Files, LocalFiles
 from hooks.component.planning.remote_charts import ChartAddress, DownloadChart, find_chart_address, repository_of
 from hooks.component.planning.shadow import ShadowCluster
 from hooks.component.sources.flux import EXTERNAL_ARTIFACT, GROUP, FluxSource
@@ -31,16 +30,6 @@ _DEFAULT_BRANCHES = ("main", "master")
 
 class UnknownResultError(Exception):
     """What the Component would do depends on something that nobody has yet, such as the files of a new version."""
-
-
-class LocalFiles(NamedTuple):
-    """A folder on the user's machine, and the sources whose next version it is."""
-
-    files: Files
-    sources: Collection[Source] = ()
-    """If there are none, it replaces the one source that all given Components have."""
-    is_whole_checkout: bool = False
-    """The plan is for a commit, which reaches every Component with such a source."""
 
 
 class _Versions(NamedTuple):

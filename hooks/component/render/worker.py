@@ -5,8 +5,8 @@ import marshal
 import os
 import sys
 from pathlib import Path
-from types import ModuleType
 
+from hooks.common.cel_command import skip_cel_command
 from hooks.common.clock import SystemClock
 from hooks.component.render import sandbox
 from hooks.component.render.framing import LENGTH_PREFIX, encode_frame
@@ -20,8 +20,7 @@ def main() -> None:
     sandbox.limit_memory()
     sandbox.confine(Path.cwd(), gateway.port)
     gateway.start()
-    # The CEL library imports its own command, whose terminal libraries the image leaves out.
-    sys.modules["cel.cli"] = ModuleType("cel.cli")
+    skip_cel_command()
     # Helm's library starts threads when it is loaded, and they must be inside the sandbox.
     from hooks.component.render.helm.engine import HelmEngine  # noqa: PLC0415
     from hooks.component.render.pipeline import run_job  # noqa: PLC0415

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import json
+from collections import Counter
+from itertools import pairwise
 
 import pytest
 import yaml
@@ -11,6 +13,7 @@ from hooks.common.kube_types.tool_keys import FLUX_KUSTOMIZATION
 from hooks.component.engine.read.gitops_annotations import FLUX_PRUNE
 from hooks.component.model.flux import KUSTOMIZATION
 from hooks.component.model.status import Key
+from hooks.component.planning.run import ComponentRun
 from hooks.kube.transport import MERGE_PATCH
 from tests.component.previews.checkouts import SETTINGS, SHOP, VENDOR, source
 from tests.support.artifacts import Repository, pack
@@ -21,6 +24,20 @@ from tests.support.component.runs import hook_job, with_helm_annotations
 from tests.support.component.user import config_map, crd_manifest, operator_annotations, secret
 
 TEMPLATE = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: shown}\ndata: {text: '{{ .text }}'}"
+
+
+@pytest.mark.core
+@pytest.mark.quick
+async def test_each_level_of_children_is_continued_only_once(tmp_path, monkeypatch):
+    names = ["apps", *(f"level-{number}" for number in range(5))]
+    files = folder(names[-1], SETTINGS)
+    for parent, name in pairwise(names):
+        files |= folder(parent, child(name))
+    runs, advance = Counter(), ComponentRun.advance
+    monkeypatch.setattr(ComponentRun, "advance", lambda run: runs.update([run.name]) or advance(run))
+    async with git_team(tmp_path, files) as team:
+        assert (await team.plan(files)).text.endswith("no changes; 6 of 6 Components would be Ready")
+    assert max(runs.values()) == 2 * 2  # `team.plan` makes one plan for the text, and one for the JSON
 
 
 @pytest.mark.core

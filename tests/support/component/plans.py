@@ -20,8 +20,8 @@ from hooks.component.engine.report.diff import comparable_content
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Key
 from hooks.component.planning.changes import ObjectChange
+from hooks.component.planning.local_files import LocalFiles
 from hooks.component.planning.planner import ComponentPlanner
-from hooks.component.planning.sources import LocalFiles
 from hooks.component.render.pool import WorkerPool
 from hooks.fakes.loopback import Loopback
 from tests.support.component.app import AppUser, manifest

@@ -6,7 +6,7 @@ from collections import Counter
 
 import pytest
 
-from hooks.aruba import operator
+from hooks.aruba.derived_settings import engine_settings
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import GROUP
@@ -130,7 +130,7 @@ async def test_the_passes_and_name_reads_of_a_plan_grow_linearly_with_the_childr
             copies,
             ShadowCloud(CATALOG, lambda _: EmptyCloud(), clock),
             clock,
-            operator.engine_settings(Settings()),
+            engine_settings(Settings()),
         )
         for goal in ("Ready", "gone"):  # plans the creation, and then the deletion of the Project with its children
             keys = keys if goal == "Ready" else copies.delete_all(items[:1], ())
@@ -140,4 +140,4 @@ async def test_the_passes_and_name_reads_of_a_plan_grow_linearly_with_the_childr
 
     few, more, most = [await count_passes_and_rows(children) for children in (2, 6, 10)]
     assert most - more == more - few
-    assert (most - more)["passes"] <= 4 * 14  # four more children, with at most 14 passes each
+    assert (most - more)["passes"] <= 4 * 10  # four more children, with at most 10 passes each

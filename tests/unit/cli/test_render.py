@@ -23,7 +23,7 @@ from tests.support.rendering import chart, config_map_template
 
 SCRIPT_WITHOUT_EXTRA = """
 import sys
-sys.modules.update(dict.fromkeys(["helm_python", "pathspec", "pyrage", "pysequoia", "cryptography", "bcrypt"]))
+sys.modules.update(dict.fromkeys(["helm_python", "pyrage", "pysequoia", "cryptography", "bcrypt"]))
 from hooks.__main__ import main
 from hooks.cli.commands import doctor, plan, serve
 sys.exit(main(["render", "-f", "unused"]))

@@ -9,7 +9,8 @@ import pytest
 
 from hooks.common.parsing.documents import read_objects
 from hooks.common.parsing.errors import InvalidFileError
-from hooks.component.planning.offline import ClusterFacts, load_offline, read_manifests
+from hooks.component.planning.cluster_facts import ClusterFacts
+from hooks.component.planning.offline import load_offline, read_manifests
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.renderer import Renderer

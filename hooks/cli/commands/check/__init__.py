@@ -17,7 +17,6 @@ from pathlib import Path
 from secrets import token_bytes
 from typing import NamedTuple
 
-from hooks.cli.charts.downloads import ChartDownloads
 from hooks.cli.checkout.discovery import is_component
 from hooks.cli.checkout.findings import CheckedObject, CheckFinding, FileOrigin, Severity, unchecked
 from hooks.cli.checkout.folder import Checkout, find_repositories, open_checkout
@@ -32,7 +31,6 @@ from hooks.cli.commands.check.printed_objects import Listing, as_repeatable, lis
 from hooks.cli.commands.check.rendering import RepositoryReader
 from hooks.cli.commands.check.schemas import SchemaCheck
 from hooks.cli.commands.check.selection import FileSelection
-from hooks.cli.installation.operators import check_installed
 from hooks.cli.output.formatting import print_stderr, report_failure
 from hooks.cli.previews.rendered import is_cloud_object
 from hooks.cli.usage.helm_verbs import RENDER_A_CHART
@@ -41,7 +39,7 @@ from hooks.common.parsing.documents import read_objects
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.component.archive import CHART_FILE
 from hooks.component.model.kinds import CRD
-from hooks.component.planning.offline import ClusterFacts
+from hooks.component.planning.cluster_facts import ClusterFacts
 from hooks.component.planning.remote_charts import DownloadChart
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import is_inside
@@ -87,8 +85,6 @@ class _Inputs(NamedTuple):
 
 def run(args: Namespace) -> int:
     """Returns 0, 1 if there is an error, or 2 if the input of the command is invalid."""
-    if problem := check_installed("component"):
-        return report_failure("check", problem)
     try:
         report, listings = asyncio.run(_check_all(args))
     except (InvalidFileError, BadInput, OSError) as error:
@@ -117,7 +113,7 @@ async def _check_all(args: Namespace) -> tuple[CheckReport, list[Listing]]:
     given = _read_given(args)
     folders = [path for path in args.paths if path.is_dir()]
     files = [_resolve_file(path) for path in args.paths if not path.is_dir()]
-    download = ChartDownloads().download if args.download_charts else None
+    download = _new_downloader() if args.download_charts else None
     async with aclosing(WorkerPool([WorkerProcess()])) as pool:
         inputs = _Inputs(args, given, pool, download)
         parts = []
@@ -132,6 +128,12 @@ async def _check_all(args: Namespace) -> tuple[CheckReport, list[Listing]]:
     findings = [finding for report in reports for finding in report.findings]
     report = CheckReport(findings, sum(item.objects for item in reports), sum(item.components for item in reports))
     return report, listings
+
+
+def _new_downloader() -> DownloadChart:
+    from hooks.cli.charts.downloads import ChartDownloads  # noqa: PLC0415 - only --download-charts needs it
+
+    return ChartDownloads().download
 
 
 async def _list_objects(part: _Checked, inputs: _Inputs) -> Listing:

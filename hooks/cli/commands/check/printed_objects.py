@@ -26,8 +26,7 @@ from hooks.component.model.kinds import CRD
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Key
-from hooks.component.planning.offline import ClusterFacts
-from hooks.component.planning.offline_cluster import OfflineCluster
+from hooks.component.planning.cluster_facts import ClusterFacts
 
 _WARNING = "Do not apply these objects: Secrets have placeholders, and generated passwords and keys are not secret."
 _INCOMPLETE = "the output is incomplete"
@@ -61,6 +60,8 @@ def list_objects(
 
     The objects come from `masked`, and the findings from `checked`. `cluster` is empty if there is only one.
     """
+    from hooks.component.planning.offline_cluster import OfflineCluster  # noqa: PLC0415 - it imports the Component operator
+
     crds = as_manifests(obj.raw for obj in (*given, *masked.objects) if obj.key[:2] == CRD)
     resources, _ = OfflineCluster(crds, (), "").resources_for(())
     suffix = f" (in {cluster})" if cluster else ""

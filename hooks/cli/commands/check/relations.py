@@ -132,8 +132,9 @@ def check_catalog(objects: Sequence[CheckedObject]) -> Iterator[CheckFinding]:
 
 
 def check_likely_mistakes(objects: Sequence[CheckedObject]) -> Iterator[CheckFinding]:
+    catalog = discover()
     for obj in (obj for obj in objects if is_cloud_object(obj.raw)):
-        for field, text in find_likely_mistakes(discover(), obj.raw):
+        for field, text in find_likely_mistakes(catalog, obj.raw):
             yield CheckFinding(Severity.WARNING, text, obj, field)
 
 
@@ -197,9 +198,8 @@ async def check_cloud(
 def _check_followed_secrets(
     plan: CloudPlan, valid: Sequence[CheckedObject], objects: Mapping[tuple[str, str], CheckedObject]
 ) -> Iterator[CheckFinding]:
-    by_key = {
-        plan.objects.key(obj.raw): obj for obj in valid if discover().get(obj.key.kind) and is_cloud_object(obj.raw)
-    }
+    catalog = discover()
+    by_key = {plan.objects.key(obj.raw): obj for obj in valid if catalog.get(obj.key.kind) and is_cloud_object(obj.raw)}
     written = plan.objects.written_secrets()
     for (namespace, name), users in plan.objects.followed_secrets().items():
         if ("Secret", f"{namespace}/{name}") not in objects and (namespace, name) not in written:

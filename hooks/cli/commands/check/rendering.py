@@ -16,7 +16,7 @@ from hooks.cli.checkout.discovery import (
 )
 from hooks.cli.checkout.findings import CheckedObject, CheckFinding, FileOrigin, Loaded, Severity, error, unchecked
 from hooks.cli.checkout.folder import Checkout
-from hooks.cli.checkout.roots import Child, Roots, as_manifests, read_roots
+from hooks.cli.checkout.roots import Child, Roots, as_manifests, read_roots, require_renderer
 from hooks.cli.checkout.sources import OwnSources, source_of
 from hooks.cli.commands.check.absent import report_absent
 from hooks.cli.commands.check.encrypted import MaskedFiles
@@ -35,7 +35,7 @@ from hooks.component.model.profiles import expand_profile
 from hooks.component.model.resources import BLUEPRINT
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Key
-from hooks.component.planning.offline import ClusterFacts, check_spec, load_offline
+from hooks.component.planning.cluster_facts import ClusterFacts
 from hooks.component.planning.remote_charts import (
     ChartAddress,
     ChartDownloadError,
@@ -207,6 +207,9 @@ class RepositoryReader:
         return not all(map(self._schemas.is_valid, (component, *inputs)))
 
     async def _render_component(self, component: CheckedObject, sources: OwnSources) -> Loaded:
+        require_renderer()
+        from hooks.component.planning.offline import check_spec  # noqa: PLC0415 - it imports the Component operator
+
         if self._is_checked_later(component):
             self.is_complete = self.is_complete and "sops" in component.raw
             return [], []
@@ -276,6 +279,8 @@ class RepositoryReader:
         return self._given.get(key, raw) if has_encrypted_values(raw, spec) else raw
 
     async def _preview(self, component: CheckedObject, spec: Raw, files: Mapping[str, bytes] | None) -> Loaded:
+        from hooks.component.planning.offline import load_offline  # noqa: PLC0415 - it imports the Component operator
+
         parsed = ComponentSpec.model_validate(spec)
         referenced = [self._read_input(key, parsed) for key in inputs_of(component) if key in self._known]
         if self._masks_secrets:

@@ -22,16 +22,17 @@ from hooks.cli.previews.old_format import explain_old_field, explain_old_kind
 from hooks.cli.previews.rendered import is_cloud_object
 from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.quantities import QUANTITY_PATTERN
-from hooks.component import manifests as component
 from hooks.component.importing.fields import explain_flux_field
 from hooks.component.model import names
 from hooks.component.model.helm import annotations_of
+from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION, COMPONENT
 from hooks.component.sources import flux
 from hooks.fakes.kubernetes.registry.object_meta import validate_metadata, validate_object_name
 from hooks.fakes.kubernetes.schema.field_errors import FieldError
 from hooks.fakes.kubernetes.schema.schema import RULES_NOT_CHECKED, Schema
 from hooks.fakes.kubernetes.schema.structural import prune
 
+_COMPONENT_KINDS = tuple(f"{kind.api_version}/{kind.kind}" for kind in (COMPONENT, BLUEPRINT, BLUEPRINT_VERSION))
 _METADATA = "meta.v1.ObjectMeta"
 _ANY = {"x-kubernetes-preserve-unknown-fields": True, "nullable": True}
 _MISSPELT = 0.9
@@ -67,6 +68,21 @@ def _built_in_schema(name: str) -> Raw:
     return {"type": "object", "properties": properties, "required": [field[:-1] for field in fields if "!" in field]}
 
 
+@cache
+def _component_schemas() -> dict[str, Raw]:
+    from hooks.component.manifests import crds  # noqa: PLC0415 - files with only cloud objects do not need them
+
+    return dict(_schemas_in(crds()))
+
+
+def _schemas_in(crds: Iterable[Raw]) -> Iterator[tuple[str, Raw]]:
+    """Yields the schema of each version, with its `apiVersion/kind`."""
+    for spec in (crd["spec"] for crd in crds if isinstance(dig(crd, "spec", "versions"), list)):
+        for version in spec["versions"]:
+            if isinstance(schema := dig(version, "schema", "openAPIV3Schema"), dict):
+                yield f"{spec.get('group')}/{version.get('name')}/{dig(spec, 'names', 'kind')}", schema
+
+
 def type_name(raw: Raw) -> str:
     return f"{raw['apiVersion']}/{raw['kind']}"
 
@@ -75,20 +91,16 @@ class SchemaCheck:
     def __init__(self) -> None:
         self._sources: dict[str, Raw] = {}
         self._compiled: dict[str, Schema | None] = {}
-        self.add_crds(component.crds())
         self._cloud_kinds = {f"{API_VERSION}/{kind}": str(kind) for kind in (*discover(), SCHEDULE.kind)}
-        self.own_kinds = [*self._cloud_kinds, *self._sources]
+        self.own_kinds = [*self._cloud_kinds, *_COMPONENT_KINDS]
         self._certain = [*self.own_kinds, *_kubernetes_fields()["kinds"]]
         """All kinds of the API groups in which no others can exist."""
 
     def add_crds(self, crds: Iterable[Raw]) -> None:
         """Adds the schemas of the kinds that have none yet. They replace the description of Flux's sources."""
-        for spec in (crd["spec"] for crd in crds if isinstance(dig(crd, "spec", "versions"), list)):
-            for version in spec["versions"]:
-                if isinstance(schema := dig(version, "schema", "openAPIV3Schema"), dict):
-                    name = f"{spec.get('group')}/{version.get('name')}/{dig(spec, 'names', 'kind')}"
-                    self._sources.setdefault(name, schema)
-                    self._compiled.pop(name, None)
+        for name, schema in _schemas_in(crds):
+            self._sources.setdefault(name, schema)
+            self._compiled.pop(name, None)
 
     def is_valid(self, obj: CheckedObject) -> bool:
         return not any(self.check(obj))
@@ -135,7 +147,9 @@ class SchemaCheck:
             if built_in := _kubernetes_fields()["kinds"].get(name):
                 source = _built_in_schema(built_in)
             elif name in self._cloud_kinds:
-                source = schema_of_kind(discover(), self._cloud_kinds[name])
+                source = schema_of_kind(self._cloud_kinds[name])
+            elif name in _COMPONENT_KINDS:
+                source = _component_schemas()[name]
             self._compiled[name] = _compile(source) if source else None
         return self._compiled[name]
 

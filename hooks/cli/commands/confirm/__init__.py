@@ -15,7 +15,6 @@ from functools import partial
 from hooks.cli.commands.confirm.delay import may_ask_soon, wait_for_questions
 from hooks.cli.commands.confirm.output import print_answer, print_review, print_reviews_as_json, print_waiting
 from hooks.cli.commands.confirm.release import approve, has_gated_release, review_release
-from hooks.cli.commands.confirm.release_plan import plan_release
 from hooks.cli.commands.confirm.review import Answer, Change, Review, advised_consents, annotation_patch, review_object
 from hooks.cli.objects.arguments import describe_scope, report_errors, run_with_objects
 from hooks.cli.objects.cached_reader import CachedReader
@@ -131,6 +130,8 @@ async def _review_and_print(objects: ObjectClient, namespace: str, args: Namespa
 async def _review_with_plan(reader: CachedReader, obj: ObjectView, args: Namespace) -> Review:
     if not await _is_about_release(reader, obj, args):
         return await review_object(reader, obj)
+    from hooks.cli.commands.confirm.release_plan import plan_release  # noqa: PLC0415 - it imports the Component operator
+
     review = await review_release(reader, obj)
     assert review.release is not None
     reports = await plan_release(reader.objects.cluster, obj, review.release.consent, args)
