@@ -27,7 +27,8 @@ class Command(NamedTuple):
     exit_code: int = 0
     before: str = "true"
     """Prepares each run, and is not measured."""
-    is_in_baseline: bool = True
+    limit: float | None = BASELINE_LIMIT
+    """The highest acceptable ratio to the baseline. None if the baseline lacks the command."""
 
 
 class Input(NamedTuple):
@@ -42,8 +43,8 @@ INPUTS = {
         command_inputs.stacks,
         (10, 100, 1_000),
         {
-            "check": Command("hooks check new"),
-            "plan_new": Command("hooks plan -f new"),
+            "check": Command("hooks check new", limit=0.6),
+            "plan_new": Command("hooks plan -f new", limit=0.65),
             "plan_unchanged": Command("hooks plan -f all"),
             "confirm": Command("hooks confirm -A"),
             "why": Command("hooks why -A cloudserver/shop"),
@@ -56,8 +57,8 @@ INPUTS = {
         command_inputs.project,
         (10, 100, 1_000),
         {
-            "check": Command("hooks check more"),
-            "plan_new": Command("hooks plan -f more"),
+            "check": Command("hooks check more", limit=0.65),
+            "plan_new": Command("hooks plan -f more", limit=0.75),
             "import": Command("hooks import --no-cluster --take-over --tenant t-100 --project $PROJECT"),
         },
     ),
@@ -69,7 +70,7 @@ INPUTS = {
             "remove": Command("hooks remove web", before="hooks deploy web chart"),
             "rollback": Command("hooks rollback shop", before="hooks deploy shop chart --set text=t$RANDOM"),
             "confirm": Command("hooks confirm component/pruning --dry-run"),
-            "confirm_release": Command("hooks confirm component/gated --dry-run", is_in_baseline=False),
+            "confirm_release": Command("hooks confirm component/gated --dry-run", limit=None),
             "why": Command("hooks why component/pruning"),
             "tree": Command("hooks tree component/shop"),
         },
@@ -94,7 +95,7 @@ async def time_commands(name: str) -> list[Figure]:
         is_compared = bool(BASELINE) and size in (sizes[0], sizes[-1])
         async with build(size) as shell:
             for command_name, command in commands.items():
-                baseline = Path(BASELINE) if is_compared and command.is_in_baseline else None
+                baseline = Path(BASELINE) if is_compared and command.limit else None
                 once = partial(_run_once, f"{command_name}_{size}", command, shell, baseline)
                 if size == sizes[0]:
                     await once()  # compiles the modules
@@ -111,7 +112,7 @@ async def _run_once(name: str, command: Command, shell: Shell, baseline: Path | 
     run.note(name, seconds, "CPU seconds")
     if baseline:
         ratio = seconds / await _time(command, shell, baseline)
-        run.note(f"{name}_to_baseline", ratio, "times", limit=BASELINE_LIMIT)
+        run.note(f"{name}_to_baseline", ratio, "times", limit=command.limit)
     return run
 
 

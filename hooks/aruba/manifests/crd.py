@@ -18,7 +18,7 @@ from hooks.aruba.model.schema import Ref
 from hooks.aruba.schedules.model import SCHEDULE, has_schedules
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
 from hooks.manifests import ServedKind, custom_resource_definition
-from hooks.manifests.schema import VALIDATIONS, Schema, node_at, structural_schema
+from hooks.manifests.schema import PRESERVE_UNKNOWN, VALIDATIONS, Schema, node_at, structural_schema
 from hooks.manifests.served_kind import printer_column
 
 CATEGORY = "aruba"
@@ -42,15 +42,23 @@ def crd(kind: Kind) -> dict[str, Any]:
 
 def describe_kind(kind: Kind) -> ServedKind:
     """Returns the description of a kind for the manifest writers."""
-    return ServedKind(
-        names=_crd_names(kind.names),
+    return describe_manifest(kind)._replace(
         columns=printer_columns(kind),
-        spec=spec_schema(kind),
         status=status_schema(kind),
-        rules=transition_rules(kind),
         samples=samples(kind),
         annotations={KIND_DESCRIPTION: describe_for_components(kind, discover()).to_json()},
     )
+
+
+def describe_manifest(kind: Kind) -> ServedKind:
+    """Returns only what the validation of a manifest needs. The fields of the status take much longer to describe."""
+    status = {"type": "object", PRESERVE_UNKNOWN: True, "default": _new_status()}
+    return ServedKind(_crd_names(kind.names), [], spec_schema(kind), status, transition_rules(kind))
+
+
+def _new_status() -> dict[str, int]:
+    """`observedGeneration` is -1 by default. Otherwise some tools regard a new object without a status as ready."""
+    return {"observedGeneration": -1}
 
 
 def spec_schema(kind: Kind) -> Schema:
@@ -65,10 +73,7 @@ def spec_schema(kind: Kind) -> Schema:
 
 
 def status_schema(kind: Kind) -> Schema:
-    """Returns the schema of `status`: the kind's model, and the IDs of the referenced resources.
-
-    `observedGeneration` is -1 by default. Otherwise some tools regard a new object without a status as ready.
-    """
+    """Returns the schema of `status`: the kind's model, and the IDs of the referenced resources."""
     schema = structural_schema(kind.status)
     properties = schema["properties"]
     list_map = {"x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["type"]}
@@ -82,7 +87,7 @@ def status_schema(kind: Kind) -> Schema:
         text = f"The items of spec.{field.name} that the operator created, with date and request. It removes no others."
         properties[field.owned_items_field] = {"description": text, "type": "array", "items": {"type": "string"}}
     all_properties = {**properties, **ids, "conditions": conditions}
-    return {**schema, "default": {"observedGeneration": -1}, "properties": all_properties}
+    return {**schema, "default": _new_status(), "properties": all_properties}
 
 
 def _crd_names(names: Names) -> dict[str, Any]:

@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from pydantic import ValidationError
 
 from hooks.aruba.kinds import discover
-from hooks.aruba.manifests.crd import describe_kind, schedule_kind
+from hooks.aruba.manifests.crd import describe_manifest, schedule_kind
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import API_VERSION, GROUP, VERSION
 from hooks.aruba.schedules.model import SCHEDULE, BackupScheduleSpec
@@ -57,8 +57,8 @@ def validate_manifests(
 
 @cache
 def schema_of_kind(name: str) -> Raw:
-    """Returns the schema in the CRD of a kind. Building all CRDs would take a quarter of a second."""
-    served = schedule_kind() if name == SCHEDULE.kind else describe_kind(discover()[name])
+    """Returns the schema for the manifests of a kind. Building all CRDs would take a quarter of a second."""
+    served = schedule_kind() if name == SCHEDULE.kind else describe_manifest(discover()[name])
     return dict(custom_resource_definition(GROUP, VERSION, served)["spec"]["versions"][0]["schema"]["openAPIV3Schema"])
 
 
