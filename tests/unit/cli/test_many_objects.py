@@ -107,6 +107,10 @@ async def test_why_follows_a_chain_that_is_longer_than_the_stack_of_python():
     assert len(api.requests) == 2  # the list, and the missing dependency
 
 
+def test_the_kinds_are_loaded_only_once():
+    assert discover() is discover()
+
+
 class EmptyCloud:
     async def list_resources(self, path):
         return Listing((), complete=True, started=LoopClock().now())
