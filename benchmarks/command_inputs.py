@@ -30,7 +30,7 @@ from tests.support.waiting import until
 BYTECODE = os.environ.get("PYTHONPYCACHEPREFIX") or str(ROOT / "dist/bench/bytecode")
 """An installation has compiled modules. They are kept here, because the checkout of the baseline may be read-only."""
 ENVIRON = os.environ | {"PYTHONPATH": str(ROOT), "PYTHONDONTWRITEBYTECODE": "", "PYTHONPYCACHEPREFIX": BYTECODE}
-_WAIT = "kubectl wait --timeout=30m"
+_WAIT = "kubectl wait --timeout=10m"
 
 
 class Shell(NamedTuple):
@@ -160,7 +160,7 @@ def _copy_example(folder: Path, times: int) -> Path:
     """Copies the example, with each of its environments that many times, each with its RoleBinding."""
     shutil.copytree(ROOT / "examples/shop", folder)
     cluster = list(yaml.safe_load_all((folder / "cluster.yaml").read_text()))
-    binding = next(item for item in cluster if item["kind"] == "RoleBinding")
+    binding = next(item for item in cluster if item.get("roleRef", {}).get("kind") == "ClusterRole")
     for file in list((folder / "environments").iterdir()):
         for number in range(1, times):
             namespace = f"shop-{file.stem}{number}"
