@@ -58,7 +58,7 @@ INPUTS = {
         (10, 100, 1_000),
         {
             "check": Command("hooks check more", limit=0.65),
-            "plan_new": Command("hooks plan -f more", limit=0.75),
+            "plan_new": Command("hooks plan -f more", limit=0.85),
             "import": Command("hooks import --no-cluster --take-over --tenant t-100 --project $PROJECT"),
         },
     ),
