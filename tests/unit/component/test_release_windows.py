@@ -1,10 +1,12 @@
 """A window opens at its local time, also on the days on which daylight saving time begins and ends."""
 
 from datetime import UTC, datetime, timedelta
+from pathlib import Path
 from zoneinfo import ZoneInfo
 
 import pytest
 
+import hooks
 from hooks.component.engine.read.windows import next_opening, window_faults
 from hooks.component.model.spec import ReleaseRules, Window
 
@@ -70,3 +72,8 @@ def test_the_earliest_of_several_windows_counts_and_one_can_span_midnight():
 def test_an_invalid_window_is_named(rules, fault):
     [found] = window_faults(rules)
     assert found.startswith(f"spec.release.windows[0].{fault}")
+
+
+def test_the_image_of_the_operator_has_the_time_zones():
+    pins = (Path(hooks.__file__).parent.parent / "requirements/runtime-component.txt").read_text()
+    assert {"cronsim", "tzdata"} <= {line.partition("==")[0] for line in pins.splitlines()}
