@@ -208,3 +208,15 @@ async def test_confirm_approves_without_the_data_that_it_cannot_read(status, pat
         await asyncio.sleep(60)
         assert await config_map_text(pipeline.user) == "2"
         assert "need your confirmation" in await pipeline.message("shop")
+
+
+@pytest.mark.quick
+async def test_delete_data_of_deploy_answers_the_question_about_data_and_approves_nothing(user):
+    assert await deploy(user, packed_manifests(config_map("a"), claim("data"))) == 0
+    assert await deploy(user, packed_manifests(config_map("a"))) == 0
+    for rules, reason in ((APPROVAL, "Ready"), (None, "WaitingForApproval")):
+        await user.patch("Component", "app", {"spec": {"release": rules}})
+        await user.until_status(f"Ready/{reason}")
+    assert await deploy(user, packed_manifests(config_map("a")), "--delete-data") == 0
+    assert await user.get("PersistentVolumeClaim", "data") is None
+    assert (await user.status())["gate"]["rules"] == APPROVAL

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import io
-from contextlib import asynccontextmanager
 
 import pytest
 from rich.console import Console
@@ -13,51 +12,23 @@ from starlette.responses import JSONResponse, PlainTextResponse
 from hooks.__main__ import main
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
-from hooks.cli.connection.cluster import ARUBA_API
-from hooks.cli.live_page.board import Board
 from hooks.cli.live_page.call_log import CallLogReader
 from hooks.cli.live_page.events import MAX_EVENTS
-from hooks.cli.live_page.informer import REFUSED_RETRY_DELAY, RETRY_DELAY, WATCH_TIMEOUT, Informer
+from hooks.cli.live_page.informer import RETRY_DELAY, WATCH_TIMEOUT, Informer
 from hooks.cli.live_page.mirror import NO_CRDS_MESSAGE
 from hooks.cli.live_page.rows import BoardRow, build_rows
 from hooks.cli.live_page.server import create_app, run_in_background
 from hooks.cli.live_page.terminal import show_phases
 from hooks.cli.objects.object_tree import ObjectTree
 from hooks.cli.objects.views import ObjectKey, parse_cloud_object, parse_component
-from hooks.common.clock import seeded_random
 from hooks.common.http import AsyncClient
-from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
+from hooks.fakes.kubernetes import kubeconfig
 from hooks.fakes.loopback import Loopback
 from tests.fakes.kubernetes.widgets import CRDS
+from tests.support.live_page import PROJECTS, install_project_crd, running_board
 from tests.support.manifests import project
 from tests.support.time import LoopClock
 from tests.support.types import MERGE_PATCH_HEADERS
-
-PROJECTS = f"{ARUBA_API}/namespaces/default/projects"
-
-
-@asynccontextmanager
-async def running_board(forbidden: str = "nothing", requests: list | None = None):
-    """Yields a Board (the dashboard's data), its network and a user's client. The Board gets 403 for `forbidden`."""
-    api = KubernetesApi(LoopClock(), seeded_random(1))
-
-    async def record_and_authorize(scope, *rest):
-        if requests is not None:
-            requests.append((scope["path"], scope["query_string"]))
-        await (JSONResponse({"message": "no"}, 403) if forbidden in scope["path"] else api.app)(scope, *rest)
-
-    net = Loopback({"k8s": record_and_authorize})
-    board = Board(AsyncClient(transport=net, base_url="http://k8s"), LoopClock())
-    user = AsyncClient(transport=Loopback({"k8s": api.app}), base_url="http://k8s")
-    async with run_in_background(board.run()):
-        await asyncio.sleep(1)
-        yield board, net, user
-    await api.aclose()
-
-
-async def install_project_crd(user):
-    await user.post(CRDS, json=next(crd for crd in crds(discover()) if crd["spec"]["names"]["kind"] == "Project"))
-    await asyncio.sleep(REFUSED_RETRY_DELAY)  # until the board looks for the kind again
 
 
 @pytest.mark.sweep

@@ -20,9 +20,9 @@ from hooks.common.http import AsyncClient
 from hooks.common.times import parse_time
 from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
 from hooks.fakes.loopback import Loopback
+from tests.support.live_page import PROJECTS, install_project_crd
 from tests.support.manifests import project
 from tests.support.time import LoopClock
-from tests.unit.cli.test_dashboard import PROJECTS, install_project_crd
 
 
 class UnreliableCluster:

@@ -18,9 +18,9 @@ from hooks.cli.objects.views import ObjectKey, parse_cloud_object, parse_compone
 from hooks.common.advice import Advice, Message, ObjectName
 from hooks.common.advice.details import details_of
 from tests.fakes.kubernetes.widgets import CRDS
+from tests.support.live_page import PROJECTS, install_project_crd, running_board
 from tests.support.manifests import project, vpc
 from tests.support.types import MERGE_PATCH_HEADERS
-from tests.unit.cli.test_dashboard import PROJECTS, install_project_crd, running_board
 
 DISK = ObjectKey("BlockStorage", "prod", "disk-1")
 INGRESS = ObjectKey("Ingress", "prod", "web", "networking.k8s.io")

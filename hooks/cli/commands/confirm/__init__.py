@@ -64,6 +64,14 @@ async def confirm_objects(objects: ObjectClient, namespace: str, args: Namespace
     return 0
 
 
+async def confirm_question(objects: ObjectClient, obj: ObjectView, args: Namespace) -> None:
+    """Answers the question of one object with yes, for another command. It never approves a release."""
+    review = await review_object(CachedReader(objects), obj)
+    print_review(review, args)
+    await _answer(objects, [review], Answer.YES)
+    print_answer([review], Answer.YES, args)
+
+
 def _run_with_question(args: Namespace) -> int:
     """Asks outside the event loop, in which Ctrl-C would not end the wait for an answer."""
     reviews: list[Review] = []

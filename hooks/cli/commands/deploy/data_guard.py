@@ -11,11 +11,12 @@ from hooks.aruba.kinds import discover
 from hooks.cli.bundles.apply import LiveDeployment, preview_bundle
 from hooks.cli.bundles.bundle import Bundle
 from hooks.cli.bundles.writes import DeployError
-from hooks.cli.commands.confirm import confirm_objects
+from hooks.cli.commands.confirm import confirm_question
 from hooks.cli.commands.deploy import remedies
 from hooks.cli.connection.cluster import ApiClient
 from hooks.cli.inspection.component_settings import read_installed_settings
 from hooks.cli.objects.object_client import CommandError, ObjectClient
+from hooks.cli.objects.views import parse_component
 from hooks.cli.previews.components import open_planner
 from hooks.cli.previews.deletion import describe_loss
 from hooks.cli.previews.manifests import CannotPlan
@@ -73,11 +74,9 @@ async def confirm_pruning(live: Raw, cluster: ApiClient, args: Namespace) -> boo
     dropped = (item for item in component.status.inventory if not item.is_needed)
     if component.is_rolled_back or any(item.vanished or item.rolledBack or item.received for item in dropped):
         return False
-    names = [f"component/{component.name}"]
-    options = vars(args) | {"names": names, "all": False, "yes": True, "keep": False, "output": "text"}
     objects = ObjectClient(cluster, await cluster.served_kinds(discover()), timeout=0.0)
     try:
-        await confirm_objects(objects, component.namespace, Namespace(**options))
+        await confirm_question(objects, parse_component(live), Namespace(**vars(args) | {"yes": True}))
     except CommandError as error:
         raise DeployError(error.message) from None
     return True
