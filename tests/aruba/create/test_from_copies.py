@@ -26,8 +26,8 @@ RESTORED = ("BlockStorage", "restored")  # kind and name, like SNAPSHOT, BACKUP 
 def restored_volume(copy: tuple[str, str], **more):
     """Returns the volume from the guide to volume backups (`PAGE`), with this copy as its source."""
     copy_kind, copy_name = copy
-    [text] = [step.text for step in steps(PAGE) if step.file and "# or snapshotReference" in step.text]
-    item = yaml.safe_load(text)
+    [text] = [step.text for step in steps(PAGE) if "metadata: {name: restored}" in step.text]
+    item = yaml.safe_load(text.partition("<<EOF")[2].partition("EOF")[0])
     del item["spec"]["backupReference"], item["spec"]["bootable"]
     item["spec"] |= {"projectReference": {"name": PROJECT[1]}, "sizeGB": 20}
     item["spec"] |= {f"{copy_kind.lower()}Reference": {"name": copy_name}, **more}
