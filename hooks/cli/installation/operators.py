@@ -118,7 +118,8 @@ OPERATORS = MappingProxyType(
                 "schemas": _SCHEMA_FILES,
                 "controllers": "metacontroller/**/*",
                 "charts": "helm/aruba-cloud-operator/**/*",
-                "examples": "hooks/cli/first-steps.yaml hooks/cli/demo/shop.yaml docs/reference/samples/*",
+                "examples": "hooks/cli/first-steps.yaml hooks/cli/demo/shop.yaml docs/reference/samples/* "
+                "examples/blog.yaml",
             },
             first_steps=(
                 "kubectl apply -f {folder}/first-steps.yaml",
