@@ -10,6 +10,7 @@ from collections.abc import Mapping
 
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import Step
+from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.failed_reads import has_failed_read
 from hooks.aruba.engine.read.other_object import OtherObject
@@ -23,6 +24,7 @@ from hooks.common.reconcile.ports import KubePort
 
 StaleCheck = Stale | KubeFailure | SchemaChanged | None
 """The result of a check: None if the call is current, else why the pass must stop."""
+_VANISHING_STATES = (ResourceState.DELETING, ResourceState.NOT_FOUND, ResourceState.GONE)
 
 
 async def check_before_reply(step: Step, assessment: Assessment, kube: KubePort, deadline: Deadline) -> StaleCheck:
@@ -33,10 +35,19 @@ async def check_before_reply(step: Step, assessment: Assessment, kube: KubePort,
     """
     is_current = assessment.shows_last_reply and not (assessment.edited and step is Step.DONE)
     trusted = is_current or is_at_rest(step, assessment)
-    if trusted and not assessment.is_flapping:
+    if trusted and not assessment.is_flapping and not _may_be_deleted_by_other_replica(assessment):
         return None
     plural = assessment.kind.names.plural
     return await check_fresh(kube, plural, assessment.parent, deadline, compare_content=step is Step.DONE)
+
+
+def _may_be_deleted_by_other_replica(assessment: Assessment) -> bool:
+    """Whether the resource is going away, although the status in the call has no DELETE.
+
+    Without that record, the absence of a new resource would be believed only after the create window.
+    """
+    is_unsent = assessment.goal is Goal.DELETE and not assessment.previous.deletion_sent
+    return is_unsent and assessment.observation.state in _VANISHING_STATES
 
 
 def is_at_rest(step: Step, assessment: Assessment) -> bool:
