@@ -13,6 +13,29 @@ from tests.support.component.user import crd_manifest
 from tests.support.pages import Step
 
 PAGE = "docs/reference/component-operator/kind-descriptions.md"
+CLUSTER = """
+apiVersion: postgresql.cnpg.io/v1
+kind: Cluster
+metadata:
+  name: shop
+  annotations: {component-operator.cs.sap.com/delete-policy: orphan}
+spec:
+  instances: 1
+  storage: {size: 1Gi}
+---
+apiVersion: postgresql.cnpg.io/v1
+kind: Database
+metadata: {name: orders}
+spec: {cluster: {name: shop}, name: orders, owner: app, databaseReclaimPolicy: delete}
+"""
+UPGRADE = """
+sed -i.bak 's/instances: 1/instances: 2/; s/1Gi/2Gi/' postgres/shop.yaml
+kubectl component deploy postgres ./postgres
+kubectl annotate clusters.postgresql.cnpg.io shop cnpg.io/reconcilePodSpec=disabled
+"""
+GET_CLUSTER = r"""kubectl get clusters.postgresql.cnpg.io shop \
+  -o jsonpath='{.spec.instances} {.spec.storage.size} {.metadata.annotations.cnpg\.io/reconcilePodSpec}'
+"""
 DEPENDENTS = """
 apiVersion: postgresql.cnpg.io/v1
 kind: Pooler
@@ -35,9 +58,22 @@ def follow_guide(reader: GuideReader) -> None:
     reader.run(f"kubectl create -f {crds}; kubectl wait --for=condition=Established -f {crds}")
     reader.follow_page(PAGE)
 
+    # A rollback restores the number of instances. It keeps the larger volume, and the annotation that was set by hand.
+    reader.follow(Step(section="", text=CLUSTER, file="postgres/shop.yaml"))
+    reader.run("kubectl component deploy postgres ./postgres")
+    reader.run(UPGRADE)
+    assert "spec.storage.size" in reader.run("kubectl component rollback postgres --dry-run")
+    reader.run("kubectl component rollback postgres")
+    assert reader.run(GET_CLUSTER) == "1 2Gi disabled"
+
+    # The Database is kept, because it is the content of a kept Cluster.
+    reader.run("kubectl component remove postgres")
+    assert "orders" in reader.run("kubectl get databases.postgresql.cnpg.io -o name")
+    reader.run("kubectl delete -f postgres/")
+
     # A kept Pooler keeps the Cluster that it uses, and so its Database. A ScheduledBackup is not the Cluster's data.
     reader.follow(Step(section="", text=DEPENDENTS, file="postgres/users.yaml"))
-    # A Component named `again`, without the guide's orphan policy.
+    # A Component named `again`, without the orphan policy.
     reader.run("sed -i.bak /orphan/d postgres/shop.yaml; kubectl component deploy again postgres")
     reader.run("kubectl component remove again")
     remaining = reader.run(f"kubectl get {PLURALS} -o name").split()
