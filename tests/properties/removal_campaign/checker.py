@@ -1,4 +1,15 @@
-"""The rules for removals. They use nothing that an operator decides, apart from the questions that it asks."""
+"""The rules for removals. They use nothing that an operator decides, apart from the questions that it asks.
+
+A seed fails if:
+
+- An object is deleted while another object of its Component has not been ready, unless it is one of the exceptions in
+  docs/reference/component-operator/annotations.md#delete-order. It also fails if an exception waits.
+- A wanted object is deleted. A workload may be created again if its taker lacks an input, or the webhooks are killed.
+- Data is deleted without a consent, or an object is deleted while the child or Namespace that was removed with it waits
+  for an answer.
+- Something stays stuck, or is left behind. A Namespace with a protected object may remain if the status names it.
+- `plan` differs from what happens. A planned deletion may still wait for a new manifest that is not ready.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,13 @@
-"""Draws the history of a seed: a prune policy, the place of the root's manifest, and one of four stories."""
+"""Draws the history of a seed: a prune policy, the place of the root's manifest, and one of four stories.
+
+- `unready`: One leaves a workload stuck, or a server or firewall rule refused by a quota. The next removes its
+  predecessor, a login, a rule or something unrelated.
+- `move`: A volume and a workload with computed names move to a new or existing chart, in any wave. That chart may be
+  slow or lack an input, the giver may get a new spec, or the webhooks are killed.
+- `tenant`: A Namespace, its NetworkPolicy and a child are removed. The user confirms, keeps, restores them, or does not
+  answer.
+- `bootstrap`: The root's manifest is edited, and moves between its own folder, a child's folder and no Component.
+"""
 
 from __future__ import annotations
 
