@@ -19,6 +19,17 @@ from tests.support.rbac import bare_object, binding, check_rbac_responses
 
 pytestmark = pytest.mark.real_time
 
+CREATE_EDGE_BLUEPRINT = """
+kubectl apply -f - <<EOF
+apiVersion: core.cs.sap.com/v1alpha1
+kind: Blueprint
+metadata: {name: edge}
+spec:
+  files:
+    greeting.yaml: "{apiVersion: v1, kind: ConfigMap, metadata: {name: greeting}}"
+EOF
+"""
+
 
 @pytest.fixture(scope="module")
 def remote_cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ControlPlane]:
@@ -61,10 +72,6 @@ async def test_lookups_reach_a_remote_cluster_with_a_client_certificate(
         await scenarios.lookups_in_two_clusters(audited, remote, kubeconfig)
 
 
-async def _follow_page(cluster: ControlPlane, folder: Path, page: str) -> None:
-    await asyncio.to_thread(GuideReader(folder, KUBECONFIG=str(cluster.admin)).follow_page, page)
-
-
 async def test_the_page_on_other_operators_works(cluster: ControlPlane, tmp_path: Path) -> None:
     async with real_components(cluster, tmp_path):
         await asyncio.to_thread(cloudnative_pg.follow_guide, GuideReader(tmp_path, KUBECONFIG=str(cluster.admin)))
@@ -75,5 +82,11 @@ async def test_the_page_on_remote_clusters_works(
 ) -> None:
     (tmp_path / "admin.kubeconfig").symlink_to(remote_cluster.admin)  # `admin` is the administrator's kubeconfig
     async with real_components(cluster, tmp_path) as user, remote_cluster.client() as admin:
-        await _follow_page(cluster, tmp_path, "docs/apps/other-cluster.md")
-        assert await User(admin, user.clock).get("ConfigMap", "greeting", "shop") is None
+        reader = GuideReader(tmp_path, KUBECONFIG=str(cluster.admin))
+        remote = User(admin, user.clock)
+        await asyncio.to_thread(reader.run, CREATE_EDGE_BLUEPRINT)
+        await asyncio.to_thread(reader.follow_page, "docs/apps/other-cluster.md")
+        assert await remote.get("ConfigMap", "greeting", "shop") is not None
+
+        await asyncio.to_thread(reader.run, "kubectl delete component/edge blueprint/edge; kubectl delete secret edge")
+        assert await remote.get("ConfigMap", "greeting", "shop") is None

@@ -104,15 +104,25 @@ def test_the_guide_about_other_operators_can_be_followed(reader: GuideReader) ->
 
 
 def test_the_guide_to_a_server_and_its_application_can_be_followed(reader: GuideReader) -> None:
-    page = "docs/apps/cloud-objects.md"
-    reader.follow_page(page, "A server/1.", "A server/2.", "A server/3.")
+    reader.follow_page("docs/apps/cloud-objects.md", "A server")
+    reader.run("""kubectl patch component shop --type=merge -p '{"spec": {"values": {"diskGB": 60}}}'""")
+    reader.run("kubectl wait --for=jsonpath='{.status.appliedGeneration}'=2 component/shop --timeout=5m")
+    assert reader.run("kubectl get blockstorages.arubacloud.com shop -o jsonpath='{.spec.sizeGB}'") == "60"
     assert reader.run("kubectl get aruba").count(" Active ") == 9  # all cloud objects of the page
     # This must succeed: the admission policy refuses --cascade=orphan only for the kinds of the Aruba operator.
     reader.run("kubectl delete component shop --cascade=orphan --dry-run=server")
-    reader.follow_page(page, "A server/4.")
+    reader.run("kubectl delete component/shop blueprint/environment")
     assert reader.run(LIST_ALL_OBJECTS) == ""
 
 
 def test_the_guide_to_the_platform_can_be_followed(reader: GuideReader) -> None:
-    assert " Active " in reader.follow_page("docs/apps/cloud-objects.md", "A cluster", "WordPress")
+    reader.follow_page("docs/apps/cloud-objects.md", "A cluster")
+    # A new password restarts the application.
+    reader.run("""kubectl patch secret shop-password -p '{"stringData": {"password": "Second-aA1!-pass"}}'""")
+    wait = "kubectl --kubeconfig=shop.kubeconfig wait deployment/web --timeout=5m"
+    reader.run(f"{wait} --for=jsonpath='{{.metadata.generation}}'=2")
+    reader.run("kubectl delete component shop; kubectl delete blueprint platform application")
+
+    assert " Active " in reader.follow_page("docs/apps/cloud-objects.md", "WordPress")
+    reader.run("kubectl delete -f hooks/cli/demo/wordpress.yaml")
     assert reader.run("kubectl get aruba,components,blueprints") == ""
