@@ -17,11 +17,11 @@ plugins:
       # and endings. With these, "how to destroy" finds `prevent_destroy`, and "deletion" finds "delete".
       separator: "[\\s\\-_,:;!?=\\[\\](){}\"'`/.|*]+|&[a-z]+;\
         |\\b(?:[Aa]n?|[Ii]|[Hh]ow|[Ww]hat|[Ww]here|[Ww]hich|[Cc]an|[Dd]o|does|and|are|as|at|be|but|by|for|from|if|in|into|[Ii]s|it|my|not\
-        |of|on|or|that|the|there|to|use|when|with|without)\\b\
+        |of|on|or|that|the|there|to|use|when|with|without|about|between|now|per|should|using|via|want|we|you|your)\\b\
         |(?<=[a-z]{4})(?:ing|ion|ed|e|s)+\\b"
       # The theme's own filter for stop words would drop words from the pages that it leaves in a query.
       pipeline: []
-      # tools/docs/site/ranking.js puts the sections with all words first. These weights decide among them.
+      # tools/docs/site/ranking.js orders the results. These weights decide among sections that it finds equal.
       fields: {title: {boost: 10}}
 extra_css: [site.css]
 theme:

@@ -1,4 +1,7 @@
-"""RFC 3339 times and Go durations, as objects and settings contain them."""
+"""RFC 3339 times and Go durations, as objects and settings contain them.
+
+Durations follow Go's rules. The library durationpy accepts `1d` and negative values, and reads `1mm` as 30 days.
+"""
 
 import re
 from datetime import UTC, datetime, timedelta

@@ -4,6 +4,9 @@ The operators and commands create it with `config.connect`. Start with `client`,
 `dynamic`, for objects of any kind.
 
 A watch would repeat Metacontroller's cache in each replica of the webhooks.
+
+The client is our own because it limits the memory that a response can take, also from a tenant's own cluster. The
+library lightkube has no such limit. Only the commands support `exec` plugins in a kubeconfig.
 """
 
 from hooks.kube.client import KubeClient

@@ -1,6 +1,8 @@
-"""Reads kubeconfig files (RELEASING.md#http).
+"""Reads kubeconfig files.
 
 Unsupported fields are rejected, because ignoring them could lead to the wrong server or the wrong user.
+
+A command resolves its kubeconfig once. Helm's library gets the result, and asks the command for credentials.
 """
 
 import base64

@@ -15,13 +15,19 @@ from tests.support.pages import REPO_ROOT
 from tools.docs.site.search import add_ranking, complete_index, search_settings
 from tools.docs.site.sources import collect_pages
 
+needs_node = pytest.mark.skipif(not shutil.which("node"), reason="needs Node.js: install the package nodejs")
 
-def words(text: str) -> set[str]:
-    """Splits a text as the search does."""
+
+def separator() -> str:
     config = (REPO_ROOT / "mkdocs.yml").read_text()
     plugins = config[config.index("\nplugins:") : config.index("\nextra_css:")]  # other settings have Python tags
     (plugin,) = yaml.safe_load(plugins)["plugins"]
-    return set(re.split(plugin["search"]["separator"], text.lower())) - {""}
+    return plugin["search"]["separator"]
+
+
+def words(text: str) -> set[str]:
+    """Splits a text as the search does."""
+    return set(re.split(separator(), text.lower())) - {""}
 
 
 def test_guides_rank_above_the_reference_and_the_reference_above_other_pages():
@@ -38,7 +44,7 @@ def completed(tmp_path, *sections: tuple[str, str, str]) -> list[dict]:
     """Returns the sections of an index, each given as its location, heading and text, with what the build adds."""
     index_file = tmp_path / "index.json"
     docs = [{"location": location, "title": title, "text": text, "boost": 3} for location, title, text in sections]
-    index_file.write_text(json.dumps({"config": {"fields": {"title": {}}}, "docs": docs}))
+    index_file.write_text(json.dumps({"config": {"fields": {"title": {}}, "separator": separator()}, "docs": docs}))
     complete_index(index_file)
     index = json.loads(index_file.read_text())
     assert set(index["config"]["fields"]) == {"title", "page", "keywords"}
@@ -54,6 +60,12 @@ def test_a_task_ranks_above_its_steps_and_the_introduction_of_its_page(tmp_path)
 def test_a_section_is_found_by_the_title_of_its_page(tmp_path):
     sections = completed(tmp_path, ("a.html", "Helm charts", ""), ("a.html#hooks", "Hooks", ""))
     assert [section["page"] for section in sections] == ["", "Helm charts"]
+
+
+def test_the_main_words_of_a_section_weigh_most_in_its_heading(tmp_path):
+    text = "<p>Run a <code>Job</code> as a hook.</p> <p>Other words</p>"
+    _, section = completed(tmp_path, ("a.html", "Helm", ""), ("a.html#reboot", "Reboot hooks", text))
+    assert section["mainWords"] == {"reboot": 1, "hook": 1, "restart": 0.85, "helm": 0.5, "run": 0.5, "job": 0.5}
 
 
 @pytest.mark.parametrize(
@@ -111,25 +123,41 @@ def test_a_heading_has_the_words_that_users_type(query, page):
     assert any(words(query) <= words(heading) for heading in headings)
 
 
-def section(location: str, score: float, title: str = "", *, missing: str = "", is_long: bool = False) -> dict:
-    """Returns a result of the theme's search for "grow disk"."""
-    terms = {word: word != missing for word in ("grow", "disk")}
-    fields = {"title": title, "page": "", "keywords": "", "isLong": is_long}
-    return {"location": location, "score": score, "terms": terms, **fields}
+def section(location: str, score: float, *, missing: str = "", is_long: bool = False, **main_words: float) -> dict:
+    """Returns a result of the theme's search for "grow disk asap". No section has the last word."""
+    terms = {word: word != missing for word in ("grow", "disk")} | {"asap": False}
+    return {"location": location, "score": score, "terms": terms, "isLong": is_long, "mainWords": main_words}
 
 
-@pytest.mark.skipif(not shutil.which("node"), reason="needs Node.js: install the package nodejs")
-def test_sections_with_all_words_rank_first(tmp_path):
-    pages = [
-        [section("one word", 90, missing="disk"), section("text", 2)],
-        [section("long table", 50, is_long=True)],
-        [section("rare word", 90, missing="grow")],
-        [section("heading", 1, "<mark>Grow</mark> a disk", is_long=True)],
-    ]
+def ranked(tmp_path, pages: list[list[dict]]) -> list[list[str]]:
+    """Returns the locations in the order that the site's script gives them."""
     worker = tmp_path / "search.1.min.js"
     worker.write_text("globalThis.self = {postMessage: (message) => console.log(JSON.stringify(message))}; // theme")
     add_ranking(tmp_path)
     script = f"{worker.read_text()}\nself.postMessage({json.dumps({'data': {'items': pages}})})"
     printed = subprocess.run(["node"], input=script, capture_output=True, text=True, check=True).stdout
-    ranked = [[item["location"] for item in page] for page in json.loads(printed)["data"]["items"]]
-    assert ranked == [["heading"], ["text", "one word"], ["long table"], ["rare word"]]
+    return [[item["location"] for item in page] for page in json.loads(printed)["data"]["items"]]
+
+
+@needs_node
+def test_sections_with_all_words_rank_first(tmp_path):
+    pages = [
+        [section("one word", 90, missing="disk"), section("text", 2)],
+        [section("long table", 50, is_long=True)],
+        [section("one word in the heading", 90, missing="grow", disk=1)],
+        [section("heading", 1, is_long=True, grow=1, disk=1)],
+    ]
+    assert ranked(tmp_path, pages) == [["heading"], ["text", "one word"], ["one word in the heading"], ["long table"]]
+
+
+@needs_node
+def test_sections_with_the_words_in_prominent_places_rank_first(tmp_path):
+    best_first = [
+        section("exact heading", 1, grow=1, disk=1),
+        section("special case", 2, grow=1, disk=1, encrypted=1),
+        section("longer word", 3, growpart=1, disk=1),
+        section("first paragraph", 4, grow=0.5, disk=0.5),
+        section("text", 90),
+        section("text of the reference", 5),
+    ]
+    assert ranked(tmp_path, [best_first[::-1]]) == [[item["location"] for item in best_first]]

@@ -1,6 +1,11 @@
 """Responses may lack any member. An object then works, or says which member it needs (`hooks.aruba.needs`).
 
 A *member* is a field of a response, by its dotted path. `stops` has the message of each step that waited for a member.
+
+The simulator's quirk `omitted` removes any member from the responses of a kind. This module does that for each member
+in turn, and runs an object's lifecycle: the CI runs a sample, and `make exhaustive` all of it. If the operator cannot
+work without a member, add the member and its evidence to `hooks/aruba/needs.py`. The reference page and `probe` read
+that table.
 """
 
 from __future__ import annotations

@@ -2,7 +2,6 @@
 
 `selection` chooses the lines, and `mutants` compiles them with a switch for each bug. `worker` is a pytest process that
 runs tests with one switch on, and `runner` decides which tests run for which mutant. No mutant is written to a file.
-RELEASING.md says why this is no library.
 
 A *mutant* forces a condition, confuses `any` with `all` or `None` with `False`, or leaves out a statement, an operand,
 an item or a keyword argument.
@@ -21,4 +20,8 @@ fails if there are any:
 `WORKERS=1` uses one core instead of all. The mutants exist only in memory, and the tests run in a temporary copy, so
 you can go on editing. Code outside functions is not mutated. A test cannot notice a mutant in a subprocess, or in a
 function whose result was cached earlier.
+
+No library fits. mutmut skips decorated functions, and so our hundreds of properties. Its usual mode also forks after
+importing the tests, which the Go runtime in Helm's library does not survive. Cosmic Ray edits files in place, and
+starts pytest for each mutant.
 """

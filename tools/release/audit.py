@@ -2,6 +2,13 @@
 
 Exits with 1 if something is wrong or a vulnerability is known. With AUDIT_STRICT=1 also if something could not be
 checked.
+
+It checks versions, hashes and licences without a network. Then it asks PyPI and OSV for known vulnerabilities, and OSV
+also about the Go modules in kustomize and in Helm's library. `AUDIT_OSV_URL` names your own copy of OSV instead. A Go
+module is reported even if the binary never calls the vulnerable function.
+
+It does not see yanked releases, the base image, the programs that are in no image (kubectl, OpenBao), or a licence text
+that differs from its metadata.
 """
 
 from __future__ import annotations

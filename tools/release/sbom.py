@@ -3,6 +3,9 @@
 Versions and hashes come from requirements/runtime*.txt, licences and dependencies from the installed metadata. The
 Component operator's image also has the Go modules in kustomize and in Helm's library. The same pins always give the
 same bytes.
+
+The file has a date only with `SOURCE_DATE_EPOCH`. The Go modules and the version of Go (`stdlib`) have no licences in
+it.
 """
 
 from __future__ import annotations

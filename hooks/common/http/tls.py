@@ -1,6 +1,8 @@
 """Makes every TLS context, so that all connections verify alike, and alike on each version of Python.
 
 The rules are those of Go, because users' certificates were made for kubectl, Helm and Vault's own client.
+
+Any certificate can be trusted, and needs no `keyUsage` or key identifiers.
 """
 
 import re

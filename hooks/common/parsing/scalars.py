@@ -1,4 +1,7 @@
-"""The value of a YAML scalar in Kubernetes: `y` is true, `010` is 8, `1e3` is 1000, and `12:30` and dates are text."""
+"""The value of a YAML scalar in Kubernetes: `y` is true, `010` is 8, `1e3` is 1000, and `12:30` and dates are text.
+
+PyYAML alone reads other values, and Helm's parser would load Go's runtime into every process.
+"""
 
 import math
 import re

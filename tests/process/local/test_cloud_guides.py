@@ -195,7 +195,7 @@ def test_the_guides_to_user_data_schedules_and_copies_can_be_followed(reader: Gu
     user_data = shown_yaml(SERVERS, "Pass user data from a Secret to cloud-init")
     create(reader, "web-2.yaml", SERVER_WITHOUT_USER_DATA + user_data)
     create(reader, "uploads.yaml", VOLUME_WITH_BACKUP)
-    printed += reader.follow_page(BACKUPS, "Copy a volume once", "Overwrite a volume")
+    printed += reader.follow_page(BACKUPS, "Take a snapshot or a backup of a volume", "Overwrite a volume")
     assert warnings_in(printed) == []
 
     reader.run("kubectl annotate arubkp year-end arubacloud.com/deletion-protection-")

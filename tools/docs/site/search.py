@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import re
 from pathlib import Path
+from typing import Any
 
 import yaml
 
@@ -19,6 +20,8 @@ _REPETITIONS = ("it/", "repository/CHANGELOG.md")
 """These pages mention what another page explains."""
 _LONG_SECTION = 350
 """A section with more words than this, such as a table of all settings, has the words of many queries by chance."""
+_WEIGHTS = {"lead": 0.5, "page": 0.5, "keywords": 0.85, "title": 1.0}
+"""How surely a word in each part names the section's subject, in rising order. The *lead* is the first paragraph."""
 
 
 def search_settings(page: str) -> dict[str, float]:
@@ -35,7 +38,7 @@ def search_settings(page: str) -> dict[str, float]:
 
 
 def complete_index(index_file: Path) -> None:
-    """Gives each section its own weight, and two fields that the search matches but does not show.
+    """Gives each section its own weight, two fields that the search matches but does not show, and its main words.
 
     The theme has only one weight for all sections of a page, and finds a section only by its own words. With the
     title of its page, "Helm hooks" finds the section "Hooks" of "Helm charts".
@@ -50,6 +53,7 @@ def complete_index(index_file: Path) -> None:
         section["page"] = titles[page] if anchor else ""
         section["isLong"] = len(section["text"].split()) > _LONG_SECTION
         section["keywords"] = " ".join(_keywords(section["title"], section["text"], synonyms))
+        section["mainWords"] = _main_words(section, index["config"]["separator"])
     index_file.write_text(json.dumps(index, separators=(",", ":")), "utf-8")
 
 
@@ -58,6 +62,17 @@ def add_ranking(workers: Path) -> None:
     (worker,) = workers.glob("search.*.js")
     ranking = Path(__file__).with_name("ranking.js").read_text("utf-8")
     worker.write_text(f"{worker.read_text('utf-8')}\n{ranking}", "utf-8")
+
+
+def _main_words(section: dict[str, Any], separator: str) -> dict[str, float]:
+    """Returns the words that say what a section is about, split as the search does, each with its weight."""
+    lead = re.search(r"<p>(.*?)</p>", section["text"], re.DOTALL)
+    parts = section | {"lead": lead[1] if lead else ""}
+    main_words = {}
+    for part, weight in _WEIGHTS.items():
+        text = re.sub(r"<.*?>", " ", parts[part]).lower()
+        main_words |= {word: weight for word in re.split(separator, text) if word}
+    return main_words
 
 
 def _keywords(heading: str, text: str, synonyms: dict[str, str]) -> list[str]:

@@ -42,7 +42,7 @@ readiness: health check wait
 reboot: restart
 rebuild: taint force recreate reinstall
 reconcil: sync trigger manually
-remov: delete destroy uninstall
+remov: delete destroy
 rename: move moved
 resize: change instance type flavor size
 retry: retries remediation exhausted
@@ -64,7 +64,6 @@ stuck in terminating: not deleted
 tenan: account
 tree: list inventory managed resources
 values: override
-vault: multiple accounts
 volume: disk
 wait for a commit: deployment
 waves: sync

@@ -1,6 +1,11 @@
 """Finds out whether the chart of a new Component is installed already: by Helm, by Flux, or by an earlier Component.
 
 Its first operation is then an upgrade, so that no install hook runs on a live application.
+
+A release counts as installed as long as Helm's records exist, also for a Component that is deleted and created again.
+If the records are missing or unreadable, or an earlier Component with the same name has left objects behind, the live
+objects show the release, and the upgrade hooks run. If Flux has appended a digest to the version of a chart from an
+OCIRepository, the digest is kept, because dropping it would restart Pods that have the version in their labels.
 """
 
 import asyncio

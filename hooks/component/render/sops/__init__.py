@@ -2,6 +2,9 @@
 
 There are two rules for what is decrypted. `source_files` has that of SAP's operator, and `flux` that of Flux's
 kustomize-controller. Both import `formats` only when they need it, because most workers never need its large libraries.
+
+The real sops would add about 47 MB to the image, and call any key service that a file names. It also does not report
+which values it has decrypted, which the redaction needs. The tests compare our results with those of the real sops.
 """
 
 from collections.abc import Callable, Mapping
