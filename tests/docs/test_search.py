@@ -129,14 +129,30 @@ def section(location: str, score: float, *, missing: str = "", is_long: bool = F
     return {"location": location, "score": score, "terms": terms, "isLong": is_long, "mainWords": main_words}
 
 
+def run_worker(tmp_path, theme: str, request: dict) -> dict:
+    """Sends a request to a search worker whose theme replies with this expression, and returns the reply."""
+    worker = tmp_path / "search.1.min.js"
+    worker.write_text(f'self.addEventListener("message", (event) => self.postMessage({theme})); // theme')
+    add_ranking(tmp_path)
+    script = f"""
+        globalThis.self = new EventTarget();
+        self.postMessage = (message) => console.log(JSON.stringify(message));
+        {worker.read_text()}
+        self.dispatchEvent(Object.assign(new Event("message"), {json.dumps({"data": request})}));
+    """
+    return json.loads(subprocess.run(["node"], input=script, capture_output=True, text=True, check=True).stdout)
+
+
 def ranked(tmp_path, pages: list[list[dict]]) -> list[list[str]]:
     """Returns the locations in the order that the site's script gives them."""
-    worker = tmp_path / "search.1.min.js"
-    worker.write_text("globalThis.self = {postMessage: (message) => console.log(JSON.stringify(message))}; // theme")
-    add_ranking(tmp_path)
-    script = f"{worker.read_text()}\nself.postMessage({json.dumps({'data': {'items': pages}})})"
-    printed = subprocess.run(["node"], input=script, capture_output=True, text=True, check=True).stdout
-    return [[item["location"] for item in page] for page in json.loads(printed)["data"]["items"]]
+    reply = run_worker(tmp_path, json.dumps({"data": {"items": pages}}), {"data": "grow disk asap"})
+    return [[item["location"] for item in page] for page in reply["data"]["items"]]
+
+
+@needs_node
+def test_the_theme_gets_a_query_without_punctuation(tmp_path):
+    reply = run_worker(tmp_path, "event.data", {"data": "--dry-run: pending-upgrade, città"})
+    assert reply == {"data": "dry run pending upgrade città"}
 
 
 @needs_node

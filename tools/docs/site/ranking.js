@@ -1,7 +1,8 @@
-// Orders the results of a search. The build appends this file to the theme's search worker.
+// Orders the results of a search. The build puts this file at the start of the theme's search worker.
 // The theme only adds up the scores of single words, so one rare word in a heading outweighs a section that has them all.
 // Here, the sections with all words come first. Among equals, the section wins that has the words in its most prominent
 // places, because a word somewhere in the text is often there by chance.
+"use strict";
 (() => {
   const ALL_WORDS = 10; // more than the sum of the other parts
   const IN_HEADING = 1; // the weight that search.py gives to a word of the heading
@@ -39,6 +40,13 @@
       THEME_SCORE * Math.log(1 + section.score)
     );
   };
+
+  // The theme reads punctuation as operators. It would refuse "--dry-run", and lose a word of "pending-upgrade".
+  self.addEventListener("message", ({ data: request }) => {
+    if (typeof request.data === "string") {
+      request.data = request.data.replace(/[^\p{L}\p{N}]+/gu, " ").trim();
+    }
+  });
 
   const send = self.postMessage.bind(self);
   self.postMessage = (message) => {

@@ -58,10 +58,13 @@ def complete_index(index_file: Path) -> None:
 
 
 def add_ranking(workers: Path) -> None:
-    """Appends ranking.js to the theme's search worker, which is the only script in this folder."""
+    """Adds ranking.js to the theme's search worker, which is the only script in this folder.
+
+    It comes first, so that it sees each query before the theme does.
+    """
     (worker,) = workers.glob("search.*.js")
     ranking = Path(__file__).with_name("ranking.js").read_text("utf-8")
-    worker.write_text(f"{worker.read_text('utf-8')}\n{ranking}", "utf-8")
+    worker.write_text(f"{ranking}\n{worker.read_text('utf-8')}", "utf-8")
 
 
 def _main_words(section: dict[str, Any], separator: str) -> dict[str, float]:
