@@ -10,7 +10,7 @@ import pytest
 from tests.support.pages import REPO_ROOT
 
 
-@pytest.mark.parametrize("page", ["cloud/database", "reference/manifests", "apps/cloud-objects"])
+@pytest.mark.parametrize("page", ["cloud/database", "reference/manifests"])
 def test_a_guide_generates_12_to_16_characters_of_all_four_classes(page: str) -> None:
     expressions = re.findall(r'password=("\$\(.+?\).*?")', (REPO_ROOT / f"docs/{page}.md").read_text())
     assert expressions

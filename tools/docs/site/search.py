@@ -71,7 +71,7 @@ def _main_words(section: dict[str, Any], separator: str) -> dict[str, float]:
     """Returns the words that say what a section is about, split as the search does, each with its weight."""
     lead = re.search(r"<p>(.*?)</p>", section["text"], re.DOTALL)
     parts = section | {"lead": lead[1] if lead else ""}
-    main_words = {}
+    main_words: dict[str, float] = {}
     for part, weight in _WEIGHTS.items():
         text = re.sub(r"<.*?>", " ", parts[part]).lower()
         main_words |= {word: weight for word in re.split(separator, text) if word}
