@@ -144,5 +144,5 @@ async def check_window(shop: Shop, user: AppUser) -> None:
     await shop.apply_with_parent(APPROVAL | CLOSED, requeueInterval="20m")
     await user.until_state("Ready/WaitingForWindow", "shop")
     assert await config_map_text(user) == "2"
-    await shop.confirm("minimal", "--now")
+    await shop.confirm("minimal", "--now --yes")
     await shop.until_released("3")

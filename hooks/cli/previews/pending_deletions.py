@@ -6,11 +6,13 @@ volume that was deleted earlier, or the obstacle may pass, as when the cloud is 
 
 from collections.abc import Iterable, Iterator, Sequence
 
+from hooks.aruba.engine.observe.deletion.dependents import CONFIRMATION_REQUIRED
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import DELETE_POLICY
 from hooks.aruba.planning import FinalStatus, ShadowObjects
 from hooks.cli.connection.cluster import path_name
 from hooks.cli.previews.output import Highlight, Risk
+from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import dig
 from hooks.common.text import list_first
 
@@ -23,7 +25,8 @@ def find_pending_losses(objects: ShadowObjects, outcomes: Iterable[FinalStatus])
     for item in objects.terminating():
         has_data = catalog[item["kind"]].holds_data and dig(item, "status", "resourceID")
         is_kept = dig(item, "metadata", "annotations", DELETE_POLICY) == "orphan"
-        if has_data and not is_kept and item["metadata"]["namespace"] in namespaces:
+        needs_answer = ready_condition(item).get("reason") == CONFIRMATION_REQUIRED  # which no change gives
+        if has_data and not (is_kept or needs_answer) and item["metadata"]["namespace"] in namespaces:
             names.append(f"{item['kind']} {path_name(item)}")
     return sorted(names)
 

@@ -22,7 +22,7 @@ from tests.support import kinds, schedules, shop
 from tests.support.cloud_commands import run_command
 from tests.support.cloud_plans import plan_report
 from tests.support.faults import forbid
-from tests.support.manifests import cloud_object, ref
+from tests.support.manifests import cloud_object, project, ref
 from tests.support.second_cluster import restore_etcd_snapshot, second_cluster
 from tests.support.system import running_system
 
@@ -63,6 +63,15 @@ async def test_a_volume_waits_until_its_deletion_is_confirmed(capsys):
         await system.until_gone("BlockStorage", "shop")
         assert await system.resources("BlockStorage") == []
         await system.delete_and_wait("Project", "shop")  # it has no data any more
+
+
+@pytest.mark.quick
+async def test_a_plan_does_not_list_data_that_waits_for_its_own_answer():
+    async with asking_with(PROJECT, VOLUME) as system:
+        await system.delete("BlockStorage", "shop")
+        await system.until_reason("BlockStorage", "shop", ASKS)
+        report = await plan_report(system, project("other"))
+        assert (report.has_changes, list(report.highlights)) == (True, [])
 
 
 @pytest.mark.quick
@@ -394,9 +403,19 @@ def parse(line):
     return parser.parse_args(line.split())
 
 
-@pytest.mark.parametrize(("typed", "answers"), [("yes\n", [False]), ("keep\n", [True]), ("y\n", []), ("", [])])
+@pytest.mark.parametrize(
+    ("flag", "typed", "answers"),
+    [
+        ("", "yes\n", ["yes"]),
+        ("", "keep\n", ["keep"]),
+        ("", "y\n", []),
+        ("", "", []),
+        ("--now", "yes\n", ["now"]),
+        ("--now", "", []),
+    ],
+)
 @pytest.mark.quick
-def test_only_a_typed_word_is_an_answer(typed, answers, monkeypatch):
+def test_only_a_typed_word_is_an_answer(flag, typed, answers, monkeypatch):
     class Terminal(io.StringIO):
         def isatty(self):
             return True
@@ -404,7 +423,7 @@ def test_only_a_typed_word_is_an_answer(typed, answers, monkeypatch):
     given = []
 
     async def answer(objects, reviews, typed_answer):
-        given.append(typed_answer is confirm.Answer.KEEP)
+        given.append(typed_answer)
         return 0
 
     async def review(*arguments):
@@ -414,7 +433,7 @@ def test_only_a_typed_word_is_an_answer(typed, answers, monkeypatch):
     monkeypatch.setattr(confirm, "_review_and_print", review)
     monkeypatch.setattr(confirm, "_answer", answer)
     monkeypatch.setattr(confirm, "run_with_objects", lambda name, args, action: asyncio.run(action(None, "", args)))
-    assert (confirm.run(parse("project/shop")), given) == (0 if answers else 1, answers)
+    assert (confirm.run(parse(f"project/shop {flag}")), given) == (0 if answers else 1, answers)
 
 
 @pytest.mark.quick

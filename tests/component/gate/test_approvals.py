@@ -8,6 +8,7 @@ import json
 import pytest
 import yaml
 
+from hooks.cli.objects.object_client import CommandError
 from hooks.component.model.names import APPROVE
 from tests.support.component.app import deployment
 from tests.support.component.commands import Commands, fake_host
@@ -184,6 +185,16 @@ async def test_data_that_confirm_lists_is_deleted_without_a_second_question():
         assert "only after your confirmation" not in output
         assert await pipeline.user.get("PersistentVolumeClaim", "data") is None
         assert [text for _, _, text in pipeline.take_chat() if "confirmation" in text] == []
+
+
+@quick
+async def test_the_advised_command_for_a_closed_window_is_no_answer_about_data():
+    async with gated_shop(WINDOW, files=version("1") | {"shop/data.yaml": claim("data")}) as pipeline:
+        await pipeline.merge({"shop/data.yaml": None}, wait=30)
+        with pytest.raises(CommandError, match="nothing was confirmed"):
+            await approve(pipeline, answer="--now")
+        await asyncio.sleep(40)
+        assert await pipeline.user.get("PersistentVolumeClaim", "data")
 
 
 @quick

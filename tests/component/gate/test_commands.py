@@ -38,7 +38,7 @@ async def waiting_shop(rules: object = APPROVAL) -> AsyncIterator[Pipeline]:
     """Version 2 of `shop` runs, its history also has version 1, and version 3 waits."""
     async with gated_shop(rules, rollback=HISTORY) as pipeline:
         await pipeline.merge(version("2"), wait=10)
-        await approve(pipeline, answer="--now")
+        await approve(pipeline, answer="--now --yes")
         await pipeline.merge(version("3"), wait=10)
         yield pipeline
 

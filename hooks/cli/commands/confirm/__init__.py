@@ -39,8 +39,14 @@ def run(args: Namespace) -> int:
 
 
 def _given_answer(args: Namespace) -> Answer | None:
-    given = (answer for answer in (Answer.KEEP, Answer.NOW, Answer.YES) if getattr(args, answer))
-    return None if args.dry_run else next(given, None)
+    if args.keep:
+        return Answer.KEEP
+    return _with_urgency(Answer.YES, args) if args.yes else None
+
+
+def _with_urgency(answer: Answer, args: Namespace) -> Answer:
+    """`--now` is no answer by itself, because messages advise it without showing the plan and the data."""
+    return Answer.NOW if args.now and answer is Answer.YES else answer
 
 
 async def confirm_objects(objects: ObjectClient, namespace: str, args: Namespace) -> int:
@@ -82,11 +88,11 @@ def _run_with_question(args: Namespace) -> int:
 
     if code := run_with_objects("confirm", args, show):
         return code
-    print(f"Type {_list_choices(reviews)}: ", end="", file=sys.stderr, flush=True)
+    print(f"Type {_list_choices(reviews, args)}: ", end="", file=sys.stderr, flush=True)
     typed = sys.stdin.readline().strip().lower()
     if typed not in tuple(Answer):
         raise CommandError("nothing was confirmed")
-    answer = Answer(typed)
+    answer = _with_urgency(Answer(typed), args)
 
     async def record(objects: ObjectClient, *_: object) -> int:
         await _answer(objects, reviews, answer)
@@ -96,7 +102,9 @@ def _run_with_question(args: Namespace) -> int:
     return run_with_objects("confirm", args, record)
 
 
-def _list_choices(reviews: Sequence[Review]) -> str:
+def _list_choices(reviews: Sequence[Review], args: Namespace) -> str:
+    if args.now and all(review.release for review in reviews):
+        return "yes to release it at once"
     if all(review.keeping for review in reviews):
         return "yes to confirm, or keep to keep the data"
     if not all(review.release and review.release.waits_for_window for review in reviews):
@@ -194,7 +202,7 @@ def _check_answer(review: Review, answer: Answer) -> None:
     if answer is Answer.KEEP and not review.keeping:
         raise CommandError(f"nothing was changed, because {key} waits for no deletion whose data can be kept")
     if answer is Answer.NOW and not review.release:
-        raise CommandError(f"nothing was changed, because {key} has no waiting release. To confirm this, pass --yes")
+        raise CommandError(f"nothing was changed, because {key} has no waiting release. To confirm this, remove --now")
     if answer is Answer.YES and review.release and not waits_for_approval(review.waiting):
         cause = f"nothing was changed, because the release of {key} only waits for its window"
         raise CommandError(cause, PASS_WINDOW.advise(key.subject))

@@ -113,7 +113,7 @@ class GateUser:
                 return
             if review["release"]["approval"] not in str(options):
                 raise CommandError("the user stops, because the command shows another plan by now")
-            self._judge.approved(number, passes_window=answer == "--now")
+            self._judge.approved(number, passes_window="--now" in answer)
             self._judge.volume_may_go |= bool(review["losses"])
 
         self._env.commands.before_write = note_answer
@@ -137,12 +137,12 @@ class GateUser:
         return json.loads(output.stdout)["waiting"][0]
 
     async def approve_now(self) -> None:
-        await self.approve("--now")
+        await self.approve("--now --yes")
 
     async def approve_and_overtake(self) -> None:
         await self.commit()
         await asyncio.sleep(8)
-        if await self.approve(self._rng.choice(("--yes", "--now"))):
+        if await self.approve(self._rng.choice(("--yes", "--now --yes"))):
             await asyncio.sleep(self._rng.choice((0, 0.005, 0.015, 0.03, 0.06, 0.2, 5)))
             await asyncio.gather(self.commit(), *([self.crash()] if self._rng.random() < 0.5 else []))
             self._result.counts["commits that overtake an approval"] += 1
