@@ -84,7 +84,7 @@ async def test_the_page_follows_a_stack_from_apply_to_deletion(new_reader, secon
         await page.visit(page_url(new_reader))
         await page.until_text("#note", "No objects yet")
         new_reader.run(f"{CREATE_SERVER}\n{CREATE_FAILING_SUBNET}")
-        await page.until_text("#summary", "9 of 10 ready, 1 failed")  # the Subnet of CREATE_FAILING_SUBNET
+        await page.until_text("#summary", "9 of 10 ready, 1 with errors")  # the Subnet of CREATE_FAILING_SUBNET
         await page.until_text("[aria-level='4']", "SecurityRule allow-https Ingress TCP 443 from 0.0.0.0/0 Active")
         await page.until_text("#events", "shop-back.*CloudServer shop-web|CloudServer shop-web.*shop-back")
         assert "GET" not in await page.until_text("#calls", r"POST …/cloudServers 20\d")

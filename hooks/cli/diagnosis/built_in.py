@@ -13,18 +13,7 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.observe.ownership import is_deleting, owner_of
 from hooks.component.engine.observe.pods import blocks_workload
-from hooks.component.model.kinds import DAEMON_SET, DEPLOYMENT, JOB, NAMESPACE, POD, PVC, SERVICE, STATEFUL_SET
-
-_SHORT_NAMES = {
-    NAMESPACE: "ns",
-    DEPLOYMENT: "deploy",
-    STATEFUL_SET: "sts",
-    DAEMON_SET: "ds",
-    JOB: "job",
-    POD: "po",
-    PVC: "pvc",
-    SERVICE: "svc",
-}
+from hooks.component.model.kinds import NAMESPACE, POD, SERVICE, SHORT_NAMES
 
 
 async def split_arguments(reader: CachedReader, namespace: str, words: list[str]) -> tuple[list[ObjectKey], list[str]]:
@@ -44,7 +33,7 @@ async def split_arguments(reader: CachedReader, namespace: str, words: list[str]
 def _parse_key(argument: str, namespace: str) -> ObjectKey | None:
     """Returns the object of an argument `KIND/NAME`, if it has one of these kinds in a spelling of kubectl."""
     prefix, _, name = argument.rpartition("/")
-    for (group, kind), short_name in _SHORT_NAMES.items():
+    for (group, kind), short_name in SHORT_NAMES.items():
         if prefix.lower().removesuffix(f".{group}") in (kind.lower(), f"{kind.lower()}s", short_name):
             return ObjectKey(kind, "" if (group, kind) == NAMESPACE else namespace, name, group)
     return None

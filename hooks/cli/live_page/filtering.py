@@ -8,10 +8,13 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.model.phases import GROUP
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.cli.objects.views import ObjectKey
+from hooks.component.model.kinds import SHORT_NAMES
 
 NOT_READY = "not ready"
 _NAMESPACE_OPTION = re.compile(r"(?:^|\s)(?:-n|--namespace)[\s=]+(\S+)")
 _TERM = re.compile(rf"{NOT_READY}|\S+")
+_UID_SUFFIX = re.compile(r"(?<=\w)@[0-9a-f]{8}$")
+"""Ends the name of an object in a question about data."""
 _PUNCTUATION = "\"'`()[],.:;"
 """What is easily copied together with a name."""
 
@@ -26,7 +29,7 @@ class Filter:
         query = query.lower()
         self._namespaces = [name.strip(_PUNCTUATION) for name in _NAMESPACE_OPTION.findall(query)]
         words = _TERM.findall(_NAMESPACE_OPTION.sub(" ", query))
-        self._terms = [word.strip(_PUNCTUATION) for word in words]
+        self._terms = [_UID_SUFFIX.sub("", word.strip(_PUNCTUATION)) for word in words]
         self._whole_names = {term for term in self._terms if any(_is_name(term, key) for key in known)}
 
     def matches(self, key: ObjectKey, values: Iterable[object]) -> bool:
@@ -69,4 +72,5 @@ def _names_of_kind(kind: str, group: str) -> frozenset[str]:
             if names.kind == kind:
                 return frozenset(map(str.lower, names))
     singular = kind.lower()
-    return frozenset({singular, f"{singular}s", f"{singular}es", f"{singular.removesuffix('y')}ies"})
+    plurals = (f"{singular}s", f"{singular}es", f"{singular.removesuffix('y')}ies")
+    return frozenset({singular, *plurals, SHORT_NAMES.get((group, kind), singular)})

@@ -240,9 +240,9 @@ function eventsNote(shown) {
 function summary(total) {
   if (!total) return "";
   const parts = [`${state.ready} of ${total} ready`];
-  for (const [tone, words] of [["bad", "failed"], ["warn", "failing"], ["held", "on hold"]]) {
-    if (state.tones[tone]) parts.push(`${state.tones[tone]} ${words}`);
-  }
+  const { bad = 0, warn = 0, held = 0 } = state.tones;
+  if (bad + warn) parts.push(`${bad + warn} with errors`);
+  if (held) parts.push(`${held} on hold`);
   if (state.asOf) return `Old, ${asOf(state.asOf)}: ${parts.join(", ")}`;
   if (!state.complete) parts.push(state.loading ? "still loading" : "others unknown");
   return parts.join(", ");

@@ -19,7 +19,6 @@ from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.component.model.names import OWNER_ID
-from hooks.component.model.remedies import PASS_WINDOW
 from hooks.component.model.status import Phase
 
 STYLE_BY_PHASE = MappingProxyType(
@@ -60,6 +59,7 @@ class BoardRow(NamedTuple):
     dropped_by: ObjectKey | None = None
     """The Component that will delete the object, because its manifests no longer have it."""
     readiness_changed_at: str = ""
+    reason: str = ""
 
     @property
     def id(self) -> str:
@@ -104,7 +104,7 @@ class BoardRow(NamedTuple):
     @property
     def searchable(self) -> tuple[object, ...]:
         """The values in which the filter looks for its words."""
-        values = [self.phase, self.text, self.readiness_note, self.facts.line]
+        values = [self.phase, self.reason, self.text, self.readiness_note, self.facts.line]
         values += (fact.value for fact in self.facts.facts if isinstance(fact.value, str))
         if not self.ready:
             values.append(NOT_READY)
@@ -264,8 +264,7 @@ def _advice_for_row(obj: ObjectView) -> tuple[Advice, ...]:
 
 
 def _may_delete(advice: Advice) -> bool:
-    """A release that passes its window also deletes what it has removed from the manifests."""
-    return advice.destroys_data or ("kubectl", "delete") in pairwise(advice.command) or advice.name == PASS_WINDOW.name
+    return advice.destroys_data or ("kubectl", "delete") in pairwise(advice.command)
 
 
 def _to_row(nodes: Sequence[TreeNode], index: int, facts: Mapping[ObjectKey, ObjectFacts]) -> BoardRow:
@@ -275,6 +274,7 @@ def _to_row(nodes: Sequence[TreeNode], index: int, facts: Mapping[ObjectKey, Obj
         return row._replace(listed_by=nodes[index].parent)
     row = row._replace(
         advice=_advice_for_row(obj),
+        reason=obj.reason,
         failing=obj.failing,
         facts=facts.get(obj.key, ObjectFacts()),
         hold=_describe_hold(obj),

@@ -67,3 +67,16 @@ def _matches_group(pattern: str, group: str) -> bool:
     if pattern in ("*", group):
         return True
     return pattern.startswith("*.") and "*" not in pattern[1:] and group.endswith(pattern[1:])
+
+
+SHORT_NAMES = {
+    NAMESPACE: "ns",
+    DEPLOYMENT: "deploy",
+    STATEFUL_SET: "sts",
+    DAEMON_SET: "ds",
+    JOB: "job",
+    POD: "po",
+    PVC: "pvc",
+    SERVICE: "svc",
+}
+"""The names that kubectl also accepts for the kinds that `why` examines."""

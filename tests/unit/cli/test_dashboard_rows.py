@@ -58,6 +58,7 @@ def row_of(obj, **options) -> BoardRow:
         "blockstorages.arubacloud.com/disk-1 --namespace=prod",
         'blockstorage.arubacloud.com "prod/disk-1"',
         "BlockStorage.arubacloud.com/prod/disk-1",
+        "BlockStorage/prod/disk-1@62015c26",
         f"{discover()['BlockStorage'].names.short}/disk-1",
     ],
 )
@@ -78,6 +79,12 @@ def test_the_filter_finds_exactly_the_object_with_a_printed_name(query):
 )
 def test_the_filter_takes_parts_of_names_and_other_words(query, found):
     assert [key for key in KEYS if Filter(query, KEYS).matches(key, ["Ready, 10.0.0.0/24, not used"])] == found
+
+
+def test_the_filter_takes_a_reason_and_a_short_name_of_kubectl():
+    claim = ObjectKey("PersistentVolumeClaim", "prod", "data", "")
+    assert Filter("pvc/data", [claim]).matches(claim, [])
+    assert Filter("DeletionBlocked", KEYS).matches(DISK, row_of(volume("DeletionBlocked")).searchable)
 
 
 async def test_a_filtered_list_has_the_matches_but_the_header_counts_all_objects():
@@ -128,7 +135,6 @@ def test_an_object_is_failing_if_it_waits_for_one_that_is_known_to_be_missing(is
         (Advice("delete-on-purpose", "To delete it", CONSENT, destroys_data=True), CONFIRM),
         (Advice("delete-protected", "To delete it", ("kubectl", "annotate", "x"), destroys_data=True), WHY),
         (Advice("replace", "To replace it", ("kubectl", "get", "x", "&&", "kubectl", "delete", "x")), WHY),
-        (Advice("pass-window", "To release it", ("kubectl", "component", "confirm", "x", "--now")), WHY),
         (Advice("describe", "For details", ("kubectl", "describe", "x")), "kubectl describe x"),
     ],
 )
