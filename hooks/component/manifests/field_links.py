@@ -37,7 +37,7 @@ STATUS_LINKS = {
     "status.details": "../../advice.md",
     "status.unconfirmed": "../../../operate/deletion.md#confirm-a-deletion",
     "status.staleSource": "../states.md#a-stale-source",
-    "status.sinceReady": "../../../operate/monitor.md#what-is-reported",
+    "status.sinceReady": "../../notifications.md#what-is-reported",
     "status.state": "../states.md",
     "status.cluster": "../spec.md#speckubeconfig",
     "status.clusterID": "../../../apps/other-cluster.md#if-the-cluster-is-unreachable-or-replaced",
