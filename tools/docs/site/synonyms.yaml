@@ -1,6 +1,7 @@
 # The search also finds a section by the words on the right, if its heading has a word that begins with the text on the left.
 # They are the words that users of other tools type for the same thing.
 # A section with all words of a query ranks first anyway, so add a word that it has only if another section wins.
+add an environment: multiple staging
 adopt: import existing take over
 attach: add mount second
 autoscaler: hpa
@@ -33,9 +34,11 @@ keep objects: prevent prune disable skip retain
 notification: alert
 object: resource
 patches: helm chart renderer
-pinning: semver specific
+open a port: expose internet
+pinning: chart semver specific
 power: stop start shut
 preview a pull request: see before merge
+prometheus: dashboard
 prun: garbage collection
 re-create: force replace
 readiness: health check wait
