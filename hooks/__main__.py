@@ -46,6 +46,11 @@ def main(argv: Sequence[str] | None = None) -> int:
     program = f"kubectl {plugin['name']}" if plugin else "aruba-hooks"
     for_components = program == "kubectl component"
     listed = [name for name in COMMANDS if name not in (*HIDDEN_COMMANDS, *_ONLY_FOR_THE_CLOUD * for_components)]
+    for_kubectl = bool(plugin and plugin["completes"])
+    if for_kubectl or arguments[:1] == ["__complete"]:
+        words = arguments if for_kubectl else arguments[1:]
+        _complete(words, listed, "component" if for_components else "", for_kubectl=for_kubectl)
+        return 0
     headline = (
         "Commands for Components" if for_components else "Kubernetes operators for Aruba Cloud and for Components"
     )
@@ -60,11 +65,6 @@ def main(argv: Sequence[str] | None = None) -> int:
     parser.set_defaults(program=program)
     commands = parser.add_subparsers(dest="command", required=True, metavar="COMMAND", prog=program, help=SUPPRESS)
     subparsers = {name: commands.add_parser(name, description=text) for name, text in COMMANDS.items()}
-    for_kubectl = bool(plugin and plugin["completes"])
-    if for_kubectl or arguments[:1] == ["__complete"]:
-        words = arguments if for_kubectl else arguments[1:]
-        _complete(words, listed, "component" if for_components else "", for_kubectl=for_kubectl)
-        return 0
     command, others = _split_command(arguments)
     if command and command not in COMMANDS:
         invalid_choice = f"invalid choice: {command!r} (choose from {', '.join(listed)})"

@@ -112,14 +112,21 @@ def test_a_plugin_that_hangs_is_ended_silently(write_kubeconfig, tmp_path, compl
     write_kubeconfig("Never", "sh", "-c", f"echo log in >&2; exec sleep 600 > {pipe}")
     opened = []
 
-    def time_out(process, timeout):
+    def time_out(*_):
         opened.append(pipe.open())
-        raise subprocess.TimeoutExpired(process.args, timeout)
+        return [], [], []
 
-    monkeypatch.setattr(subprocess.Popen, "communicate", time_out)
+    monkeypatch.setattr(candidates, "select", time_out)
     assert complete("kubectl_complete-aruba why ") == ":4"
     with opened[0] as output:
         assert output.read() == ""
+
+
+def test_the_lookup_starts_no_second_interpreter(write_kubeconfig, complete, monkeypatch):
+    write_kubeconfig("Never", "false")
+    monkeypatch.setattr(sys, "executable", "/nonexistent")
+    monkeypatch.setattr(candidates, "TIME_LIMIT", 600)
+    assert complete("kubectl_complete-aruba why --context ") == "dev prod :4"
 
 
 @pytest.mark.sweep

@@ -1,20 +1,17 @@
 """Decides what the last word of a command line can become. The metavar of an argument says which names it takes."""
 
-import json
+import gc
 import os
 import re
 import signal
-import subprocess
-import sys
 from argparse import SUPPRESS, Action, ArgumentError, ArgumentParser, Namespace
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
+from select import select
 from typing import NamedTuple, NoReturn
 
 TIME_LIMIT = 2.0
 """Seconds for a lookup, including the start of its process."""
-_LOOKUP = "import gc; gc.disable(); from hooks.cli.commands.completion.lookup import main; main(); gc.freeze()"
-"""Collecting garbage would take a sixth of this short process's time."""
 _PLAIN_WORD = re.compile(r"[\w@%+=:,./-]+")
 """Only such candidates are offered, because a shell may insert them without quotes."""
 _KIND_BY_METAVAR = {"OBJECT": "", "COMPONENT": "component", "BACKUP": "dbaasbackup"}
@@ -84,21 +81,41 @@ def find_candidates(parser: ArgumentParser, words: Sequence[str], default_kind: 
 
 
 def look_up(query: NameQuery) -> list[str]:
-    """Runs `lookup` in a process without a terminal, so that nothing can print an error, ask, or outlast the limit."""
-    with subprocess.Popen(  # noqa: S603 - this program
-        [sys.executable, "-P", "-c", _LOOKUP, json.dumps(query)],
-        stdin=subprocess.DEVNULL,
-        stdout=subprocess.PIPE,
-        stderr=subprocess.DEVNULL,
-        env=os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)},
-        start_new_session=True,
-    ) as process:
+    """Runs `lookup` in a process without a terminal, so that nothing can print an error, ask, or outlast the limit.
+
+    A fork saves the start of a second interpreter. It is safe, because no thread or network library is loaded yet.
+    """
+    reader, writer = os.pipe()
+    child = os.fork()
+    if child == 0:
         try:
-            return process.communicate(timeout=TIME_LIMIT)[0].decode(errors="replace").splitlines()
-        except (subprocess.TimeoutExpired, KeyboardInterrupt):
-            with suppress(OSError):
-                os.killpg(process.pid, signal.SIGKILL)
+            _write_names(query, writer)
+        finally:
+            os._exit(0)
+    os.close(writer)
+    with open(reader, errors="replace", encoding="utf-8") as output:
+        try:
+            with suppress(KeyboardInterrupt):
+                if select([output], [], [], TIME_LIMIT)[0]:
+                    return output.read().splitlines()
             return []
+        finally:
+            os.kill(child, signal.SIGKILL)
+            with suppress(OSError):  # the child may have no group of its own yet
+                os.killpg(child, signal.SIGKILL)
+            os.waitpid(child, 0)
+
+
+def _write_names(query: NameQuery, pipe: int) -> None:
+    os.setsid()
+    nothing = os.open(os.devnull, os.O_RDWR)
+    for stream in (0, 1, 2):
+        os.dup2(nothing, stream)
+    gc.disable()  # collecting garbage would take a sixth of this short process's time
+    from hooks.cli.commands.completion.lookup import list_names  # noqa: PLC0415 - only the child needs a client
+
+    with open(pipe, "w", encoding="utf-8") as output:
+        output.write("\n".join(list_names(query)))
 
 
 def _split_option(word: str) -> tuple[str, str]:

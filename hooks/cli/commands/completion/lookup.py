@@ -1,12 +1,10 @@
-"""Prints the names that a `NameQuery` asks for. `candidates` runs it as a process, and ignores its errors.
+"""Finds the names that a `NameQuery` asks for. `candidates` runs it in a child process, and ignores its errors.
 
 The kinds come from the API server, because loading their declarations would take longer than all requests.
 """
 
 import asyncio
-import json
 import os
-import sys
 from argparse import Namespace
 from pathlib import Path
 from typing import NamedTuple
@@ -95,5 +93,5 @@ async def _get(client: AsyncClient, path: str, accept: str = "application/json")
     return dict(response.json()) if response.is_success else {}
 
 
-def main() -> None:
-    print(*asyncio.run(find_names(NameQuery(*json.loads(sys.argv[1])))), sep="\n")
+def list_names(query: NameQuery) -> list[str]:
+    return asyncio.run(find_names(query))
