@@ -68,6 +68,12 @@ async def test_the_connection_of_a_cancelled_request_is_not_used_again() -> None
         assert await ports.get() != first
 
 
+async def test_all_warnings_of_the_api_server_reach_the_caller() -> None:
+    warnings = b'Warning: 299 - "first"\r\nWarning: 299 - "second"\r\n'
+    async with answering(PLAIN.replace(OK, OK + warnings)) as (client, _):
+        assert (await client.get("/")).headers["Warning"] == '299 - "first", 299 - "second"'
+
+
 async def test_header_injection_and_a_closed_port_are_errors() -> None:
     async with ApiServerClient("http://127.0.0.1:1", tls=None, headers=dict) as client:
         with pytest.raises(ConnectError, match="header has a character"):

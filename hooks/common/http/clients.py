@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 _FRAMING_HEADERS = ("host", "content-length")
 """The session adds these headers."""
-_USED_HEADERS = ("content-type", "date", "etag", "retry-after")
+_USED_HEADERS = ("content-type", "date", "etag", "retry-after", "warning")
 """The headers of an API server's response that anybody reads."""
 
 
@@ -64,8 +64,8 @@ class _ClusterTransport(AsyncBaseTransport):
         response = await self._session.exchange(method, target, {**headers, **self._headers()}, content, limits)
         if not response.complete:
             raise ReadError(BROKEN_RESPONSE)
-        found = ((name, response.headers.get(name)) for name in _USED_HEADERS)
-        pairs = [(name, value.encode(errors="surrogateescape")) for name, value in found if value is not None]
+        used = ((name, value) for name, value in response.headers.items() if name.lower() in _USED_HEADERS)
+        pairs = [(name, value.encode(errors="surrogateescape")) for name, value in used]
         return _DecodedResponse(response.status, pairs, response.body)
 
     async def handle_async_request(self, request: Request) -> Response:
