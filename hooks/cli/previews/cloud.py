@@ -136,15 +136,27 @@ async def find_unchanged_warnings(live: Sequence[Raw], args: Namespace, cluster:
     They come from the status. With an API key, unmanaged contents are looked up too, because the status is minutes old.
     """
     containers = [item for item in live if (kind := discover().get(item["kind"])) and kind.reported_contents]
-    current: dict[tuple[str, str], Raw] = {(item["kind"], path_name(item)): item for item in live}
+    current = {(item["kind"], path_name(item)): item for item in live}
     if containers:
         with suppress(CannotPlan):
-            settings = read_settings(args, cluster.host.environ)
-            rendered = NOTHING_RENDERED.with_unchanged(containers)
-            async with _open_cloud(cluster, settings) as cloud:
-                plan = await simulate_manifests([], cluster, cloud, settings, rendered=rendered)
-            current |= {name: plan.objects.find(*name) or current[name] for name in rendered.names}
+            refreshed = await _refresh_status(containers, cluster, read_settings(args, cluster.host.environ))
+            current |= {(item["kind"], path_name(item)): item for item in refreshed}
     return list(read_warnings(current.values()))
+
+
+async def _refresh_status(items: list[Raw], cluster: ApiClient, settings: Settings) -> list[Raw]:
+    """Returns these objects as their next passes would leave them, or none if the cloud cannot be read.
+
+    Unlike in a plan, the objects that refer to them get no passes.
+    """
+    catalog = await cluster.served_kinds(discover())
+    objects = await copy_objects(catalog, cluster, items)
+    objects.resume_all(settings.policies)
+    keys, clock = list(map(objects.key, items)), ShadowClock(cluster.now())
+    async with _open_cloud(cluster, settings) as cloud:
+        resources = ShadowCloud(catalog, cloud.for_tenant, clock)
+        await simulate(catalog, objects, resources, clock, _engine_settings(settings), keys)
+    return [] if resources.read_failures() else list(filter(None, map(objects.get, keys)))
 
 
 async def plan_writes(
