@@ -19,7 +19,7 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.names import NAME
 from hooks.cli.connection.kubeconfigs import AccessError, ClusterAccess, resolve_access
-from hooks.cli.connection.throttling import RepeatingClient
+from hooks.cli.connection.throttling import RepeatingClient, RepeatingTransport
 from hooks.cli.machine.host import Host, this_host
 from hooks.cli.output.formatting import report_failure
 from hooks.cli.output.progress import ProgressLine
@@ -32,7 +32,7 @@ from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.kube.discovery import Discovery
 from hooks.kube.kubeconfig import Impersonation, KubeconfigError
 from hooks.kube.responses import is_precondition_failed, json_body, to_failure, to_object, to_stale
-from hooks.kube.transport import JSON, MERGE_PATCH, KubeTransport, path_of
+from hooks.kube.transport import JSON, MERGE_PATCH, path_of
 
 ARUBA_API = f"/apis/{API_VERSION}"
 METACONTROLLER_API = "/apis/metacontroller.k8s.io/v1alpha1"
@@ -55,7 +55,7 @@ class ApiClient:
         self.progress = ProgressLine()
         self.namespace = namespace
         self.client = RepeatingClient(client, clock)
-        self._transport = KubeTransport(self.client, clock, None)
+        self._transport = RepeatingTransport(client, clock, None)
         self.clock = clock
         self.server = str(client.base_url).rstrip("/")
 

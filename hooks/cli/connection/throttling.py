@@ -1,15 +1,18 @@
 """Repeats the requests that a busy API server has refused with 429, as kubectl does.
 
-The server has not executed such a request, so it is safe to repeat a write too. The operators do not use this client:
+The server has not executed such a request, so it is safe to repeat a write too. The operators do not use these classes:
 they end the pass instead, and Metacontroller calls them again.
 """
 
+from collections.abc import Awaitable, Callable
+from functools import partial
 from math import inf
 from typing import Any
 
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
 from hooks.common.http.retry_after import parse_retry_after
+from hooks.kube.transport import KubeTransport
 
 MAX_TRIES = 10
 DEFAULT_DELAY = 1.0
@@ -31,23 +34,8 @@ class RepeatingClient(AsyncClient):
         self._clock = clock
 
     async def send(self, request: Request, **options: Any) -> Response:
-        """Returns the 429 after the last try, or as soon as the wait would outlast the request's timeout."""
         timeout = request.extensions.get("timeout", {}).get("read") or inf
-        deadline = self._clock.monotonic() + timeout
-        for _ in range(MAX_TRIES - 1):
-            response = await self._client.send(request, **options)
-            if response.status_code != 429:
-                return response
-            delay = self._requested_delay(response)
-            if self._clock.monotonic() + delay >= deadline:
-                return response
-            await response.aclose()
-            await self._clock.sleep(delay)
-        return await self._client.send(request, **options)
-
-    def _requested_delay(self, response: Response) -> float:
-        requested = parse_retry_after(response.headers.get("Retry-After", ""), self._clock.now())
-        return DEFAULT_DELAY if requested is None else requested
+        return await _repeat(partial(self._client.send, request, **options), self._clock, timeout)
 
     @property
     def is_closed(self) -> bool:
@@ -58,3 +46,28 @@ class RepeatingClient(AsyncClient):
 
     async def __aexit__(self, *_: object) -> None:
         await self.aclose()
+
+
+class RepeatingTransport(KubeTransport):
+    """Needs no `RepeatingClient`, which would hide the cheaper way of an `ApiServerClient` to send a request."""
+
+    def _send(
+        self, method: str, target: str, headers: dict[str, str], content: bytes | None, remaining: float
+    ) -> Awaitable[Response]:
+        return _repeat(partial(super()._send, method, target, headers, content, remaining), self._clock, remaining)
+
+
+async def _repeat(send: Callable[[], Awaitable[Response]], clock: Clock, timeout: float) -> Response:
+    """Returns the 429 after the last try, or as soon as the wait would outlast the timeout."""
+    deadline = clock.monotonic() + timeout
+    for _ in range(MAX_TRIES - 1):
+        response = await send()
+        if response.status_code != 429:
+            return response
+        requested = parse_retry_after(response.headers.get("Retry-After", ""), clock.now())
+        delay = DEFAULT_DELAY if requested is None else requested
+        if clock.monotonic() + delay >= deadline:
+            return response
+        await response.aclose()
+        await clock.sleep(delay)
+    return await send()

@@ -61,8 +61,18 @@ async def read_cloud_objects(cluster: ApiClient, keys: Iterable[Key]) -> list[Ra
     wanted = {key for key in keys if key.group == GROUP}
     plurals = {kind.names.kind: kind.names.plural for kind in discover()} | {SCHEDULE.kind: SCHEDULE.plural}
     found: list[Raw] = []
-    for kind, namespace in sorted({(key.kind, key.namespace) for key in wanted if key.kind in plurals}):
-        listed = await cluster.list_items(path_of(ARUBA_API, plurals[kind], namespace), slim=True)
-        if isinstance(listed, list):
-            found += ({"apiVersion": API_VERSION, "kind": kind, **item} for item in listed)
+    for kind in sorted(plurals.keys() & {key.kind for key in wanted}):
+        namespaces = {key.namespace for key in wanted if key.kind == kind}
+        listed = await _list_in(cluster, plurals[kind], namespaces)
+        found += ({"apiVersion": API_VERSION, "kind": kind, **item} for item in listed)
     return [item for item in found if Key.of(item) in wanted]
+
+
+async def _list_in(cluster: ApiClient, plural: str, namespaces: set[str]) -> list[Raw]:
+    """Lists several Namespaces with one request if the user may do so. The result may then have others too."""
+    if len(namespaces) > 1:
+        everywhere = await cluster.list_items(path_of(ARUBA_API, plural, ""), slim=True)
+        if isinstance(everywhere, list):
+            return everywhere
+    lists = [await cluster.list_items(path_of(ARUBA_API, plural, name), slim=True) for name in sorted(namespaces)]
+    return [item for items in lists if isinstance(items, list) for item in items]

@@ -47,7 +47,7 @@ def own_rules(spec: ComponentSpec | None) -> dict[GroupKind, Rule]:
 @cache
 def bundled_rules() -> Mapping[GroupKind, Rule]:
     text = files(__package__).joinpath("health_checks.yaml").read_text(encoding="utf-8")
-    checks = map(HealthCheck.model_validate, yaml.safe_load(text))
+    checks = map(HealthCheck.model_validate, yaml.load(text, yaml.CSafeLoader))
     return {check.group_kind: _as_rule(check) for check in checks}
 
 

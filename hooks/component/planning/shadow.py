@@ -24,6 +24,7 @@ from hooks.component.model.names import OWNER_ID
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.status import Key
 from hooks.component.planning.offline_cluster import VERBS
+from hooks.kube.discovery import ROOTS
 from hooks.kube.dynamic import (
     ABSENT_VERSION,
     HELD_BY_PREDECESSOR,
@@ -327,10 +328,23 @@ def dry_run_client(client: AsyncClient) -> AsyncClient:
 
 
 class _DryRunTransport(AsyncBaseTransport):
+    """Reads the version and the kinds of the cluster once for each user, although each render asks for them."""
+
     def __init__(self, client: AsyncClient) -> None:
         self._client = client
+        self._remembered: dict[tuple[object, ...], Response] = {}
+        self._remembered_urls = {str(client.base_url).rstrip("/") + path for path in ("/version", *ROOTS)}
 
     async def handle_async_request(self, request: Request) -> Response:
+        if str(request.url) not in self._remembered_urls:
+            return await self._send(request)
+        key = (request.url.path, *request.headers.raw)
+        response = self._remembered.get(key) or await self._send(request)
+        if not response.is_error:
+            self._remembered[key] = response
+        return response
+
+    async def _send(self, request: Request) -> Response:
         url, content = request.url, await request.aread()
         if request.method != "GET":
             url = url.copy_set_param("dryRun", "All")

@@ -3,12 +3,14 @@
 import pytest
 
 from hooks.cli.connection.cluster import ApiClient
+from hooks.common.clock import SystemClock
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Response
 from hooks.common.kube_types.results import KubeFailure, Patched
 from hooks.component.planning.shadow import dry_run_client
 from hooks.kube.dynamic import DynamicClient
 from tests.support.time import LoopClock
+from tests.unit.scripted_server import OK, answering
 
 
 class BusyServer(AsyncBaseTransport):
@@ -63,3 +65,22 @@ async def test_the_client_of_a_plan_repeats_too():
     client = DynamicClient(dry_run_client(cluster.client), cluster.clock, "me")
     version = await client.version(Deadline(cluster.clock.monotonic() + 10))
     assert version["gitVersion"] == "v1.34.0"
+
+
+@pytest.mark.real_time
+async def test_a_request_of_the_cheaper_client_is_repeated_without_the_general_client(monkeypatch):
+    refusal = b"HTTP/1.1 429 Too Many Requests\r\nRetry-After: 0\r\nContent-Length: 0\r\n\r\n"
+    monkeypatch.delattr(AsyncClient, "request")
+    async with answering(refusal, OK + b'Content-Length: 8\r\n\r\n{"a": 1}') as (client, _):
+        assert await ApiClient(client, SystemClock()).get("/a") == {"a": 1}
+
+
+async def test_the_client_of_a_plan_remembers_only_the_version_and_the_kinds_that_each_user_has_read():
+    server = BusyServer(status=403)
+    client = dry_run_client(server.connect().client)
+    for path, sent in {"/version": 3, "/apis": 3, "/api/v1/namespaces": 5}.items():
+        server.requests.clear()
+        responses = [await client.get(path, headers={"Impersonate-User": user}) for user in "aaaba"]
+        assert [response.status_code for response in responses] == [403, 200, 200, 200, 200]
+        assert responses[-1].json()["gitVersion"] == "v1.34.0"
+        assert len(server.requests) == sent
