@@ -18,6 +18,7 @@ from io import TextIOWrapper
 from pathlib import Path
 from shutil import get_terminal_size
 from textwrap import fill
+from types import ModuleType
 
 from hooks import __version__
 from hooks.cli.usage import COMMAND_GROUPS, COMMANDS, HIDDEN_COMMANDS, add_usage, module_name, usage_of
@@ -83,12 +84,12 @@ def main(argv: Sequence[str] | None = None) -> int:
     except SystemExit as error:
         raise SystemExit(error.code and usage_error) from None
     if argv is None and command in _SHORT_COMMANDS:
-        _shorten_start()
+        _shorten_start(command)
     return _run(args, usage_error)
 
 
 def _run(args: Namespace, usage_error: int) -> int:
-    module = import_module(f"hooks.cli.commands.{module_name(args.command)}")
+    module = _import_command(args.command)
     if hasattr(args, "local") and (not hasattr(module, "uses_cluster") or module.uses_cluster(args)):
         from hooks.cli.connection.local_cluster import select_cluster  # noqa: PLC0415 - only for commands that use a cluster
         from hooks.cli.output.formatting import print_stderr  # noqa: PLC0415 - only for commands that use a cluster
@@ -117,14 +118,24 @@ def _complete(words: list[str], listed: list[str], default_kind: str, *, for_kub
     print_candidates(candidates, word, for_kubectl=for_kubectl)
 
 
-def _shorten_start() -> None:
-    gc.set_threshold(100_000)  # imports leave little garbage
-    atexit.register(gc.freeze)
+def _shorten_start(command: str) -> None:
+    """Imports the command. Imports leave little garbage, so the collector never visits their objects."""
+    gc.disable()
+    os.environ.setdefault("PYDANTIC_DISABLE_PLUGINS", "1")  # the search for them reads all installed packages
     from hooks.common.cel_command import skip_cel_command  # noqa: PLC0415 - not for the help
     from hooks.common.model_config import build_models_on_demand  # noqa: PLC0415 - it imports pydantic
 
     skip_cel_command()
     build_models_on_demand()
+    _import_command(command)
+    gc.freeze()
+    gc.set_threshold(100_000)
+    gc.enable()
+    atexit.register(gc.freeze)
+
+
+def _import_command(command: str) -> ModuleType:
+    return import_module(f"hooks.cli.commands.{module_name(command)}")
 
 
 def _use_utf8() -> None:

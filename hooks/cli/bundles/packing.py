@@ -19,6 +19,8 @@ from hooks.component.render import kustomize
 from hooks.component.render.documents import find_objects, read_map
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import (
+    CONFIG_FILE,
+    IGNORE_FILE,
     KUSTOMIZATION_FILES,
     apply_ignore_file,
     as_bytes,
@@ -36,7 +38,6 @@ from hooks.component.render.manifest_files import (
     is_hidden,
     suggest_folder,
 )
-from hooks.component.render.templates import CONFIG_FILE, IGNORE_FILE
 from hooks.component.sources.blueprint_archive import MAX_UNPACKED_BYTES
 
 _GZIP_START = b"\x1f\x8b"

@@ -3,7 +3,6 @@
 from collections.abc import Callable, Mapping
 from typing import Self, TypeVar
 
-from hooks.aruba.engine.decide.failures import WRITE_RULES
 from hooks.aruba.model.annotations import RECONCILE_AT
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Cause
@@ -28,9 +27,7 @@ POLL_INTERVAL = 0.25
 MAX_ATTEMPTS = 10
 ACCESS_FAILURE_GRACE = 5.0
 """Seconds for which a failure to access the cloud is awaited. It may date from before the key was replaced."""
-_ACCESS_FAILURES = frozenset(
-    WRITE_RULES[cause].reason for cause in (Cause.CREDENTIALS, Cause.FORBIDDEN, Cause.NOT_VISIBLE, Cause.ACCOUNT)
-)
+_ACCESS_FAILURES = (Cause.CREDENTIALS, Cause.FORBIDDEN, Cause.NOT_VISIBLE, Cause.ACCOUNT)
 
 
 Result = TypeVar("Result")
@@ -166,7 +163,10 @@ def _reconcile_annotation_key(key: ObjectKey) -> str:
 
 def _lacks_access(obj: ObjectView) -> bool:
     """Whether the operator cannot confirm a request, because it does so only after it has read the cloud."""
-    cannot_read = obj.reason in _ACCESS_FAILURES and bool(dig(obj.raw, "status", "readFailure"))
+    from hooks.aruba.engine.decide.failures import WRITE_RULES  # noqa: PLC0415 - it imports a part of the engine
+
+    reasons = {WRITE_RULES[cause].reason for cause in _ACCESS_FAILURES}
+    cannot_read = obj.reason in reasons and bool(dig(obj.raw, "status", "readFailure"))
     return cannot_read and not obj.is_outdated and not is_request_handled(obj)
 
 

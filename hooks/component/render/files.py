@@ -9,6 +9,8 @@ from hooks.common.parsing.text import normalize_text
 from hooks.component.render.fault import BadInput
 
 KUSTOMIZATION_FILES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
+CONFIG_FILE = ".component-config.yaml"
+IGNORE_FILE = ".component-ignore"
 YAML_SUFFIXES = (".yaml", ".yml")
 T = TypeVar("T")
 MAX_FOLDER_BYTES = 64 * 2**20

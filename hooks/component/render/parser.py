@@ -6,8 +6,6 @@ The commands and the webhooks cannot count on that library. They use `hooks.comm
 import re
 from typing import Any
 
-from helm_python import HelmError, values_from_yaml
-
 from hooks.common.json_depth import is_too_deep
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing import errors
@@ -33,6 +31,8 @@ _ERROR_TEXTS = {
 
 def parse(text: str) -> Raw | ParseFault:
     """Returns the object in the text; it is empty if the document is."""
+    from helm_python import HelmError, values_from_yaml  # noqa: PLC0415 - slow to load, and a chart is packed without it
+
     # The parser ignores what follows after a closing brace. Below a key, it reports it.
     wrapped = _FLOW_MAPPING.sub(r"\1root: {", text)
     if wrapped != text:

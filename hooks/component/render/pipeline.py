@@ -21,7 +21,7 @@ from hooks.component.render.decoy import DecoyContext, disguise_job
 from hooks.component.render.documents import read_values
 from hooks.component.render.fault import BadInput
 from hooks.component.render.file_finder import FileFinder
-from hooks.component.render.files import apply_ignore_file, files_below
+from hooks.component.render.files import IGNORE_FILE, apply_ignore_file, files_below
 from hooks.component.render.flux_substitution import substitute_as_flux
 from hooks.component.render.framing import MAX_REPLY_BYTES
 from hooks.component.render.generated.calls import read_table
@@ -46,7 +46,7 @@ from hooks.component.render.sops.ciphertext_check import (
 from hooks.component.render.sops.file_decryption import keyring_for_flux
 from hooks.component.render.sops.source_files import SourceFiles
 from hooks.component.render.substitution import substitute
-from hooks.component.render.templates import IGNORE_FILE, FolderRenderer
+from hooks.component.render.templates import FolderRenderer
 from hooks.component.render.text_markers import Markers, find_affected_objects, without_broken_documents
 from hooks.component.render.text_warnings import TextWarning
 from hooks.component.render.variable_warnings import find_variable_warnings, follow_patches

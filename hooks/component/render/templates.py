@@ -13,6 +13,8 @@ from hooks.common.parsing.text import as_utf8
 from hooks.component.render.documents import find_objects, is_blank, read_map
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import (
+    CONFIG_FILE,
+    IGNORE_FILE,
     KUSTOMIZATION_FILES,
     apply_ignore_file,
     as_bytes,
@@ -32,8 +34,6 @@ from hooks.component.render.manifest_files import MANIFEST_SUFFIXES, is_hidden, 
 from hooks.component.render.text_markers import Markers
 from hooks.component.render.text_warnings import Change, TextWarning
 
-CONFIG_FILE = ".component-config.yaml"
-IGNORE_FILE = ".component-ignore"
 MAX_TEMPLATE_BYTES = 5 * 2**20
 """The engine refuses larger files, so plain ones cannot be included."""
 

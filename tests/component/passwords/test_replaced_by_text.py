@@ -8,7 +8,7 @@ from base64 import b64decode
 
 import pytest
 
-from hooks.component.render.templates import CONFIG_FILE
+from hooks.component.render.files import CONFIG_FILE
 from tests.support.component.app import AppUser, confirm_as_advised
 from tests.support.component.plans import plan
 from tests.support.component.user import component, secret

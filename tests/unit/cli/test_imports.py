@@ -56,3 +56,24 @@ def test_the_daily_commands_import_no_operator_until_their_input_needs_it():
     code, output, modules = run("\n".join(f"import hooks.cli.commands.{name}" for name in commands))
     assert code == 0, output
     assert modules & UNNEEDED == set()
+
+
+def test_deploy_packs_a_chart_without_helm_and_without_the_modules_that_follow_the_result(tmp_path):
+    chart = {"Chart.yaml": "{apiVersion: v2, name: web, version: 1.0.0}", "templates/empty.yaml": ""}
+    write_files(tmp_path, chart)
+    skip_check = "import hooks.cli.installation.operators as module; module.check_installed = lambda _: ''\n"
+    code, output, modules = run(skip_check + RUN, "deploy", "web", str(tmp_path), "-o", "yaml")
+    assert (code, "kind: Blueprint" in output) == (0, True), output
+    assert modules & {"hooks.aruba.engine", "hooks.component.engine.decide", "hooks.component.stored"} == set()
+
+
+def test_a_short_command_keeps_its_modules_from_the_garbage_collector_and_searches_for_no_plugins(tmp_path):
+    write_files(tmp_path, {"stack.yaml": yaml.safe_dump_all(stack_of("full"))})
+    script = """
+import gc
+from pydantic.plugin import _loader
+from hooks.__main__ import main
+main()
+print(gc.isenabled(), gc.get_freeze_count() > 0, _loader._plugins)
+"""
+    assert run(script, "check", str(tmp_path))[1].endswith("True True None\n")

@@ -1,7 +1,7 @@
 """`deploy`: turns a chart, a kustomization or plain files into a source and a Component, and applies them.
 
 It downloads a chart (`hooks.cli.charts`), builds the objects (`hooks.cli.bundles`, or `git`), compares them with the
-last run (`earlier_values`, `rejected_values` and `data_guard`), applies them, and waits for the result (`waiting`).
+last run (`earlier_values`, `rejected_values` and `data_guard`), applies them, and waits for the result (`result`).
 """
 
 import json
@@ -23,38 +23,26 @@ from hooks.cli.bundles.writes import DeployError, get_named
 from hooks.cli.charts.pull import pull_chart
 from hooks.cli.charts.remote import find_remote_chart
 from hooks.cli.charts.values import merge_values, note_large_numbers
-from hooks.cli.commands.deploy.charts import describe_chart, has_tests
+from hooks.cli.commands.deploy.charts import describe_chart
 from hooks.cli.commands.deploy.earlier_values import find_dropped, reuses_values, with_earlier_values
-from hooks.cli.commands.deploy.git import build_git_bundle, is_git, read_fetched
-from hooks.cli.commands.deploy.rejected_values import ask_about_rejected_values, can_ask, describe_rejected_values
-from hooks.cli.commands.deploy.waiting import wait_for_component
-from hooks.cli.components.chart_notes import read_notes
-from hooks.cli.components.live_edits import LiveEdits, find_live_edits
-from hooks.cli.components.verdict import default_timeout
+from hooks.cli.commands.deploy.git import build_git_bundle, is_git
 from hooks.cli.connection.cluster import ApiClient, with_cluster
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.connection.permissions import read_team_permissions
 from hooks.cli.installation.operators import check_installed
-from hooks.cli.objects.component_lookup import component_path
 from hooks.cli.objects.object_client import CommandError
-from hooks.cli.objects.views import component_key
 from hooks.cli.output.formatting import print_message, print_stderr, report_failure
 from hooks.cli.output.yaml_output import as_yaml
-from hooks.cli.remedies import EXPLAIN, RUN_TESTS
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.text import list_first
 from hooks.common.times import format_duration
-from hooks.component.model.remedies import APPROVE_RELEASE, PASS_WINDOW
 from hooks.component.model.resources import COMPONENT
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import Worker
 from hooks.component.render.process import WorkerProcess
 from hooks.component.sources.secret_files import secret_name
-from hooks.kube.transport import path_of
-
-CRD_API = "/apis/apiextensions.k8s.io/v1"
 
 
 class DeployInputs(NamedTuple):
@@ -83,8 +71,11 @@ def run(args: Namespace) -> int:
         _print_manifests(inputs, args.namespace)
         return 0
     try:
-        if reuses_values(args) and can_ask(args) and (code := ask_about_rejected_values(inputs.bundle, args)):
-            return code
+        if reuses_values(args):
+            from hooks.cli.commands.deploy import rejected_values  # noqa: PLC0415 - slow to import
+
+            if code := rejected_values.ask_about_rejected_values(inputs.bundle, args):
+                return code
         return with_cluster("deploy", args, partial(deploy_inputs, inputs, args))
     except KeyboardInterrupt:
         return report_failure(
@@ -169,9 +160,10 @@ async def deploy_inputs(
         args.permissions = await read_team_permissions(cluster, namespace)
         _report_secrets(inputs.secrets, bundle)
         live = await read_live(bundle, namespace, cluster, args.templates is not None, _print_stderr)
-        may_warn = reuses_values(args) and not can_ask(args)
-        if may_warn and (warning := await describe_rejected_values(bundle, live.component, cluster)):
-            _print_stderr(f"warning: {warning}")
+        if reuses_values(args):
+            from hooks.cli.commands.deploy import rejected_values  # noqa: PLC0415 - slow to import
+
+            await rejected_values.warn_of_rejected_values(bundle, live.component, args, cluster)
         bundle = _choose_values(bundle, live.component, args)
         if live.component is None and (note := describe_unsubstituted(bundle.files, bundle.component)):
             _print_stderr(f"note: {note}")
@@ -184,7 +176,10 @@ async def deploy_inputs(
         component = await _apply(bundle, live, args, cluster, new_worker)
         if args.timeout == timedelta(0):
             return 0
-        return await _follow(bundle, component, args, cluster, is_new=live.component is None)
+        # The operator is already at work while this slow import runs.
+        from hooks.cli.commands.deploy.result import follow_component  # noqa: PLC0415 - see above
+
+        return await follow_component(bundle, component, args, cluster, is_new=live.component is None)
     except DeployError as error:
         return report_failure("deploy", for_cluster(error.message, args), code=1)
     except BadInput as error:
@@ -230,80 +225,6 @@ async def _print_plan(objects: list[Raw], args: Namespace, cluster: ApiClient) -
     print(output.render(reports, args))
     print_message("Nothing was applied. To apply it, run the command without --diff")
     return output.exit_code(list(reports.values()), detailed=False)
-
-
-async def _follow(bundle: Bundle, component: Raw, args: Namespace, cluster: ApiClient, *, is_new: bool) -> int:
-    """Waits for the result, and prints it with the next steps. A new Component has no earlier edits to report."""
-    namespace = component["metadata"]["namespace"]
-    read_source = partial(read_fetched, cluster, namespace, bundle.name) if bundle.git else None
-    timeout = args.timeout or default_timeout(component)
-    wait = partial(wait_for_component, cluster=cluster, timeout=timeout, read_source=read_source)
-    code, message = await wait(component)
-    if args.delete_data and not code and (answered := await _answer_question(component, cluster, args)):
-        code, message = await wait(answered)
-    key = component_key(namespace, bundle.name)
-    if code:
-        is_explained = any(advice.name in (APPROVE_RELEASE.name, PASS_WINDOW.name) for advice in message.advice)
-        _print_stderr(for_cluster(message if is_explained else message.with_advice(key.advise(EXPLAIN)), args))
-        return code
-    live = await cluster.get(component_path(namespace, bundle.name))
-    edits = await find_live_edits(cluster, live) if isinstance(live, dict) and not is_new else LiveEdits()
-    for name in await _find_kept_crds(cluster, component, live) if isinstance(live, dict) else ():
-        _print_stderr(f"note: the chart no longer has the CRD {name}, but it is kept for those who still use it")
-    if not args.hide_notes and (bundle.git or "templates/NOTES.txt" in bundle.files):
-        await _print_notes(cluster, component)
-    _print_result(message, edits, args)
-    if isinstance(live, dict) and (note := history.describe_unstored(live)):
-        _print_stderr(f"note: {note}")
-    if has_tests(bundle.files):
-        _print_stderr(for_cluster(Message("note: the chart has tests", (key.advise(RUN_TESTS),)), args))
-    return 0
-
-
-async def _answer_question(component: Raw, cluster: ApiClient, args: Namespace) -> Raw | None:
-    """Confirms the deletion of the data that waits. Returns the Component with that answer, if there is one."""
-    name = (component["metadata"]["namespace"], component["metadata"]["name"])
-    live = await get_named(cluster, COMPONENT, *name)
-    if not (live and dig(live, "status", "unconfirmed")):
-        return None
-    from hooks.cli.commands.deploy.data_guard import confirm_pruning  # noqa: PLC0415 - slow to import
-
-    if await confirm_pruning(live, cluster, args):
-        return await get_named(cluster, COMPONENT, *name)
-    _print_stderr("note: --delete-data does not answer the Component's own question, so the data is kept for now")
-    return None
-
-
-async def _find_kept_crds(cluster: ApiClient, before: Raw, after: Raw) -> list[str]:
-    def chart_crds(component: Raw) -> set[str]:
-        return {item["name"] for item in dig(component, "status", "inventory") or () if item.get("chartCrd")}
-
-    dropped = sorted(chart_crds(before) - chart_crds(after)) if not dig(after, "spec", "kubeConfig") else []
-    found = [await cluster.get(path_of(CRD_API, "customresourcedefinitions", "", name)) for name in dropped]
-    return [name for name, crd in zip(dropped, found, strict=True) if isinstance(crd, dict)]
-
-
-async def _print_notes(cluster: ApiClient, component: Raw) -> None:
-    """The notes come before the result, so that a script still finds that in the last line."""
-    try:
-        notes = await read_notes(cluster, component)
-    except CommandError as error:
-        _print_stderr(f"note: {error.message.cause}")
-        return
-    if notes:
-        print(f"NOTES:\n{notes}\n")
-
-
-def _print_result(message: Message, found: LiveEdits, args: Namespace) -> None:
-    """An upgrade writes only the objects whose manifest has changed, so Ready does not mean that all objects match."""
-    edits = found._replace(edits=tuple(edit for edit in found.edits if edit.is_drift))
-    print_message(for_cluster(message, args))
-    if not edits.edits:
-        return
-    print_message("Some objects differ from their manifests:")
-    *first, last = (Message(f"  {paragraph}") for paragraph in edits.describe())
-    for paragraph in (*first, last.with_advice(*edits.advice)):
-        print_message(for_cluster(paragraph, args))
 
 
 def _report_secrets(secrets: Mapping[str, str], bundle: Bundle) -> None:

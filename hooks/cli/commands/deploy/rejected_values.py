@@ -26,7 +26,7 @@ _OTHER_ORIGINS = ("${", "from ")
 """How the names of variables, and of whole documents in `spec.valuesFrom`, begin."""
 
 
-def can_ask(args: Namespace) -> bool:
+def _can_ask(args: Namespace) -> bool:
     """Whether the run applies something, and a person can answer. A script gets only the warning."""
     return not (args.diff or args.output) and bool(sys.stdin and sys.stdin.isatty() and sys.stderr.isatty())
 
@@ -36,6 +36,8 @@ def ask_about_rejected_values(bundle: Bundle, args: Namespace) -> int:
 
     It asks outside the event loop, in which Ctrl-C would not end the wait for an answer.
     """
+    if not _can_ask(args):
+        return 0
     warning = None
 
     async def read_warning(cluster: ApiClient) -> int:
@@ -55,6 +57,12 @@ def ask_about_rejected_values(bundle: Bundle, args: Namespace) -> int:
     if sys.stdin.readline().strip().lower() not in ("y", "yes"):
         return report_failure("deploy", "nothing was applied", code=1)
     return 0
+
+
+async def warn_of_rejected_values(bundle: Bundle, live: Raw | None, args: Namespace, cluster: ApiClient) -> None:
+    """Prints the warning, unless a person has seen it with the question."""
+    if not _can_ask(args) and (warning := await describe_rejected_values(bundle, live, cluster)):
+        print_stderr("deploy", f"warning: {warning}")
 
 
 async def describe_rejected_values(bundle: Bundle, live: Raw | None, cluster: ApiClient) -> str | None:

@@ -15,11 +15,10 @@ from functools import partial
 from hooks.common.kube_types.objects import Raw
 from hooks.component.render.decoy import disguise_files
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import as_bytes
+from hooks.component.render.files import CONFIG_FILE, as_bytes
 from hooks.component.render.job import RenderContext, RenderJob, UnansweredError
 from hooks.component.render.sops import DECRYPT, stays_encrypted
 from hooks.component.render.sops.file_decryption import build_keyring, decrypt_file
-from hooks.component.render.templates import CONFIG_FILE
 from hooks.component.render.text_warnings import manifest_name
 
 RenderWith = Callable[[Mapping[str, bytes]], list[Raw]]

@@ -10,10 +10,10 @@ import json
 import pytest
 
 from hooks.component.render import kustomize
+from hooks.component.render.files import CONFIG_FILE, IGNORE_FILE  # .component-config.yaml, .component-ignore
 from hooks.component.render.job import IN_KUSTOMIZE, TRACE_FILE
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import TOO_SLOW, WorkerStopped
-from hooks.component.render.templates import CONFIG_FILE, IGNORE_FILE  # .component-config.yaml, .component-ignore
 from tests.support.rendering import (
     build_render_job,
     chart,

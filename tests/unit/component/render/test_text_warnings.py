@@ -9,7 +9,7 @@ import pytest
 
 from hooks.component.model.names import DISABLE_SUBSTITUTION
 from hooks.component.render import templates
-from hooks.component.render.templates import CONFIG_FILE
+from hooks.component.render.files import CONFIG_FILE
 from hooks.component.render.text_warnings import Change, TextWarning, describe_warnings
 from tests.support.rendering import build_render_job, chart, in_folder, render_error, run_render_job
 

@@ -8,7 +8,7 @@ from base64 import b64encode
 import pytest
 
 from hooks.component.controllers.desired.lookups import api_resources
-from hooks.component.render.templates import CONFIG_FILE  # .component-config.yaml
+from hooks.component.render.files import CONFIG_FILE  # .component-config.yaml
 from hooks.component.sources.secrets import SECRET  # the kind Secret, as API discovery describes it
 from tests.support.component.user import blueprint
 from tests.support.rendering import (
