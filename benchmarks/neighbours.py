@@ -69,7 +69,7 @@ def _inputs_beyond_limits() -> dict[str, tuple[Object, Object, str]]:
         # The small Kubernetes API stores no values that are nested more deeply.
         "deep_values": ({}, {"values": {"a": json.loads("[" * 220 + "]" * 220)}}, "more than 200 levels"),
         "deep_manifest": ({"a.yaml": "a: " + "[" * 9000 + "]" * 9000}, {}, "more than 200 levels"),
-        "many_objects": (maps(3501, "a"), {}, "have 3501 objects"),  # one more than MAX_OBJECTS
+        "many_objects": (maps(3501, "a"), {}, "3501 objects"),  # one more than MAX_OBJECTS
         # Few enough objects, but their long names overfill the inventory.
         "large_status": (maps(3300, "a" * 150), {}, "KiB in the status"),
     }

@@ -38,6 +38,7 @@ from hooks.component.render.manifest_files import (
     is_hidden,
     suggest_folder,
 )
+from hooks.component.render.object_limit import TooManyObjects
 from hooks.component.sources.blueprint_archive import MAX_UNPACKED_BYTES
 
 _GZIP_START = b"\x1f\x8b"
@@ -192,7 +193,10 @@ def _read_kustomization(
         manifests = files_below(reader.read(_manifest_candidates(own_paths)), path)
         entries = [posixpath.join(path, name) for name in find_resources(manifests)]
         load([*entries, *(posixpath.join(entry, name) for entry in entries for name in KUSTOMIZATION_FILES)])
-    return kustomize.build(dict(files), path, load, False)
+    try:
+        return kustomize.build(dict(files), path, load, False, is_limited=True)
+    except TooManyObjects:  # the operator decides, because the Component may have a patch that deletes some
+        return []
 
 
 def _check_linked_folders(reader: FolderReader, files: Mapping[str, bytes]) -> None:

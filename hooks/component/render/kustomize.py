@@ -21,6 +21,7 @@ from hooks.component.render.files import KUSTOMIZATION_FILES, files_below
 from hooks.component.render.job import IN_KUSTOMIZE, TRACE_FILE
 from hooks.component.render.kustomize_paths import FileCollector, LoadFiles, UsedFiles, check_patches, kustomization_in
 from hooks.component.render.manifest_files import find_resources
+from hooks.component.render.object_limit import check_resources
 from hooks.component.render.sops import Keyring
 from hooks.component.render.sops.flux import decrypt_objects, decrypt_sources
 
@@ -36,13 +37,22 @@ BATCH_SIZE = 400
 
 
 def build(
-    tree: Mapping[str, bytes], folder: str, load: LoadFiles, trace: bool, used: UsedFiles | None = None
+    tree: Mapping[str, bytes],
+    folder: str,
+    load: LoadFiles,
+    trace: bool,
+    used: UsedFiles | None = None,
+    *,
+    is_limited: bool = False,
 ) -> list[dict[str, Any]]:
-    """Returns the objects of a folder. If there is no kustomization in it or below it, kustomize does not run."""
+    """Returns the objects of a folder. If there is no kustomization in it or below it, kustomize does not run.
+
+    With `is_limited`, it raises `TooManyObjects` instead of running kustomize on more than a Component may have.
+    """
     if kustomization_in(tree, folder) is None:
         paths = [posixpath.join(folder, name) for name in find_resources(files_below(tree, folder))]
         if not all(path in tree for path in paths):
-            return build(with_kustomization(dict(tree), folder), folder, load, trace, used)
+            return build(with_kustomization(dict(tree), folder), folder, load, trace, used, is_limited=is_limited)
         manifests = {path: tree[path] for path in paths}
         if used is not None:
             used.contents.update(manifests)
@@ -53,7 +63,7 @@ def build(
                 "leave it out"
             )
         return objects
-    file, collected = _collect_files(tree, folder, load, used)
+    file, collected = _collect_files(tree, folder, load, used, is_limited)
     _write_trace(trace)
     return _build_objects(collected, folder, file)
 
@@ -66,12 +76,15 @@ def build_as_flux(
     trace: bool,
     used: UsedFiles | None = None,
     keyring: Keyring | None = None,
+    *,
+    is_limited: bool = False,
 ) -> list[dict[str, Any]]:
     """Returns the objects of a folder as Flux builds it: always with kustomize, and with `changes` in that run."""
     generated, components = kustomization_in(tree, folder) is None, changes.get("components", ())
     if generated and not components and not find_resources(files_below(tree, folder), flux=True):
         return []
-    file, collected = _collect_files(with_kustomization(dict(tree), folder, flux=True), folder, load, used, components)
+    tree = with_kustomization(dict(tree), folder, flux=True)
+    file, collected = _collect_files(tree, folder, load, used, is_limited, components)
     check_patches("spec.postBuild", changes)
     collected[file] = _to_yaml(_add_post_build(read_map(file, collected[file]), changes))
     _write_trace(trace)
@@ -82,14 +95,21 @@ def build_as_flux(
 
 
 def _collect_files(
-    tree: Mapping[str, bytes], folder: str, load: LoadFiles, used: UsedFiles | None, components: Sequence[str] = ()
+    tree: Mapping[str, bytes],
+    folder: str,
+    load: LoadFiles,
+    used: UsedFiles | None,
+    is_limited: bool,
+    components: Sequence[str] = (),
 ) -> tuple[str, dict[str, bytes]]:
     """Returns the path of the folder's kustomization, and the tree with all files that it needs."""
     file = kustomization_in(tree, folder)
     assert file is not None, "the caller has found or generated it"
-    collector = FileCollector(dict(tree), load, _run_kustomize, used or UsedFiles({}, set()))
+    collector = FileCollector(dict(tree), load, _run_kustomize, used or UsedFiles({}, set()), [], {})
     collector.collect(file)
     collector.collect_added(file, "spec.postBuild.components", components)
+    if is_limited:
+        check_resources(collector.kustomizations, collector.resources)
     return file, collector.tree
 
 

@@ -79,12 +79,16 @@ class FileCollector(NamedTuple):
     load: LoadFiles
     run: Callable[[Mapping[str, bytes], str, str], bytes]
     used: UsedFiles
+    kustomizations: list[dict[str, Any]]
+    resources: dict[str, bytes]
+    """The files with objects that the kustomizations name."""
 
     def collect(self, first: str, parents: tuple[str, ...] = ()) -> None:
         """Follows a kustomization and all its bases. Raises BadInput."""
         files = [first]
         for file in files:
             content = read_map(file, self.tree[file])
+            self.kustomizations.append(content)
             self.used.contents[file] = self.tree[file]
             self.tree[file] = normalize_bytes(self.tree[file])  # kustomize must see the text that is checked here
             if any(key.casefold().startswith("helmchart") and value for key, value in content.items()):
@@ -99,6 +103,7 @@ class FileCollector(NamedTuple):
                 if path in self.tree:
                     check_separators(path, self.tree[path])
                     self.tree[path] = as_utf8(self.tree[path])
+                    self.resources[path] = self.tree[path]
                 base = kustomization_in(self.tree, path)
                 if base and base not in files:
                     files.append(base)

@@ -36,6 +36,7 @@ from hooks.component.render.helm.engine import HelmEngine
 from hooks.component.render.job import AskServer, Checks, RenderContext, RenderJob, continue_operation, values_digest
 from hooks.component.render.kustomize_paths import UsedFiles
 from hooks.component.render.manifest_files import find_unread, suggest_folder
+from hooks.component.render.object_limit import TooManyObjects, check_objects, has_final_objects
 from hooks.component.render.password_text import find_lost_backslashes, find_unrendered_calls
 from hooks.component.render.renewal import renew_triggers
 from hooks.component.render.sops.ciphertext_check import (
@@ -230,6 +231,8 @@ def _render_once(
         objects = render_chart(job, chart, values, context, engine)
         files = {posixpath.join(job.folder, path): content for path, content in chart.items()}
         verbatim_files = {}
+    if has_final_objects(job, context):
+        check_objects(objects)
     objects = _apply_post_build(objects, FileFinder(files), job, chart is not None, context)
     context.warnings.update(find_unrendered_calls(objects, verbatim_files))
     return with_argo_phases(objects, chart is not None) if job.argo_order else objects
@@ -316,12 +319,17 @@ def _render_folder(templates: FolderRenderer, values: dict[str, Any], used: Used
         tree = templates.render(job.folder, job.files, values)
         if templates.markers:
             tree = without_broken_documents(tree)
+        is_limited = has_final_objects(job, templates.context)
         if job.flux_syntax:
             keyring = keyring_for_flux(job, templates.context)
             load = templates.load_verbatim
-            objects = kustomize.build_as_flux(tree, job.folder, load, job.changes, job.trace, used, keyring)
+            objects = kustomize.build_as_flux(
+                tree, job.folder, load, job.changes, job.trace, used, keyring, is_limited=is_limited
+            )
         else:
-            objects = kustomize.build(tree, job.folder, templates.load_verbatim, job.trace, used)
+            objects = kustomize.build(tree, job.folder, templates.load_verbatim, job.trace, used, is_limited=is_limited)
+    except TooManyObjects:
+        raise
     except BadInput as fault:
         if advice := suggest_folder(apply_ignore_file(files_below(job.files, job.folder), IGNORE_FILE), job.folder):
             raise BadInput(f"{advice}. Reading it as a folder of manifests failed: {fault}") from None
