@@ -1,6 +1,7 @@
 """Makes a plan: applies the user's manifests to a simulated cluster, and runs the Components that they affect.
 
-`schedule` finds those Components, `run` runs the passes of each, and `sources` decides which files they get.
+`schedule` finds those Components, `passes` runs the passes of each, `run` describes their result, and `sources` decides
+which files they get.
 """
 
 from collections.abc import Collection, Iterable, Sequence
@@ -42,6 +43,7 @@ from hooks.component.model.status import Key
 from hooks.component.planning import input_files
 from hooks.component.planning.changes import ObjectChange, direct_change
 from hooks.component.planning.local_files import LocalFiles
+from hooks.component.planning.passes import PASS_TIMEOUT
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.planning.ports import (
     GraphCache,
@@ -55,7 +57,6 @@ from hooks.component.planning.ports import (
     skip_storing_revision,
 )
 from hooks.component.planning.remote_charts import DownloadChart
-from hooks.component.planning.run import PASS_TIMEOUT
 from hooks.component.planning.schedule import ProgressCallback, Schedule
 from hooks.component.planning.shadow import ShadowCluster, ShadowState, dry_run_client
 from hooks.component.planning.sources import PlannedSources

@@ -10,8 +10,8 @@ from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import Outcome, fault_result
 from hooks.component.model.faults import FaultError
 from hooks.component.model.status import Gate, Item, State
+from hooks.component.planning.passes import RunContext
 from hooks.component.planning.rollback import ReachedRun
-from hooks.component.planning.run import RunContext
 from hooks.component.stored.manifests import StoredManifests
 
 

@@ -23,9 +23,10 @@ from hooks.component.model.messages import describe_rolling_back
 from hooks.component.model.names import ROLLBACK
 from hooks.component.model.status import Item, Key, Reason, State
 from hooks.component.planning.changes import ChangeVerb, ObjectChange
+from hooks.component.planning.passes import RunContext, read_no_dependencies
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.planning.ports import NoPlanError
-from hooks.component.planning.run import OWN_LOGIN, ComponentRun, RunContext, read_no_dependencies
+from hooks.component.planning.run import OWN_LOGIN, ComponentRun
 from hooks.component.planning.user_shadow import UserShadow
 from hooks.component.stored.manifests import StoredManifests
 from hooks.component.stored.release import PrivateState

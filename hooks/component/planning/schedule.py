@@ -24,11 +24,12 @@ from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Key
 from hooks.component.planning.ended_waits import EndedWaits
 from hooks.component.planning.input_files import INPUT_KINDS, inputs_of
+from hooks.component.planning.passes import RunContext
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.planning.ports import NoPlanError, OperatorObjects, PlannedKube
 from hooks.component.planning.release import ReleaseRun
 from hooks.component.planning.rollback import ReachedRun, RollbackRun
-from hooks.component.planning.run import ComponentRun, RunContext
+from hooks.component.planning.run import ComponentRun
 from hooks.component.planning.shadow import ShadowWrite
 from hooks.component.planning.sources import PlannedSources
 from hooks.component.sources.flux_origins import FLUX_GROUPS
