@@ -121,20 +121,16 @@ class ProxyTransport(AsyncBaseTransport):
     def __init__(self, environ: Mapping[str, str]) -> None:
         self._environ = environ
         self._tls = system_context()
-        self._pools: dict[ProxyAddress | None, AsyncBaseTransport] = {}
+        self._pools: dict[ProxyAddress | None, AsyncBaseTransport] = {
+            None: AsyncHTTPTransport(verify=self._tls, limits=LIMITS)
+        }
 
     async def handle_async_request(self, request: Request) -> Response:
         proxy = find_proxy(request.url, self._environ)
-        if proxy not in self._pools:
-            self._pools[proxy] = self._open_pool(proxy)
+        if proxy is not None and proxy not in self._pools:
+            self._pools[proxy] = FixedProxyTransport(proxy, self._tls, LIMITS)
         request.extensions = {**request.extensions, "sni_hostname": server_name_of(request.url.raw_host.decode())}
         return await self._pools[proxy].handle_async_request(request)
-
-    def _open_pool(self, proxy: ProxyAddress | None) -> AsyncBaseTransport:
-        """The first pool imports httpcore2, which a command that uses only sessions does not need."""
-        if proxy is None:
-            return AsyncHTTPTransport(verify=self._tls, limits=LIMITS)
-        return FixedProxyTransport(proxy, self._tls, LIMITS)
 
     async def aclose(self) -> None:
         for pool in self._pools.values():

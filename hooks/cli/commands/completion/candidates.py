@@ -93,17 +93,16 @@ def look_up(query: NameQuery) -> list[str]:
         finally:
             os._exit(0)
     os.close(writer)
-    with open(reader, errors="replace", encoding="utf-8") as output:
-        try:
-            with suppress(KeyboardInterrupt):
-                if select([output], [], [], TIME_LIMIT)[0]:
-                    return output.read().splitlines()
-            return []
-        finally:
-            os.kill(child, signal.SIGKILL)
-            with suppress(OSError):  # the child may have no group of its own yet
-                os.killpg(child, signal.SIGKILL)
-            os.waitpid(child, 0)
+    names = None
+    with suppress(KeyboardInterrupt), os.fdopen(reader, errors="replace", encoding="utf-8") as output:
+        if select([output], [], [], TIME_LIMIT)[0]:
+            names = output.read().splitlines()
+    if names is None:
+        os.kill(child, signal.SIGKILL)
+        with suppress(OSError):  # the child may have no group of its own yet
+            os.killpg(child, signal.SIGKILL)
+    os.waitpid(child, 0)
+    return names or []
 
 
 def _write_names(query: NameQuery, pipe: int) -> None:
@@ -114,7 +113,7 @@ def _write_names(query: NameQuery, pipe: int) -> None:
     gc.disable()  # collecting garbage would take a sixth of this short process's time
     from hooks.cli.commands.completion.lookup import list_names  # noqa: PLC0415 - only the child needs a client
 
-    with open(pipe, "w", encoding="utf-8") as output:
+    with os.fdopen(pipe, "w", encoding="utf-8") as output:
         output.write("\n".join(list_names(query)))
 
 
