@@ -21,7 +21,7 @@ _REMOVING_FIELDS = ("patches", "replacements", "transformers", "validators", "ge
 
 
 class TooManyObjects(BadInput):
-    pass
+    """The Component has more than `MAX_OBJECTS`, whatever the rest of the render does."""
 
 
 def has_final_objects(job: RenderJob, context: RenderContext) -> bool:

@@ -176,8 +176,8 @@ async def deploy_inputs(
         component = await _apply(bundle, live, args, cluster, new_worker)
         if args.timeout == timedelta(0):
             return 0
-        # The operator is already at work while this slow import runs.
-        from hooks.cli.commands.deploy.result import follow_component  # noqa: PLC0415 - see above
+        # The operator is already at work while this import runs.
+        from hooks.cli.commands.deploy.result import follow_component  # noqa: PLC0415 - slow to import
 
         return await follow_component(bundle, component, args, cluster, is_new=live.component is None)
     except DeployError as error:
