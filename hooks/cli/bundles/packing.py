@@ -19,6 +19,8 @@ from hooks.component.render import kustomize
 from hooks.component.render.documents import find_objects, read_map
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import (
+    CONFIG_FILE,
+    IGNORE_FILE,
     KUSTOMIZATION_FILES,
     apply_ignore_file,
     as_bytes,
@@ -36,7 +38,7 @@ from hooks.component.render.manifest_files import (
     is_hidden,
     suggest_folder,
 )
-from hooks.component.render.templates import CONFIG_FILE, IGNORE_FILE
+from hooks.component.render.object_limit import TooManyObjects
 from hooks.component.sources.blueprint_archive import MAX_UNPACKED_BYTES
 
 _GZIP_START = b"\x1f\x8b"
@@ -191,7 +193,10 @@ def _read_kustomization(
         manifests = files_below(reader.read(_manifest_candidates(own_paths)), path)
         entries = [posixpath.join(path, name) for name in find_resources(manifests)]
         load([*entries, *(posixpath.join(entry, name) for entry in entries for name in KUSTOMIZATION_FILES)])
-    return kustomize.build(dict(files), path, load, False)
+    try:
+        return kustomize.build(dict(files), path, load, False, is_limited=True)
+    except TooManyObjects:  # the operator decides, because the Component may have a patch that deletes some
+        return []
 
 
 def _check_linked_folders(reader: FolderReader, files: Mapping[str, bytes]) -> None:
