@@ -8,12 +8,11 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.component.model.limits import MAX_OBJECTS
 from hooks.component.render.documents import find_objects
 from hooks.component.render.fault import BadInput
 from hooks.component.render.job import RenderContext, RenderJob
 
-MAX_OBJECTS = 3500
-"""The limit of the validation."""
 _UNCERTAIN_ANNOTATION = re.compile(r"hook|local-config|\$")
 """Helm hooks have a limit of their own, kustomize drops local configuration, and a variable can become either."""
 _REMOVING_FIELDS = ("patches", "replacements", "transformers", "validators", "generators")

@@ -24,6 +24,7 @@ from hooks.component.model.descriptions import Kinds, default_kinds
 from hooks.component.model.faults import Fault, format_value, invalid
 from hooks.component.model.helm import annotation_values, annotations_of
 from hooks.component.model.kinds import API_SERVICE, CRD, JOB, NAMESPACE, RUN_KINDS, SERVING_KINDS, covers_kind, has_ttl
+from hooks.component.model.limits import MAX_OBJECTS
 from hooks.component.model.messages import explain
 from hooks.component.model.policies import (
     AdoptionPolicy,
@@ -36,9 +37,6 @@ from hooks.component.model.policies import (
 )
 from hooks.component.model.spec import ComponentSpec, IgnoredFields
 from hooks.component.model.status import Item, Key, ManagedType, selected_types
-
-MAX_OBJECTS = 3500
-"""Limits the inventory. etcd refuses a Component with about 3,700 objects."""
 
 DEFAULT_REAPPLY = timedelta(hours=1)
 _UNSUPPORTED_HOOK_KINDS = (

@@ -15,8 +15,9 @@ import pytest
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.component.engine.conversion.sap_digest import sap_digest
 from hooks.component.engine.read.annotations import read_interval
-from hooks.component.engine.read.validation import MAX_OBJECTS, check_pruning, read_defaults
+from hooks.component.engine.read.validation import check_pruning, read_defaults
 from hooks.component.model.faults import invalid
+from hooks.component.model.limits import MAX_OBJECTS
 from hooks.component.model.names import DIGEST, OWNER_ID, PREFIX
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy
 from hooks.component.model.spec import ComponentSpec

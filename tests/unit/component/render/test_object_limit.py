@@ -5,9 +5,7 @@ import json
 import pytest
 
 from hooks.cli.bundles.packing import pack_files
-from hooks.component.engine.read import validation
 from hooks.component.render import kustomize, object_limit
-from hooks.component.render.object_limit import MAX_OBJECTS
 from tests.support.offline import write_files
 from tests.support.rendering import chart, render_error, render_objects
 
@@ -30,10 +28,6 @@ def kustomization(text=None, **fields):
 @pytest.fixture(autouse=True)
 def _lower_the_limit(monkeypatch):
     monkeypatch.setattr(object_limit, "MAX_OBJECTS", 2)
-
-
-def test_the_limit_is_that_of_the_validation():
-    assert MAX_OBJECTS == validation.MAX_OBJECTS
 
 
 WITH_BASE = kustomization(maps("ab"), resources=["all.yaml", "base"]) | {
