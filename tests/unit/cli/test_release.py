@@ -27,7 +27,7 @@ from tests.unit.cli.released_objects import (
     vpc_with_operator_metadata,
 )
 
-REFERENCE_PAGE = Path(__file__).parents[3] / "docs" / "reference" / "commands" / "finalizers.md"
+REFERENCE_PAGE = Path(__file__).parents[3] / "docs" / "reference" / "annotations.md"
 KINDS = discover()
 VPC = KINDS["VPC"]
 VPC_PATH = f"{ARUBA_API}/namespaces/default/vpcs/net-a"
@@ -246,8 +246,8 @@ def test_invalid_arguments_exit_with_code_2_and_one_error_line(
     assert output.err.count("\n") == 1
 
 
-def test_the_page_of_commands_lists_every_annotation_that_release_removes() -> None:
-    section = REFERENCE_PAGE.read_text().split("## Cloud objects\n")[1]
+def test_the_reference_lists_every_annotation_that_release_removes() -> None:
+    section = REFERENCE_PAGE.read_text().split("## Annotations and labels that the operator writes\n")[1]
     assert [name for name in OPERATOR_ANNOTATIONS if f"`{name.partition('/')[2]}`" not in section] == []
 
 
