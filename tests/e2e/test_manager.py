@@ -47,11 +47,11 @@ async def _services_have_both_pods(env: InstallEnvironment) -> bool:
 
 
 async def _check_aggregated_roles(env: InstallEnvironment) -> None:
-    """Users who may view or edit a Namespace can do so with this operator's objects (aggregated roles)."""
-    for role, allowed in (("view", {"list": "yes", "delete": "no"}), ("edit", {"list": "yes", "delete": "yes"})):
+    """Users who may view or edit a Namespace can read this operator's objects, but cannot write them."""
+    for role in ("view", "edit"):
         await env.sh(f"kubectl create serviceaccount {role}er")
         await env.sh(f"kubectl create rolebinding {role}er --clusterrole={role} --serviceaccount=default:{role}er")
-        for verb, expected in allowed.items():
+        for verb, expected in (("list", "yes"), ("delete", "no")):
             # The API server applies a new RoleBinding after a moment.
             account = f"--as=system:serviceaccount:default:{role}er"
             await env.until_prints(

@@ -155,7 +155,8 @@ def check_cannot_be_added_or_removed(crd, kind, name):
     full = active_object(kind, resourceID="abc")
     without = with_field(full, name, None)
     full = with_field(full, name, other_value(crd, without, name))
-    assert rejected_fields(crd, full, without) == ([] if CATALOG[kind].by_name[name].seed else [f".spec.{name}"])
+    can_be_removed = CATALOG[kind].by_name[name].seed or name == "userDataRevision"  # removing it asks for nothing
+    assert rejected_fields(crd, full, without) == ([] if can_be_removed else [f".spec.{name}"])
     assert rejected_fields(crd, without, full) == [f".spec.{name}"]
     assert rejected_fields(crd, without, without) == []
 

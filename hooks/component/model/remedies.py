@@ -275,7 +275,7 @@ APPROVE_RELEASE = Remedy(
 )
 PASS_WINDOW = Remedy(
     "pass-window",
-    "A release waits for its window, and cannot wait that long. The command asks no question.",
+    "A release waits for its window, and cannot wait that long.",
     "To release it at once in an emergency",
     "kubectl component confirm {name} -n {namespace} --now",
 )

@@ -939,7 +939,7 @@ CASES = as_cases(  # each row: remedy, what produces the problem, what the advic
         Row(remedies.REPLACE_OBJECT, job_of_a_rolled_back_parent),
         Row(remedies.CANCEL_ROLLBACK, unknown_revision),
         Row(remedies.APPROVE_RELEASE, release_without_approval, solved=has_text("new"), run=answer_yes),
-        Row(remedies.PASS_WINDOW, release_outside_its_window, solved=has_text("new")),
+        Row(remedies.PASS_WINDOW, release_outside_its_window, solved=has_text("new"), run=answer_yes),
         Row(remedies.CONFIRM_MOVE, other_cluster, solved=has_text("old")),
         Row(remedies.GRANT_CLOUD_ROLE, account_without_cloud_role),
         Row(remedies.MINIFY_KUBECONFIG, large_kubeconfig, run=store_output),

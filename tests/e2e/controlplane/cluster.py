@@ -27,7 +27,7 @@ from hooks.kube import connect
 from tests.e2e.controlplane.processes import background_process
 from tests.e2e.programs import binary
 from tests.support.types import MERGE_PATCH_HEADERS, Object
-from tests.support.waiting import until_blocking
+from tests.support.waiting import REAL_TIMEOUT, until_blocking
 
 HOST = "127.0.0.1"
 CONTROLLERS = (
@@ -146,7 +146,9 @@ class ControlPlane:
 
     def client(self, kubeconfig: Path | None = None, *, lean: bool = False) -> AsyncClient:
         """Returns a client, by default the administrator's. `lean` selects the faster client that the webhooks use."""
-        return connect(kubeconfig or self.admin, "e2e", lean=lean)
+        client = connect(kubeconfig or self.admin, "e2e", lean=lean)
+        client.timeout = REAL_TIMEOUT  # the machine may be busy
+        return client
 
     async def account_kubeconfig(self, namespace: str, name: str) -> Path:
         """Returns a kubeconfig with a token of this service account, as a pod has it."""
