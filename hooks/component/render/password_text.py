@@ -6,7 +6,7 @@ random function can be part of a template for another program.
 `$$` is refused in a Secret's value that is a single word, and in the middle of a word in a longer value. It is also
 refused in the password of a URL, and in a field, an environment variable, an option or a setting with a name such as
 `password`, `token` or `apiKey`. Even there, the escape of a variable or a command is accepted, as in
-`PASSWORD=$$DB_PASSWORD`, and so is an escaped hash such as `$$2y$$10$$...`.
+`PASSWORD=$$DB_PASSWORD`. An escaped hash such as `$$2y$$10$$...` is accepted too.
 """
 
 import re

@@ -45,7 +45,7 @@ def _given_answer(args: Namespace) -> Answer | None:
 
 
 def _with_urgency(answer: Answer, args: Namespace) -> Answer:
-    """`--now` is no answer by itself, because messages advise it without showing the plan and the data."""
+    """`--now` does not skip the question, because messages advise it without showing the plan and the data."""
     return Answer.NOW if args.now and answer is Answer.YES else answer
 
 
