@@ -11,6 +11,8 @@ build the images: private air gapped
 change the password: rotate
 changes and drift: detect refresh
 check a pull request: validate lint manifests before merge
+connect an application: string
+create a server: cloud
 create the database: grant
 delet: destroy remove
 delete a resource: disk server
@@ -24,17 +26,21 @@ get started: getting quick
 grow: increase expand
 hangs: stuck
 hook failed: helmrelease error
+hooks: helm
 how a server is replaced: before destroy
+install a chart: deploy helm
+installing the commands: cli
 is not ready: failed error debug
 is unreachable: unable connect
 jobs and database: before deployment
-keep a resource: retain state rm
+keep a resource: retain state rm after
 keep everything: uninstall deleting resources
 keep objects: prevent prune disable skip retain
+log all requests: enable debug
 notification: alert
 object: resource
-patches: helm chart renderer
 open a port: expose internet
+patches: helm chart renderer
 pinning: chart semver specific
 power: stop start shut
 preview a pull request: see before merge
@@ -49,6 +55,7 @@ remov: delete destroy
 rename: move moved
 resize: change instance type flavor size
 retry: retries remediation exhausted
+return to a snapshot: restore
 roll back: rollback revert undo helm release
 roll back automatically: failure remediation
 rollout is stuck: application progressing
@@ -57,7 +64,8 @@ schedule: automatic cron nightly
 secret values: sensitive
 see the results: ssh login
 server: instance vm machine
-spec.ignorefields: diff disable exclude skip
+set the resources: oomkilled
+spec.ignorefields: diff disable exclude skip differences
 spec.missingnamespacespolicy: automatically
 spec.namespace: target
 spec.requeueinterval: sync frequency
