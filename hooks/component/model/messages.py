@@ -55,5 +55,10 @@ def sentences(*parts: Message | str) -> Message:
     return Message.join((part.with_cause(capitalize(part.cause).rstrip(".")) for part in messages), ". ")
 
 
+def describe_end_of_rollback(revision: int, *, has_changes: bool = True) -> str:
+    effect = ", so the rejected changes come back unless the source has reverted them" if has_changes else ""
+    return f"this ends the rollback to revision {revision}{effect}"
+
+
 def describe_rolling_back(revision: int, *, is_requested: bool) -> str:
     return f"Rolling back to revision {revision}{', as requested' if is_requested else ''}"

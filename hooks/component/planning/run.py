@@ -19,6 +19,7 @@ from hooks.component.engine.read.component import Component, read_component, wai
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.report.outcome import DELETED, Outcome
 from hooks.component.model.descriptions import Kinds
+from hooks.component.model.messages import describe_end_of_rollback
 from hooks.component.model.status import Item, Key, Reason, State
 from hooks.component.names import KEY_SECRET
 from hooks.component.planning.changes import ChangeVerb, ObjectChange, hold_change, summarize_writes
@@ -158,14 +159,10 @@ class ComponentRun(ComponentPasses):
         after = dig(self.raw, "status", "operation", "rollback")
         if not before or self.is_deleted:
             return
-        subject = f"the rollback to revision {before['to']}"
         if not after:
-            effect = (
-                ", so the rejected changes come back unless the source has reverted them" if planned.changes else ""
-            )
-            yield f"this ends {subject}{effect}"
+            yield describe_end_of_rollback(before["to"], has_changes=bool(planned.changes))
         elif after["to"] == before["to"] and planned.is_rendered and self._is_rolled_back():
-            yield f"{subject} holds, because the source still renders what was rejected"
+            yield f"the rollback to revision {before['to']} holds, because the source still renders what was rejected"
 
     def _is_rolled_back(self) -> bool:
         return self.outcome is not None and self.outcome.reason in (Reason.ROLLING_BACK, Reason.ROLLED_BACK)

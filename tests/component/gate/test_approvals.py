@@ -212,6 +212,22 @@ async def test_an_approval_without_the_list_deletes_no_data_and_the_next_one_doe
 
 
 @quick
+async def test_a_waiting_revert_says_that_it_keeps_the_volume_and_ends_the_question():
+    volume = {"shop/data.yaml": claim("data")}
+    async with gated_shop(WINDOW, files=version("1") | volume) as pipeline:
+        await pipeline.merge({"shop/data.yaml": None}, wait=10)
+        await pipeline.user.annotate("Component", "shop", {APPROVE: f"{await token(pipeline)},now"})
+        await asyncio.sleep(40)
+        await pipeline.merge(volume, wait=10)
+        changes = (await pipeline.status("shop"))["gate"]["waiting"]["changes"]
+        assert changes == ["keep PersistentVolumeClaim default/data, which an earlier release has dropped"]
+        assert "this question ends when" in " ".join((await approve(pipeline, answer="--dry-run")).split())
+        await approve(pipeline, answer="--now --yes")
+        assert await state(pipeline) == "Ready/Ready"
+        assert await pipeline.user.get("PersistentVolumeClaim", "data")
+
+
+@quick
 async def test_an_approver_who_may_not_read_the_manifests_sees_the_names_of_the_changes():
     async with gated_shop() as pipeline:
         await pipeline.merge(version("2") | {"shop/b.yaml": config_map("b")}, wait=10)

@@ -8,10 +8,12 @@ import pytest
 
 from hooks.component.model.names import PARENT_ROLLBACK
 from tests.support.component.app import deployment
+from tests.support.component.cluster import KUBE
 from tests.support.component.gates import APPROVAL, approve, gated_shop, state, version
 from tests.support.component.git_team import child
 from tests.support.component.rollbacks import claim, config_map_text
 from tests.support.component.user import config_map
+from tests.support.faults import inject, matching, respond_with_status
 
 pytestmark = pytest.mark.quick
 WAITS = "Ready/WaitingForApproval"
@@ -27,6 +29,22 @@ async def test_a_requested_rollback_does_not_wait_and_the_waiting_fix_can_still_
         assert (await state(pipeline), await config_map_text(pipeline.user)) == ("Pending/RolledBack", "1")
         assert '"1" → "3"' in await approve(pipeline)
         assert (await state(pipeline), await config_map_text(pipeline.user)) == ("Ready/Ready", "3")
+
+
+@pytest.mark.parametrize("forbidden", ["/secrets", "/configmaps"])
+async def test_after_a_rollback_a_short_plan_shows_that_the_rejected_change_comes_back(forbidden):
+    files = version("1") | {"shop/b.yaml": config_map("b", text="1")}
+    async with gated_shop(files=files, rollback={"history": 5}) as pipeline:
+        await pipeline.merge(version("bad"), wait=10)
+        await approve(pipeline)
+        await pipeline.merge({"shop/b.yaml": config_map("b", text="2")}, wait=10)
+        await pipeline.run("component rollback shop")
+        await asyncio.sleep(30)
+        with inject(pipeline.cluster.net, KUBE, respond_with_status(403, "Forbidden"), matching(path=forbidden)):
+            output = " ".join((await approve(pipeline, answer="--dry-run", wait=0)).split())
+        assert "update ConfigMap default/a: data.text update ConfigMap default/b: data.text" in output, output
+        assert "the rejected changes come back" in output
+        assert ("those of the release that was rolled back" in output) == (forbidden == "/configmaps")
 
 
 async def test_an_automatic_rollback_does_not_wait_although_another_release_does():

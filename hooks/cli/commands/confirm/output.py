@@ -5,6 +5,7 @@ from argparse import Namespace
 from collections.abc import Iterator, Sequence
 
 from hooks.cli.commands.confirm.losses import Listed
+from hooks.cli.commands.confirm.release import has_gated_release
 from hooks.cli.commands.confirm.review import Answer, ReleaseReview, Review, advised_consents
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.objects.consents import consent_annotations, keeping_annotations
@@ -43,7 +44,10 @@ def print_review(review: Review, args: Namespace) -> None:
         elif advice.name not in (CONFIRM.name, KEEP_OBJECTS.name) and not keeping_annotations([advice]):
             lines += wrap_message(for_cluster(Message("", (advice,)), args))
     if review.keeping and not obj.deleting:
-        lines += wrap_message("If the manifests were removed by mistake, do not answer, but restore them.")
+        text = "If the manifests were removed by mistake, do not answer, but restore them."
+        if has_gated_release(obj):
+            text += " If the waiting release restores them, this question ends when that release begins."
+        lines += wrap_message(text)
     if review.keeping and (obstacles or not args.yes):
         lines += wrap_message("To keep the data and stop managing it, answer keep, or pass --keep.")
         lines += _format_list("With keep, these resources remain and are still billed:", review.losses.billed)
@@ -63,7 +67,7 @@ def _print_release(review: Review, release: ReleaseReview, args: Namespace) -> N
             lines.append("  With these rules, the release waits for no window.")
     lines += _describe_losses(review)
     if advised_consents(obj):
-        lines += wrap_message("The approval does not answer the other question. For that, run the command again.")
+        lines += wrap_message("The approval does not answer the other question. If it remains, run the command again.")
     print(*lines, sep="\n", flush=True)
 
 

@@ -1,7 +1,7 @@
 """Builds the plan of a waiting release, from the manifests that the operator has stored at the gate.
 
 Approving needs no access to those manifests, nor to the objects. Without the objects, the plan compares the manifests
-with those of the running release. Without the manifests, it has the names that the status lists.
+with those of the last release that has passed. Without the manifests, it has the names that the status lists.
 """
 
 from argparse import Namespace
@@ -21,6 +21,7 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.gate import waiting_release
 from hooks.component.engine.report.diff import HiddenFields, diff_lines
+from hooks.component.model.messages import describe_end_of_rollback
 from hooks.component.model.status import GatedRelease, WaitingRelease
 from hooks.component.stored import StoredManifests, gate_secret_names
 
@@ -44,17 +45,17 @@ async def plan_release(
         notes = [f"only names are shown, because the manifests are not readable: {stored.text}"]
         if isinstance(stored, KubeFailure) and stored.code == HTTPStatus.FORBIDDEN:
             notes = ["only names are shown", _NEEDS_MANIFESTS.format(*gate_secret_names(component.name))]
-        return {"component": _build_short_report(waiting, [], notes)}
+        return {"component": _build_short_report(component, waiting, [], notes)}
     try:
         return await _run_planner(cluster, component, waiting.release, consent, args)
     except CannotPlan as error:
-        running = await _read_running(cluster, component)
+        running = await _read_last_passed(cluster, component)
         differences = list(_compare_manifests(component, running, stored)) if running else []
         notes = [f"the release was not compared with the cluster. {error.args[0]}", _NEEDS_OBJECTS]
-        return {"component": _build_short_report(waiting, differences, notes)}
+        return {"component": _build_short_report(component, waiting, differences, notes)}
 
 
-async def _read_running(cluster: ApiClient, component: Component) -> StoredManifests | None:
+async def _read_last_passed(cluster: ApiClient, component: Component) -> StoredManifests | None:
     gate = component.status.gate
     if gate is None or gate.running is None:
         return None
@@ -93,13 +94,18 @@ def _compare_manifests(component: Component, running: StoredManifests, waiting: 
             yield from (f"    {line}" for line in lines)
 
 
-def _build_short_report(waiting: WaitingRelease, differences: Sequence[str], notes: Sequence[str]) -> PlanReport:
+def _build_short_report(
+    component: Component, waiting: WaitingRelease, differences: Sequence[str], notes: Sequence[str]
+) -> PlanReport:
     """`notes` are the cause and the next step."""
-    note = ". ".join(text.removesuffix(".") for text in notes)
+    rollback = component.status.operation.rollback if component.status.operation else None
+    all_notes = [describe_end_of_rollback(rollback.to)] if rollback else []
+    all_notes.append(". ".join(text.removesuffix(".") for text in notes))
     lines = ["The operator lists these changes:", *(f"    {line}" for line in waiting.changes)]
     if differences:
-        lines += ["The manifests differ from those of the running release:", *(f"    {line}" for line in differences)]
-    lines += ["", f"Note: {note}"]
-    data = {"changes": list(waiting.changes), "differences": list(differences), "notes": [note]}
+        compared = "the release that was rolled back" if rollback else "the running release"
+        lines += [f"The manifests differ from those of {compared}:", *(f"    {line}" for line in differences)]
+    lines += ["", *(f"Note: {note}" for note in all_notes)]
+    data = {"changes": list(waiting.changes), "differences": list(differences), "notes": all_notes}
     summary = "This is no full plan: it shows nothing of child Components or of the cloud"
     return PlanReport(lines, summary, data, has_changes=True, succeeds=True)

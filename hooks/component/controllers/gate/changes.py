@@ -23,6 +23,8 @@ class ReleaseChanges(NamedTuple):
     changed: dict[Key, list[str] | None]
     """The paths of the fields that differ. They are unknown if the running manifests are not stored."""
     dropped: list[Key]
+    returning: set[Key]
+    """The created objects that an earlier release has dropped, and whose deletion is still pending."""
 
     @property
     def dropped_entries(self) -> tuple[str, ...]:
@@ -55,7 +57,9 @@ def find_changes(
         for key, obj in managed.items()
         if digests.get(key, obj.digest) != obj.digest
     }
-    return ReleaseChanges(sorted(managed.keys() - digests.keys()), changed, sorted(digests.keys() - managed.keys()))
+    created = sorted(managed.keys() - digests.keys())
+    returning = {item.key for item in inventory}.intersection(created)
+    return ReleaseChanges(created, changed, sorted(digests.keys() - managed.keys()), returning)
 
 
 def describe_changes(
@@ -69,7 +73,8 @@ def describe_changes(
 
     def describe() -> Iterator[str]:
         yield from (f"drop {key}" for key in changes.dropped)
-        yield from (f"create {key}" for key in changes.created)
+        for key in changes.created:
+            yield f"keep {key}, which an earlier release has dropped" if key in changes.returning else f"create {key}"
         for key, paths in sorted(changes.changed.items()):
             hidden = HiddenFields(
                 *(version.secret_fields_of(objects[key].body) if version else EVERYTHING for version in versions)

@@ -12,7 +12,7 @@ from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.passwords import Question
 from hooks.component.controllers.desired.rendering import Desired
-from hooks.component.controllers.gate.changes import ReleaseChanges, describe_changes, find_changes
+from hooks.component.controllers.gate.changes import describe_changes, find_changes
 from hooks.component.controllers.gate.running import RunningRelease
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.rollback.summary import MAX_TEXT_LENGTH, describe_origin
@@ -39,6 +39,7 @@ from hooks.component.engine.report.outcome import MUST_STORE, NextPass, Outcome,
 from hooks.component.model.faults import Fault, FaultError
 from hooks.component.model.names import PREFIX
 from hooks.component.model.status import Gate, GatedRelease, PendingChange, Reason, State, WaitingRelease
+from hooks.component.stored.manifests import StoredManifests
 
 Apply = Callable[[], Awaitable[Outcome]]
 """Does with the render what a Component without a gate would do."""
@@ -93,7 +94,8 @@ class Gatekeeper:
         running = self._running.operation
         if running and running.digest == desired.operation.digest:
             return True
-        return (await self._find_changes(desired)).could_be_rotation
+        manifests = await self._running.read_manifests()
+        return find_changes(desired.objects, self._component.status.inventory, manifests).could_be_rotation
 
     async def _pass(self, desired: Desired, consent: tuple[str, ...], apply: Apply) -> Outcome:
         if self._gate.rules is None:
@@ -109,41 +111,43 @@ class Gatekeeper:
         return self._report(_PASSED, with_running(gate, await self._store(release, desired)))
 
     async def _hold(self, desired: Desired, token: str, obstacles: Obstacles) -> Outcome:
-        waiting = await self._record_waiting(desired, token)
-        fields = {
-            "processingDigest": self._inputs.digest,
-            "needsApproval": obstacles.needs_approval,
-            "opensAt": obstacles.opens_at and obstacles.opens_at.astimezone(UTC),
-            "heldBy": obstacles.holder and str(obstacles.holder),
-        }
+        """Compares the releases after the writes of this pass, because those may be a rollback."""
+        release, manifests = await self._store_once(desired, token)
+        running = await self._running.read_manifests()
         outcome = await self._continue_running()
-        change = find_pending_change(desired.objects, outcome.inventory_of(self._component), self._inputs.digest)
-        outcome = outcome.merge(StatusChanges(pending_change=without_offers(change)))
-        gate = self._gate.model_copy(update={"waiting": waiting.model_copy(update=fields)})
-        return self._report(outcome, gate, obstacles)
+        inventory, hooks = outcome.inventory_of(self._component), [*desired.running_hooks]
+        changes = find_changes(desired.objects, inventory, running)
+        waiting = WaitingRelease(
+            processingDigest=self._inputs.digest,
+            release=release,
+            token=token,
+            needsApproval=obstacles.needs_approval,
+            opensAt=obstacles.opens_at and obstacles.opens_at.astimezone(UTC),
+            heldBy=obstacles.holder and str(obstacles.holder),
+            changes=describe_changes(changes, desired.objects, hooks, (running, manifests), self._component.redactor),
+            dropped=changes.dropped_entries,
+            children=changes.child_entries,
+        )
+        pending = find_pending_change(desired.objects, inventory, self._inputs.digest)
+        outcome = outcome.merge(StatusChanges(pending_change=without_offers(pending)))
+        return self._report(outcome, self._gate.model_copy(update={"waiting": waiting}), obstacles)
 
-    async def _record_waiting(self, desired: Desired, token: str) -> WaitingRelease:
-        """Stores the manifests and describes them, unless an earlier pass has done that."""
+    async def _store_once(self, desired: Desired, token: str) -> tuple[GatedRelease, StoredManifests]:
+        """Returns the waiting release with its manifests. Stores them, unless an earlier pass has tried that."""
         last, release = self._gate.waiting, self._describe(desired)
-        changes = await self._find_changes(desired)
-        entries = {"dropped": changes.dropped_entries, "children": changes.child_entries}
-        if last and last.token == token and last.release and await self._is_stored(last.release):
-            stored = last.release.model_dump(include={"secret", "digest", "message"})
-            return last.model_copy(update=entries | {"release": release.model_copy(update=stored)})
-        versions = await self._running.read_manifests(), await desired.prepare_stored(self._deadline)
-        lines = describe_changes(changes, desired.objects, [*desired.running_hooks], versions, self._component.redactor)
-        if self._gate.rules:
+        earlier = last.release if last and last.token == token else None
+        stored = await self._read_stored(earlier) if earlier else None
+        if earlier and (stored or earlier.message):
+            release = release.model_copy(update=earlier.model_dump(include={"secret", "digest", "message"}))
+        elif self._gate.rules:
             release = await self._store(release, desired)
-        waiting = WaitingRelease(processingDigest=self._inputs.digest, release=release, token=token, changes=lines)
-        return waiting.model_copy(update=entries)
+        return release, stored or await desired.prepare_stored(self._deadline)
 
-    async def _is_stored(self, release: GatedRelease) -> bool:
+    async def _read_stored(self, release: GatedRelease) -> StoredManifests | None:
         """A pass whose status was lost may have overwritten the Secret."""
-        if release.secret is None:
-            return release.message is not None or self._gate.rules is None
         with suppress(FaultError):
-            return bool(await self._ports.history.read_packed(self._component, release.as_revision, self._deadline))
-        return False
+            return await self._ports.history.read(self._component, release.as_revision, self._deadline)
+        return None
 
     async def _without_render(self, fault: Fault, apply: Apply) -> Outcome:
         """A commit that cannot be rendered is an error, but it neither stops nor rolls back the running release."""
@@ -170,9 +174,6 @@ class Gatekeeper:
 
     def _report(self, outcome: Outcome, gate: Gate, obstacles: Obstacles | None = None) -> Outcome:
         return with_gate_status(outcome, self._component, gate, obstacles or Obstacles(), self._approval)
-
-    async def _find_changes(self, desired: Desired) -> ReleaseChanges:
-        return find_changes(desired.objects, self._component.status.inventory, await self._running.read_manifests())
 
     def _describe(self, desired: Desired) -> GatedRelease:
         source = self._inputs.source.status.artifact

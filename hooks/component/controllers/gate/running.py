@@ -12,7 +12,7 @@ from hooks.component.controllers.rollback.roll_back import apply_rollback
 from hooks.component.controllers.rollback.summary import Origin
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.gate.passing import running_operation
-from hooks.component.engine.decide.rollback.history import digest_manifests, with_recovery_noted
+from hooks.component.engine.decide.rollback.history import digest_manifests, find_revision, with_recovery_noted
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import Outcome, StatusChanges, not_started
 from hooks.component.model import remedies
@@ -43,7 +43,9 @@ class RunningRelease:
     async def read_manifests(self) -> StoredManifests | None:
         """A finished release prefers the manifests that were applied last, because they have followed the lookups."""
         if self._manifests is None and self.operation is not None:
-            if self.operation.stage is OperationStage.DONE:
+            if self.operation.rollback:
+                self._manifests = await self._read_revision(self.operation.rollback.to)
+            elif self.operation.stage is OperationStage.DONE:
                 self._manifests = await self._read_applied() or await self._read_admitted(self.operation)
             else:
                 self._manifests = await self._read_admitted(self.operation) or await self._read_complete(self.operation)
@@ -56,6 +58,11 @@ class RunningRelease:
             return None
         found = await self._ports.history.read_with_values(self._component, admitted.as_revision, self._deadline)
         self._origin = Origin(admitted.source, admitted.chart, (found and found[1]) or {})
+        return found[0] if found else None
+
+    async def _read_revision(self, revision: int) -> StoredManifests | None:
+        entry = find_revision(self._component.status.history, revision)
+        found = await self._ports.history.read_with_values(self._component, entry, self._deadline) if entry else None
         return found[0] if found else None
 
     async def _read_applied(self) -> StoredManifests | None:

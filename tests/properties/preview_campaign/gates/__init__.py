@@ -3,8 +3,8 @@
 Each object of the `repository` shows its version. The `user` commits, approves, rolls back and disturbs at random, and
 tells the `judge` what was approved. The judge sees each write in the API server, and does not read `status.gate`.
 
-With `OPERATOR=gates`, and in every fifth seed of `previews`, a chart waits for approvals, windows or both, on two
-replicas. Commits overtake approvals, the webhooks crash, and the user rolls back, repeats old approvals and tries to
-remove the gate. Each write must belong to the version that `confirm` has shown, and must begin in a window. A release
-that has begun must finish, and the last approved commit must run in the end.
+This runs with `OPERATOR=gates`, and in every fifth seed of `previews`. A chart waits for approvals, windows or both, on
+two replicas. Each write must belong to the version that `confirm` has shown, and must begin in a window. After a
+rollback, the status must list what the waiting release changes then. A release that has begun must finish, and the last
+approved commit must run in the end.
 """

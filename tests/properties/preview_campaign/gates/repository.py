@@ -34,6 +34,11 @@ class Version(NamedTuple):
     """The time in which its Deployment becomes ready, or `never`."""
     has_volume: bool = False
 
+    @property
+    def settings(self) -> str:
+        """A text that only every second version changes."""
+        return f"settings {self.number // 2}"
+
 
 def files_of(shape: Shape, version: Version, unused: int = 0, *, is_broken: bool = False) -> dict[str, str]:
     """`unused` changes the values and the files, but not the manifests."""
@@ -43,6 +48,7 @@ def files_of(shape: Shape, version: Version, unused: int = 0, *, is_broken: bool
     templates = {
         "first": config_map("first", text=f"v{number}.{stamp}", version=number),
         "password": config_map("password", text="is {{ .Values.password }}"),
+        "settings": config_map("settings", text=version.settings),
         "server": workload.replace("app:1", f"app:{number}"),
         "last": config_map("last", version=number, apply_order=2),
     }

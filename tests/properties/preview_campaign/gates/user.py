@@ -66,6 +66,7 @@ class GateUser:
             self.reconcile: 1,
             self.delete_object: 1,
             self.roll_back: 1,
+            self.roll_back_while_waiting: 1,
             self.crash: 4,
         }
         for action in self._rng.choices(list(actions), list(actions.values()), k=steps):
@@ -176,6 +177,22 @@ class GateUser:
         history = dig(await self._admin.live("Component", NAME), "status", "history") or ()
         if history:
             await self._annotate({ROLLBACK: f"{self._rng.choice(history)['revision']}@{self._commits}"})
+
+    async def roll_back_while_waiting(self) -> None:
+        """The status must list what the waiting release changes after the rollback, because approvers rely on that."""
+        await self.commit()
+        await asyncio.sleep(8)
+        await self.roll_back()
+        await asyncio.sleep(RELEASE_TIME)
+        status = (await self._admin.live("Component", NAME))["status"]
+        changes = dig(status, "gate", "waiting", "changes")
+        if not (changes and dig(status, "operation", "rollback")):
+            return
+        is_listed = any("default/settings" in line for line in changes)
+        text = dig(await self._admin.get("ConfigMap", "settings"), "data", "text")
+        if is_listed != (text != self._head.settings):
+            raise ViolationError(f"the cluster has {text} and {self._head.settings} waits, but the list is {changes}")
+        self._result.counts["lists after a rollback"] += 1
 
     async def crash(self) -> None:
         await self._env.replicas.restart(self._rng.choice((0.1, 5, 60)), at_once=self._rng.random() < 0.7)
