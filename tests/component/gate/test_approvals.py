@@ -12,7 +12,7 @@ from hooks.cli.objects.object_client import CommandError
 from hooks.component.model.names import APPROVE
 from tests.support.component.app import deployment
 from tests.support.component.commands import Commands, fake_host
-from tests.support.component.gates import APPROVAL, WINDOW, approve, gated_shop, state, version
+from tests.support.component.gates import APPROVAL, WINDOW, approve, gated_shop, state, until_nine, version
 from tests.support.component.git_team import child
 from tests.support.component.rollbacks import claim, config_map_text
 from tests.support.component.runs import RunRecorder, hook_job
@@ -276,3 +276,30 @@ async def test_a_fix_for_an_unfinished_release_gets_a_timeout_of_its_own():
         await pipeline.merge({"shop/web.yaml": deployment("web", ready_after="70s").replace("app:1", "app:2")}, wait=10)
         await approve(pipeline, wait=80)
         assert await state(pipeline) == "Ready/Ready"
+
+
+@quick
+async def test_an_approval_that_replaces_a_window_is_needed_at_once():
+    async with gated_shop(WINDOW) as pipeline:
+        await pipeline.merge(version("2") | {"apps/shop.yaml": child("shop", release=APPROVAL)}, wait=10)
+        await until_nine(pipeline, 60)
+        assert (await state(pipeline), await config_map_text(pipeline.user)) == (WAITS, "1")
+
+
+@quick
+async def test_a_release_whose_manifests_cannot_be_stored_waits_and_can_be_approved():
+    async with gated_shop() as pipeline:
+        await pipeline.user.apply(secret("component-gate-shop-2", note="of somebody else"))
+        await pipeline.merge(version("2"), wait=700)
+        assert (await state(pipeline), await config_map_text(pipeline.user)) == (WAITS, "1")
+        assert "a Secret of another type has the name" in " ".join((await approve(pipeline)).split())
+        assert await config_map_text(pipeline.user) == "2"
+
+
+@quick
+async def test_the_status_lists_only_the_first_changes_and_begins_with_the_dropped_objects():
+    async with gated_shop() as pipeline:
+        added = {f"shop/new-{number}.yaml": config_map(f"new-{number}") for number in range(45)}
+        await pipeline.merge(added | {"shop/a.yaml": None}, wait=10)
+        first, *others, last = (await pipeline.status("shop"))["gate"]["waiting"]["changes"]
+        assert (first, len(others), last) == ("drop ConfigMap default/a", 39, "and 6 more")
