@@ -63,9 +63,9 @@ def test_a_section_is_found_by_the_title_of_its_page(tmp_path):
 
 
 def test_the_main_words_of_a_section_weigh_most_in_its_heading(tmp_path):
-    text = "<p>Run a <code>Job</code> as a hook.</p> <p>Other words</p>"
-    _, section = completed(tmp_path, ("a.html", "Helm", ""), ("a.html#reboot", "Reboot hooks", text))
-    assert section["mainWords"] == {"reboot": 1, "hook": 1, "restart": 0.85, "helm": 0.5, "run": 0.5, "job": 0.5}
+    text = "<p>Run a <code>Job</code> as a task.</p> <p>Other words</p>"
+    _, section = completed(tmp_path, ("a.html", "Git", ""), ("a.html#reboot", "Reboot tasks", text))
+    assert section["mainWords"] == {"reboot": 1, "task": 1, "restart": 0.85, "git": 0.5, "run": 0.5, "job": 0.5}
 
 
 @pytest.mark.parametrize(
