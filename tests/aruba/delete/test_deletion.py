@@ -80,6 +80,18 @@ async def test_every_form_in_which_the_cloud_reports_a_deleted_resource_is_under
             assert (outcome, calls) in [("gone", ["DELETE", *["GET"] * n]) for n in range(1, most_reads + 1)], pair
 
 
+@pytest.mark.quick
+@pytest.mark.kinds("KaaS")
+async def test_the_refused_deletion_of_a_leftover_is_not_repeated_at_once() -> None:
+    """The cluster already seems to be gone, but still uses the subnet that the cloud has made for it."""
+    async with running_system() as system:
+        await kinds.create_subject(system, "KaaS")
+        await asyncio.sleep(70)
+        await delete_with_responses(system, "KaaS", "202", "problem")
+        refused = [call for call in await system.calls(method="DELETE") if call["status"] == 400]
+        assert 1 <= len(refused) <= 2
+
+
 async def delete_with_responses(
     system: System, kind: str, delete_response: str, get_response: str
 ) -> tuple[str, list[str]]:

@@ -35,6 +35,7 @@ from hooks.aruba.model.remedies import advise_step
 from hooks.aruba.model.states import NO_STATE, StateClass, States, classify_state
 from hooks.common.advice import Advice, Message, Tool
 from hooks.common.advice.remedies import advise_deleting_copies
+from hooks.common.advice.responses import without_traces
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile import requeue
 from hooks.common.reconcile.requeue import retry_kubernetes
@@ -111,7 +112,8 @@ def _report_leftovers(assessment: Assessment, outcome: Outcome) -> PassReport:
     names = list_first([str(item) for item in assessment.deletion_facts.leftovers.removable])
     text = f"Waiting until the cloud has also deleted what it made for the resource: {names}"
     if isinstance(outcome, Failure):
-        text = f"The resource is gone, but what the cloud made for it may be left: {outcome.text}"
+        # A new trace ID would change the status, and so start the next pass and its DELETE at once.
+        text = f"The resource is gone, but what the cloud made for it may be left: {without_traces(outcome.text)}"
         return _or_keep(assessment, _report(assessment, Reason.SYNCHRONIZING, text, "Deleting"))
     return _report(assessment, Reason.SYNCHRONIZING, text, "Deleting")
 
