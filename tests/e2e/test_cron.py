@@ -29,7 +29,7 @@ REFUSED = {
     "@every 2h": "The only macros are",
     "@midnight": "as @daily",
     "@yearly": "as '0 0 1 1 *'",
-    "CRON_TZ=UTC 0 2 * * *": "spec.timeZone",
+    "CRON_TZ=UTC 0 2 * * *": "the field timeZone",
     "0 2 * *": "five fields",
 }
 MONTHS = ("jan", "FEB", "Apr", "jun", "sep", "nov", "dec")

@@ -24,8 +24,9 @@ def rules_of(schema: dict) -> dict:
     }
 
 
-@pytest.mark.parametrize("kind", sorted({*SPECS, *(kind.name for kind in flux.KINDS)}))
+@pytest.mark.parametrize("kind", sorted({*SPECS, *(kind.name for kind in flux.KINDS)} - {flux.EXTERNAL_ARTIFACT}))
 def test_the_description_of_a_source_agrees_with_its_crd(kind) -> None:
+    """No repository has an ExternalArtifact, because a controller creates it."""
     (crd,) = map(yaml.safe_load, flux_definitions(kind))
     for version in crd["spec"]["versions"]:
         real = version["schema"]["openAPIV3Schema"]

@@ -62,7 +62,7 @@ async def check_refusal_ends_with_its_command(env: InstallEnvironment, manifest:
     deploy = f"{DEPLOY} --service-account deployer"
     planned = await env.sh(f"{deploy} --diff", fails=True)
     deployed = await env.sh(deploy, fails=True)
-    explained = await env.until_prints(f"{AS_MEMBER} kubectl component why web -n blue", "can run")
+    explained = await env.until_prints(f"{AS_MEMBER} kubectl component why web -n blue", "create rolebinding")
     status = await env.sh("kubectl -n blue get component web -o jsonpath='{.status.conditions[0].message}'")
     assert cause in status
     assert "change the manifest" not in status

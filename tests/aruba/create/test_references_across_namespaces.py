@@ -61,7 +61,8 @@ async def referenced_ids(system: System, kind: str, namespace: str) -> set[str]:
     named, fields = references(kinds.subject(kind)), kinds.KINDS[kind].by_name  # the declared fields of the spec
     # Only the subnets of a route have `within`. A request contains their address ranges instead of their IDs.
     found = [(KIND_BY_REFERENCE_FIELD[field], target["name"]) for field, target in named if not fields[field].within]
-    return {str((await system.status(target, name, namespace))["resourceID"]) for target, name in found}
+    with_id = [(target, name) for target, name in found if target in kinds.WITH_ID]  # a database is sent by its name
+    return {str((await system.status(target, name, namespace))["resourceID"]) for target, name in with_id}
 
 
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
@@ -92,13 +93,15 @@ async def test_an_object_of_the_same_name_in_the_own_namespace_is_not_used(kind:
         )
         assert [item for item in wanted_ids if item not in sent] == []
         assert [item for item in local_ids if item in sent] == []
-        waited = datetime.fromisoformat(post["time"]) - time_of_last_active(history, kind)
-        assert 0 <= waited.total_seconds() < 2
+        sent_at = datetime.fromisoformat(post["time"])
+        referenced = {(KIND_BY_REFERENCE_FIELD[field], to["name"]) for field, to in references(kinds.subject(kind))}
+        needed = {(item["kind"], name_of(item)) for item in kinds.prerequisites(kind)}  # a registry also needs rules
+        assert sent_at >= time_of_last_active(history, referenced)
+        assert (sent_at - time_of_last_active(history, needed)).total_seconds() < 2
 
 
-def time_of_last_active(history: History, kind: str) -> datetime:
-    """Returns the time at which the last of the subject's references became Active."""
-    names = {(item["kind"], name_of(item)) for item in kinds.prerequisites(kind)}
+def time_of_last_active(history: History, names: set[tuple[str, str]]) -> datetime:
+    """Returns the time at which the last of these objects became Active in the other Namespace."""
     first: dict[tuple[str, str], datetime] = {}
     for version in history.versions:
         key = (version.kind, version.name)

@@ -129,7 +129,13 @@ async def test_the_operator_waits_for_a_new_resource_that_is_invisible_for_80_se
         assert (bool(resource["deletedAt"]), len(await kinds.create_requests(system, kind))) == (is_deleted, 1)
 
 
-@pytest.mark.parametrize("kind", [kind for kind in kinds.WITH_ID if not kinds.KINDS[kind].collection.drops_tags])
+KNOWN_ONLY_BY_TAG = [
+    kind for kind in kinds.WITH_ID if not kinds.KINDS[kind].collection.drops_tags and kind != "ScheduledJob"
+]
+"""A job is also recognised by its creation time and by the values of the request."""
+
+
+@pytest.mark.parametrize("kind", KNOWN_ONLY_BY_TAG)
 @pytest.mark.sample(1)
 async def test_the_object_is_ambiguous_if_the_response_and_the_tags_are_lost(kind: str) -> None:
     """The untagged resource may be the object's, so the operator sends no second request and asks for its ID."""

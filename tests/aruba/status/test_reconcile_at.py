@@ -19,6 +19,10 @@ pytestmark = [pytest.mark.every_kind, pytest.mark.field_case(67)]
 VALIDATION_ERROR = {"title": "Bad Request", "status": 400, "errors": [{"field": "Name", "message": "is not liked"}]}
 
 
+FURTHER_READS = {"CloudServer": "/subnets", "ScheduledJob": "/executions", "VPNTunnel": "/connectionState"}
+"""What the operator also reads for a server's attachments, a job's last result and a tunnel's state."""
+
+
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_new_value_triggers_one_read(kind: str) -> None:
     """Any new value triggers one read within a second and is recorded in the status. The same value triggers none.
@@ -35,8 +39,7 @@ async def test_a_new_value_triggers_one_read(kind: str) -> None:
             await annotate_subject(system, kind, reconcile_at=text)
             await asyncio.sleep(1)
             calls = await system.calls(since)
-            # For a server's attachments, the operator also lists the subnets.
-            own = [row for row in calls if kind != "CloudServer" or "/subnets" not in row["path"]]
+            own = [row for row in calls if not row["path"].endswith(FURTHER_READS.get(kind, ()))]
             assert [row["method"] for row in own] == ["GET"], [row["path"] for row in own]
             # The status keeps the first 128 characters of the value.
             assert await subject_status(system, kind) == {**before, "lastHandledReconcileAt": text[:128]}

@@ -31,7 +31,7 @@ async def test_each_view_shows_the_applied_commit_and_the_attempted_one_if_it_di
     async with running_pipeline(FILES) as pipeline:
         good = f"main@sha1:{(await pipeline.merge({'README.md': 'A shop'}))[:8]}"
         shown = await columns(pipeline, "shop")
-        assert list(shown) == ["Name", "State", "Reason", "Age", "Message", "Revision", "Attempted", "Unconfirmed"]
+        assert " ".join(shown) == "Name State Reason Age Message Revision Attempted Unconfirmed Waiting"
         assert (shown["Revision"], shown["Attempted"]) == (good, None)
         assert f"Applied source: {good}.\n" in await pipeline.run("component why shop")
         assert "attempted" not in await pipeline.run("component tree")
