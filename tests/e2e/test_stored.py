@@ -37,6 +37,7 @@ INVALID_SPEC = {"tenant": "../t-200"}
 UNKNOWN_FIELDS = {"colour": "blue", "placement": {"rack": 7}}
 INVALID = "IntentionValidationFailed"  # the reason of Ready if the operator's own check refuses a spec
 UNREADABLE = f"{INVALID}: [SpecUnreadable] spec."  # a message names the failed check in brackets
+IN_OTHER_GROUP = {"securityGroupReference": ref("other")}  # the valid server waits for all rules of its own group
 OMITTED = object()  # as a value for `_broken`, it removes the field
 
 
@@ -65,8 +66,8 @@ BROKEN = [
     _broken("Subnet", "public-range", f"{INVALID}: [CidrMustBeValid] spec.cidr 8.8.8.0/24", cidr="8.8.8.0/24"),
     _broken("Subnet", "unknown-type", f"{UNREADABLE}type", type="Fancy"),
     _broken("SecurityGroup", "another-tenant", "TenantMismatch: [TenantMustMatchProject]", tenant="t-200"),
-    _broken("SecurityRule", "unknown-protocol", f"{UNREADABLE}protocol", protocol="GRE"),
-    _broken("SecurityRule", "list-for-port", f"{UNREADABLE}port", port=[80]),
+    _broken("SecurityRule", "unknown-protocol", f"{UNREADABLE}protocol", protocol="GRE", **IN_OTHER_GROUP),
+    _broken("SecurityRule", "list-for-port", f"{UNREADABLE}port", port=[80], **IN_OTHER_GROUP),
     _broken("ElasticIP", "unknown-period", f"{UNREADABLE}billingPeriod", billingPeriod="Week"),
     _broken("BlockStorage", "no-size", f"{UNREADABLE}sizeGB", sizeGB=0),
     _broken("BlockStorage", "size-in-words", f"{UNREADABLE}sizeGB", sizeGB="twenty"),
