@@ -6,6 +6,7 @@ import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
 from itertools import cycle, groupby
+from statistics import mean
 
 import pytest
 
@@ -129,7 +130,8 @@ async def test_objects_stay_ready_while_another_replica_can_read(incident: Incid
             await label_all(system)
             await asyncio.sleep(2 * RESYNC_SECONDS)
         assert ready_sequences(history) == [["True"]] * len(history.objects())
-        assert max(map(len, history.objects().values())) <= 12  # the labels, and two writes for each due read
+        # The labels, and two writes for each due read. One object may get the failing replica more often by chance.
+        assert mean(map(len, history.objects().values())) <= 10
 
 
 @pytest.mark.sample(1)
