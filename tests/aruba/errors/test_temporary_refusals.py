@@ -160,6 +160,7 @@ async def test_a_429_pauses_an_update_or_a_delete(kind: str) -> None:
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_restore_kinds  # a restore is sent again only with a new consent of the user
+@pytest.mark.not_for_kinds_named_by_cloud
 @pytest.mark.field_case(7)
 async def test_a_409_to_a_create_leads_to_the_resource_with_the_same_name(kind: str) -> None:
     """The operator finds the resource that has the same name, names it in the message, and stops. It does not adopt it.
@@ -191,6 +192,10 @@ async def location_of_duplicate(system: System, kind: str) -> Object:
     location = {"projectId": (await system.status("Project", kinds.name("Project")))["resourceID"]}
     if kind in SERVER_KINDS and kind != "CloudServer":  # the kinds of a server and its network
         return location
-    if kind in ("VPCPeering", "VPCPeeringRoute"):  # the cloud shows a peering in both VPCs, so name the parent
-        location["parentId"] = (await kinds.create_requests(system, kind))[0]["path"].split("/")[-2]
-    return {**location, "properties": (await kinds.create_requests(system, kind))[0]["requestBody"]["properties"]}
+    request = (await kinds.create_requests(system, kind))[0]
+    properties = request["requestBody"].get("properties", request["requestBody"])
+    if kind in ("VPCPeering", "VPCPeeringRoute", "KMIP", "KMSKey"):
+        location["parentId"] = request["path"].split("/")[-2]
+    if kind == "ScheduledJob":  # with the same values, it would count as the result of a repeated request
+        properties = properties | {"cron": "0 21 29 2 *"}
+    return {**location, "properties": properties}
