@@ -14,6 +14,7 @@ from typing import Any
 from unittest.mock import patch
 
 from hooks.aruba.engine.report.reply import build_reply
+from hooks.cli.connection.throttling import RepeatingTransport
 from hooks.common.http import Request, Response
 from hooks.common.webhook_api.replies import SyncReply
 from hooks.component.stored.release import pack_json
@@ -89,6 +90,8 @@ def recorded_writes(*, nonsense: bool) -> Iterator[list[str]]:
             writes.append(f"{method} {path} {text if '/status' not in path else ''}")
             options = options | {"content": json.loads(text)}
         response = await request(self, method, path, *args, **options)
+        if isinstance(self, RepeatingTransport):  # a command compares the message with its details, which may be older
+            return response
         if nonsense and isinstance(response, Response) and response.is_success and b'"status"' in response.content:
             return Response(response.status_code, json=cipher.hide(response.json()))
         return response
