@@ -129,6 +129,22 @@ async def test_the_answer_for_a_volume_also_applies_to_the_backup_that_was_delet
 
 
 @pytest.mark.quick
+async def test_the_answer_for_a_volume_does_not_cover_a_backup_that_the_list_has_omitted(monkeypatch):
+    find_losses = review.find_cloud_losses
+
+    async def omit_backup(*args, **options):
+        losses = await find_losses(*args, **options)
+        return losses._replace(lost=tuple(item for item in losses.lost if item.identity.kind != "Backup"))
+
+    monkeypatch.setattr(review, "find_cloud_losses", omit_backup)
+    async with asking_with(PROJECT, VOLUME, BACKUP) as system:
+        await shop.delete_objects(system, [BACKUP, VOLUME])
+        await system.until_reason("BlockStorage", "shop", ASKS)
+        await run_command(system, "confirm blockstorage/shop --yes")
+        await system.until_reason("Backup", "shop", ASKS)
+
+
+@pytest.mark.quick
 async def test_the_answer_for_a_volume_applies_to_no_other_backup(capsys):
     other_volume = shop.renamed(VOLUME, "other")
     other_backup = cloud_object("Backup", "other", {"volumeReference": ref("other")})

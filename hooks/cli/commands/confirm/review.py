@@ -88,7 +88,8 @@ async def review_object(reader: CachedReader, obj: ObjectView) -> Review:
         answers += await _answer_contents(reader, answers)
     losses = Losses.join([found for _, found in answers])
     copies = await _as_changes(reader, map(_allow_deletion, losses.copies))
-    consents = [*(change for change, _ in answers), *copies]
+    shown_uids = {item.identity.uid for item in losses.lost}
+    consents = [*(change for change, _ in answers), *(copy for copy in copies if copy.target.uid in shown_uids)]
     keeping = list(map(_complete_keeping, await _as_changes(reader, keeping_annotations(obj.message.advice))))
     if keeping and not obj.key.is_component:  # the copies were deleted together with the data, and would go on waiting
         keeping += (Change(copy.target, annotation_patch({DELETE_POLICY: "orphan"})) for copy in copies)
