@@ -18,39 +18,7 @@ from collections.abc import Iterable, Mapping
 from tests.support.releases import LATEST_RELEASE
 
 CORRECTIONS: dict[str, list[str]] = {
-    "ff77afbb": [
-        # `deploy` stores sensitive files in a Secret by default.
-        "commands > deploy: lost '--secret-files'",
-        # Data whose manifest is removed waits for a confirmation.
-        "helm/component-operator > defaults > options > prune: was 'automatic', is ''",
-        "settings > ARUBA_BLOCKED_PRUNE_POLICY: removed",
-        "settings > COMPONENT_PRUNE > default: was 'automatic', is ''",
-        # The writer's own RBAC decides. The operators and the charts refuse the values that restricted.
-        "settings > ARUBA_ADOPTION_SCOPE: removed",
-        "settings > ARUBA_DATABASE_CONSENT: removed",
-        "settings > ARUBA_REFERENCE_POLICY: removed",
-        "settings > ARUBA_TENANT_POLICY: removed",
-        "settings > COMPONENT_CROSS_NAMESPACE_SOURCES: removed",
-        "settings > COMPONENT_SHARED_SOURCES: removed",
-        "helm/aruba-cloud-operator > admission.tenants.enabled: True is now refused",
-        "helm/aruba-cloud-operator > config.separateTenants: True is now refused",
-        "helm/aruba-cloud-operator > defaults > admission > tenants: removed",
-        "helm/aruba-cloud-operator > defaults > rbac > aggregateToEdit: removed",
-        "helm/aruba-cloud-operator > settings.adoption-scope: 'namespace' is now refused",
-        "helm/aruba-cloud-operator > settings.adoption-scope: 'none' is now refused",
-        "helm/aruba-cloud-operator > settings.database-consent: 'true' is now refused",
-        "helm/aruba-cloud-operator > settings.database-consent: True is now refused",
-        "helm/aruba-cloud-operator > settings.reference-policy: 'granted' is now refused",
-        "helm/aruba-cloud-operator > settings.reference-policy: 'same-tenant' is now refused",
-        "helm/aruba-cloud-operator > settings.tenant-policy: 'namespace' is now refused",
-        "helm/component-operator > defaults > options > crossNamespaceSources: removed",
-        "helm/component-operator > defaults > options > sharedSources: removed",
-        "helm/component-operator > options.crossNamespaceSources: False is now refused",
-        # `finalizers` replaces it.
-        "commands: lost 'release'",
-        # The extra was empty. pip only warns about an unknown extra.
-        "package > extras: lost 'local'",
-    ],
+    "9e2089c4": [],
 }
 
 

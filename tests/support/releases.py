@@ -22,6 +22,7 @@ RELEASES = (
     "145470f",  # adds rebuilds and release Secrets
     "0aaf1e3a",  # adds the command confirm, and the confirmation of deletions
     "ff77afbb",  # adds consent that names its data, and the preview of rollbacks
+    "9e2089c4",  # adds the release gate, access policies, and servers that take turns
 )
 """The commits of all releases, oldest first. After a release, append its commit, and run `make freeze`."""
 LATEST_RELEASE = RELEASES[-1]
