@@ -91,10 +91,10 @@ NEEDS = (
         "Aruba's Terraform provider reads it",
     ),
     Need(
-        "properties.privateIpAddress",
+        "properties.nodes.privateIp",
         ("DBaaS",),
         "gives the host for the connection Secret of a DBaaSGrant",
-        "none; only the OpenAPI file and Aruba's SDK have it",
+        "none; only the OpenAPI file has it",
         ("properties.engine.privateIpAddress",),
     ),
     *(

@@ -115,7 +115,7 @@ async def test_a_lost_response_and_a_missing_member_never_give_two_resources(
     ("related_kind", "member", "kind", "spec"),
     [
         ("ElasticIP", "properties.address", "SecurityRule", {"target": {"type": "Ip", "elasticIPReference": SHOP}}),
-        ("DBaaS", "properties.privateIpAddress", "DBaaSGrant", {"connectionSecret": {"name": "login"}}),
+        ("DBaaS", "properties.nodes.privateIp", "DBaaSGrant", {"connectionSecret": {"name": "login"}}),
         ("DBaaSBackup", "properties.dbaas.uri", "DBaaSRestore", {}),
         ("DBaaSBackup", "properties.database.name", "DBaaSRestore", {}),
     ],

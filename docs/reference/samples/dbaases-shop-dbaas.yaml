@@ -14,6 +14,7 @@ spec:
     freeGB: 2
     stepGB: 5
   billingPeriod: Hour
+  highAvailability: false
   elasticIPReference:
     name: shop-db-ip
   engine: mysql-8.0

@@ -264,7 +264,9 @@ class CloudClient:
 
     def _connect(self, credential: Credential, endpoints: CloudUrls) -> _Connection:
         scheduler = PassScheduler(self._clock, self._rng, self._limits.rate, self._current_pass.get)
-        session = CloudSession(credential, endpoints, self._transport, self._clock, self._rng, scheduler)
+        session = CloudSession(
+            credential, endpoints, self._transport, self._clock, self._rng, scheduler, self._parser.api_version
+        )
         pager = Pager(session, self._clock, self._limits.page_size, self._parser)
         listings = ListingCache(session, pager, self._transport.tasks, self._clock)
         items = ItemCache(session, listings, self._transport.tasks, self._clock, self._parser)

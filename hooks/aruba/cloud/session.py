@@ -4,7 +4,7 @@ A session also remembers which projects respond, and which ones contained someth
 """
 
 import json
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from typing import NamedTuple
 
 from cachetools import LRUCache
@@ -73,7 +73,9 @@ class CloudSession:
         clock: Clock,
         rng: Random,
         scheduler: PassScheduler,
+        api_version: Callable[[str, str], str],
     ) -> None:
+        self._api_version = api_version
         self._gateway = urls.gateway.rstrip("/")
         self._secrets = credential.secret_encodings
         self._transport = transport
@@ -253,7 +255,7 @@ class CloudSession:
         content = None if call.body is None else json.dumps(call.body, allow_nan=False).encode()
         if content is not None:
             headers["content-type"] = "application/json"
-        query = {"api-version": call.version} | dict(call.query)
+        query = {"api-version": self._api_version(call.method, call.path)} | dict(call.query)
         url, name = self._gateway + strip_id_suffix(call.path), collection_label(call.path)
         credentials = (*self._secrets, token, *call.secrets)
         message = CloudRequest(

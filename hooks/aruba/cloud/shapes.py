@@ -1,10 +1,10 @@
-"""Converts response bodies to `Live` resources."""
+"""Knows the shape of the bodies of each collection: which version to request, and how to read a response."""
 
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
 from hooks.aruba.cloud.overrides import Overrides, no_overrides, override_response
-from hooks.aruba.model.kind import Collection
+from hooks.aruba.model.kind import DEFAULT_VERSION, Collection, Versions
 from hooks.aruba.model.live import Live
 
 
@@ -18,7 +18,14 @@ class BodyParser:
         self, collections: Iterable[Collection] = (), overrides: Callable[[], Overrides] = no_overrides
     ) -> None:
         self.overrides = overrides
-        self._flat = [(item, item.flat) for item in collections if item.flat]
+        declared = list(collections)
+        self._flat = [(item, item.flat) for item in declared if item.flat]
+        self._versioned = [item for item in declared if item.versions != Versions()]
+
+    def api_version(self, method: str, path: str) -> str:
+        """Returns the version of the API for a request. All requests get it here, so no caller can use another one."""
+        versions = (collection.version_of(method, path) for collection in self._versioned)
+        return next(filter(None, versions), DEFAULT_VERSION)
 
     def parse(self, path: str, body: Mapping[str, Any]) -> Live:
         """Returns the resource in a body. `path` is the path of its collection."""

@@ -18,6 +18,7 @@ from hooks.aruba.model.kind import (
     ReferenceCheck,
     Refusal,
     Switch,
+    Versions,
 )
 from hooks.aruba.model.live import Ids, Live, last_segment
 from hooks.aruba.model.marks import (
@@ -215,7 +216,7 @@ CLOUD_SERVER = Kind(
     evidence="OpenAPI, clients, reports",
     spec=CloudServerSpec,
     status=CloudServerStatus,
-    collection=Collection("/projects/{project}/providers/Aruba.Compute/cloudServers", create_version="1.1"),
+    collection=Collection("/projects/{project}/providers/Aruba.Compute/cloudServers", Versions(create="1.1")),
     fixed={"vpcPreset": False},
     delete_query={"deleteBootVolumeOnCascade": "false"},  # the boot volume has an object of its own
     changes=(  # sent in this order, one per pass

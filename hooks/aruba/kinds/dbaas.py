@@ -9,13 +9,37 @@ from hooks.aruba.kinds.elasticip import Period, billing_period
 from hooks.aruba.kinds.samples import PROJECT_FIELD, VPC_FIELD, ZONAL_FIELDS
 from hooks.aruba.model.fields import without_none
 from hooks.aruba.model.impossible import has
-from hooks.aruba.model.kind import Check, Collection, Holder, Impossible, Kind, Names, Put, Refusal, Translation
-from hooks.aruba.model.live import Live
-from hooks.aruba.model.marks import At, AtLeast, CaseInsensitive, Column, Exclusive, Grows, Of, ReadBy, To
+from hooks.aruba.model.kind import (
+    Check,
+    Collection,
+    Holder,
+    Impossible,
+    Kind,
+    Names,
+    Put,
+    Refusal,
+    Translation,
+    Versions,
+)
+from hooks.aruba.model.live import Live, last_segment
+from hooks.aruba.model.marks import (
+    Added,
+    At,
+    AtLeast,
+    CaseInsensitive,
+    Column,
+    Exclusive,
+    Grows,
+    InList,
+    Of,
+    ReadBy,
+    To,
+)
 from hooks.aruba.model.schema import EditedStatus, InVpcSpec, Ref, Schema
 from hooks.common.kube_types.objects import Raw, raw_at
 
-_NETWORK = ("vpc", "subnet", "securityGroup", "elasticIp")
+_NETWORK = ("vpc", "subnet", "securityGroup")
+_PRIMARY_KINDS = ("primary", "master")
 _SCALING = {"enabled": True, "active": True, "disabled": False, "inactive": False}
 
 
@@ -57,13 +81,30 @@ class DBaaSSpec(InVpcSpec):
     """The subnet that the server is connected to."""
     securityGroupReference: Annotated[Ref, To("SecurityGroup"), At("networking.securityGroupUri")]
     """The security group that applies to the server."""
-    elasticIPReference: Annotated[Ref | None, To("ElasticIP"), At("networking.elasticIpUri"), Exclusive()] = None
-    """The public address of the server."""
+    elasticIPReference: Annotated[
+        Ref | None, To("ElasticIP"), At("networking.elasticIpUris"), InList(), Exclusive()
+    ] = None
+    """The public address of the server. Further addresses that the server has in the cloud are kept."""
+    highAvailability: Annotated[bool | None, At("highAvailability.enabled"), Added()] = None
+    """Whether the server runs on several nodes, whose number the cloud chooses. A change may restart the server.
+
+    If it is omitted, the cloud keeps its setting.
+    """
+
+
+def _items(live: Live, path: str) -> list[Any]:
+    items = live.get(path)
+    return items if isinstance(items, list) else []
 
 
 def private_address(live: Live) -> Any:
-    """Returns the address. Aruba's SDK expects it inside `engine`, unlike the OpenAPI file."""
-    return live.get("privateIpAddress") or live.get("engine.privateIpAddress")
+    """Returns the address of the primary node, or else of the first one: the kinds of nodes are not published.
+
+    Aruba's SDK expects the address inside `engine`, unlike the OpenAPI file.
+    """
+    nodes = [node for node in _items(live, "nodes") if raw_at(node, "privateIp")]
+    primaries = [node for node in nodes if str(node.get("kind")).lower() in _PRIMARY_KINDS]
+    return (primaries or nodes)[0]["privateIp"] if nodes else live.get("engine.privateIpAddress")
 
 
 class DBaaSStatus(EditedStatus):
@@ -71,37 +112,60 @@ class DBaaSStatus(EditedStatus):
 
     sizeGB: Annotated[int | None, At("storage.sizeGb"), Column("Size", type="integer")] = None
     """Size of the storage in the cloud. If an increase was refused, spec.sizeGB can be set back to this value."""
-    privateIP: Annotated[str | None, At("privateIpAddress"), ReadBy(private_address), Column("Private IP")] = None
-    """Address of the server in its subnet."""
+    privateIP: Annotated[str | None, ReadBy(private_address), Column("Private IP")] = None
+    """Address of the server in its subnet. With several nodes, it is that of the primary node."""
     publicIP: Annotated[str | None, Of("elasticIPReference", "address"), Column("Public IP", priority=1)] = None
     """Address of the ElasticIP that is bound to the server."""
 
 
 def to_request(properties: Raw) -> Raw:
-    """Converts references to plain URIs, and adds the flag that the API requires for autoscaling."""
+    """Converts references to plain URIs, adds the flag that autoscaling needs, and drops the details of what is off."""
     network = {name: raw_at(to, "uri") or to for name, to in properties.get("networking", {}).items()}
-    given = properties.get("autoscaling")
-    scaling = {"enabled": all(given.values()), **given} if given else None  # it cannot be on with a number of 0
-    if scaling and not scaling["enabled"]:
-        scaling = {"enabled": False}
-    return without_none({**properties, "networking": network, "autoscaling": scaling})
+    request = {**properties, "networking": network}
+    if scaling := properties.get("autoscaling"):
+        request["autoscaling"] = {"enabled": all(scaling.values()), **scaling}  # it cannot be on with a number of 0
+    for name in ("autoscaling", "highAvailability"):
+        if raw_at(request, f"{name}.enabled") is False:
+            request[name] = {"enabled": False}
+    return without_none(request)
 
 
 def from_response(live: Live) -> Live:
     """Returns the resource in the shape of a request. A plan's resource has that shape already."""
-    enabled = live.get("autoscaling.enabled")
-    if enabled is None:
-        enabled = _SCALING.get(str(live.get("autoscaling.status")).lower())
-    numbers = {name: live.get(f"autoscaling.{name}") for name in ("availableSpace", "stepSize")}
-    uris = {f"{to}Uri": live.get(f"networking.{to}.uri") or live.get(f"networking.{to}Uri") for to in _NETWORK}
     properties = {
         "engine": {"id": live.get("engine.id")},
         "flavor": {"name": live.get("flavor.name")},
-        "autoscaling": {"enabled": enabled, **({} if enabled is False else numbers)},
-        "networking": uris,
+        "autoscaling": _shown_autoscaling(live),
+        "highAvailability": _shown_availability(live),
+        "networking": _shown_network(live),
         **{name: live.get(name) for name in ("dataCenter", "storage", "billingPlan")},
     }
     return live._replace(body={**live.body, "properties": without_none(properties)})
+
+
+def _shown_autoscaling(live: Live) -> Raw:
+    enabled = live.get("autoscaling.enabled")
+    if enabled is None:
+        enabled = _SCALING.get(str(live.get("autoscaling.status")).lower())
+    if enabled is False:
+        return {"enabled": False}
+    numbers = {name: live.get(f"autoscaling.{name}") for name in ("availableSpace", "stepSize")}
+    rule = live.get("autoscaling.ruleId") if all(numbers.values()) else None
+    return {"enabled": enabled, **numbers, "ruleId": rule or None}
+
+
+def _shown_availability(live: Live) -> Raw:
+    """Omits the count of a single node, which would contradict a request that turns high availability on."""
+    count = live.get("highAvailability.nodesCount")
+    has_several_nodes = isinstance(count, int) and count > 1
+    return {"enabled": live.get("highAvailability.enabled"), "nodesCount": count if has_several_nodes else None}
+
+
+def _shown_network(live: Live) -> Raw:
+    uris = {f"{to}Uri": live.get(f"networking.{to}.uri") or live.get(f"networking.{to}Uri") for to in _NETWORK}
+    shown = [raw_at(item, "uri") for item in _items(live, "networking.elasticIps")]
+    addresses = [uri for uri in shown or _items(live, "networking.elasticIpUris") if last_segment(uri)]
+    return {**uris, "elasticIpUris": addresses or None}
 
 
 def normalize(values: dict[str, Any]) -> dict[str, Any]:
@@ -132,10 +196,12 @@ def flavor_advice(spec: DBaaSSpec) -> str:
     return f"The cloud does not offer spec.flavorName {spec.flavorName}: choose another one, such as DBO2A4"
 
 
+_VERSIONS = Versions(create="1.1", read="1.1", update="1.1")
+"""Version 1.0 ignores the public address, and version 1.1 has no DELETE."""
 _AUTOSCALING = ("autoscaling.enabled", "autoscaling.freeGB", "autoscaling.stepGB")
 _PUT = Put(
     ("tags", "sizeGB", *_AUTOSCALING),
-    body=("engine", "flavor", "dataCenter", "storage", "billingPlan", "networking", "autoscaling"),
+    body=("engine", "flavor", "dataCenter", "storage", "billingPlan", "networking", "autoscaling", "highAvailability"),
     translated=True,
     required=("zone",),
 )
@@ -154,12 +220,12 @@ DBAAS = Kind(
     group="databases",
     spec=DBaaSSpec,
     status=DBaaSStatus,
-    collection=Collection("/projects/{project}/providers/Aruba.Database/dbaas"),
+    collection=Collection("/projects/{project}/providers/Aruba.Database/dbaas", _VERSIONS),
     changes=(
         _PUT,
         *(
             _PUT._replace(fields=(name,), edit_only=True)
-            for name in ("flavorName", "elasticIPReference", "billingPeriod")
+            for name in ("flavorName", "elasticIPReference", "billingPeriod", "highAvailability")
         ),
     ),
     translation=Translation(to_request, from_response, normalize),
@@ -190,6 +256,7 @@ DBAAS = Kind(
         "sizeGB": 40,
         "autoscaling": {"freeGB": 2, "stepGB": 5},
         "billingPeriod": "Hour",
+        "highAvailability": False,
         "elasticIPReference": {"name": "shop-db-ip", "namespace": "default"},
         **_SAMPLE,
     },

@@ -26,6 +26,7 @@ from hooks.aruba.model.kind import (
     Sibling,
     Switch,
     Translation,
+    Versions,
 )
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import (
@@ -43,6 +44,7 @@ from hooks.aruba.model.marks import (
     Grows,
     Ignored,
     Inherited,
+    InList,
     Keyed,
     Of,
     OfSource,
@@ -114,6 +116,7 @@ __all__ = [
     "Impossible",
     "InDbaasSpec",
     "InKmsSpec",
+    "InList",
     "InVpcSpec",
     "Inherited",
     "Invocation",
@@ -162,5 +165,6 @@ __all__ = [
     "Variable",
     "Variables",
     "Version",
+    "Versions",
     "Within",
 ]

@@ -23,6 +23,7 @@ from hooks.aruba.model.marks import (
     Grows,
     Ignored,
     Inherited,
+    InList,
     Keyed,
     OnDelete,
     Overwrites,
@@ -74,6 +75,7 @@ class FieldSpec(NamedTuple):
     on_delete: OnDelete | None = None
     overwrites: bool = False
     variables: Variables | None = None
+    in_list: bool = False
 
     @property
     def attached_later(self) -> bool:
@@ -121,6 +123,9 @@ class FieldSpec(NamedTuple):
         value = live.get(self.at.path) if self.at is not None else None
         if self.to is None or value is None:
             return None if value in ("", [], {}) else value
+        if self.in_list:
+            ids = frozenset(map(last_segment, value))
+            return ids if len(ids) > 1 else next(iter(ids), None)
         uri = value.get("uri") if isinstance(value, dict) else value
         return last_segment(uri) or None
 
@@ -180,6 +185,7 @@ def spec_fields(model: type[BaseModel], prefix: str = "") -> Iterator[FieldSpec]
             on_delete=_find_mark(info, OnDelete),
             overwrites=_find_mark(info, Overwrites) is not None,
             variables=_find_mark(info, Variables),
+            in_list=_find_mark(info, InList) is not None,
             added=_find_mark(info, Added) is not None,
         )
 

@@ -40,11 +40,24 @@ def _pattern(path: str) -> re.Pattern[str]:
     return re.compile(re.sub(r"\\{(\w+)\\}", r"(?P<\1>[^/]+)", re.escape(path)))
 
 
+DEFAULT_VERSION = "1.0"
+
+
+class Versions(NamedTuple):
+    """The query parameter `api-version` of each request for a resource (api §3.1). Actions have the default."""
+
+    create: str = DEFAULT_VERSION
+    read: str = DEFAULT_VERSION
+    """For one resource, and for the list."""
+    update: str = DEFAULT_VERSION
+    delete: str = DEFAULT_VERSION
+
+
 class Collection(NamedTuple):
     """The API path of the resources of a kind. Placeholders are kinds in lower case: `{project}`, `{vpc}`."""
 
     path: str
-    create_version: str = "1.0"
+    versions: Versions = Versions()
     by_name: ByName | None = None
     tag_in_name: TagInName | None = None
     cloud_names: bool = False
@@ -70,6 +83,16 @@ class Collection(NamedTuple):
         """Returns the IDs in a path by placeholder, or an empty dict if the path does not match."""
         found = _pattern(self.path).fullmatch(path)
         return found.groupdict() if found else {}
+
+    def version_of(self, method: str, path: str) -> str | None:
+        """Returns the version of a request for this collection or one of its resources, and None for any other."""
+        versions = self.versions
+        if self.ids(path):
+            return {"GET": versions.read, "POST": versions.create}.get(method)
+        if self.ids(path.rpartition("/")[0]):
+            updates = dict.fromkeys(("PUT", "PATCH"), versions.update)
+            return {"GET": versions.read, "DELETE": versions.delete, **updates}.get(method)
+        return None
 
     def has(self, path: str) -> bool:
         """Whether the path is one of this collection, with valid IDs."""

@@ -204,6 +204,14 @@ class Exclusive(NamedTuple):
 
 
 @_mark
+class InList(NamedTuple):
+    """The API has a list of URIs in the place of this single reference. Its `Put` needs `edit_only`.
+
+    Items that the spec has never named are no difference, and every request repeats them.
+    """
+
+
+@_mark
 class Source(NamedTuple):
     """The resource is a copy of the referenced one, made at one moment.
 

@@ -205,6 +205,8 @@ class EditRecord(Schema):
     """The value that the cloud has accepted since, or may have."""
     ignored: bool | None = None
     """Whether the cloud has accepted that value without applying it. The operator does not send it again."""
+    apiVersion: str | None = None
+    """For the address of a DBaaS: the version of Aruba's API that the record is about."""
 
 
 class EditedStatus(CommonStatus):

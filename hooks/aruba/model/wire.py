@@ -13,12 +13,11 @@ DEFAULT_LISTING_AGE = timedelta(minutes=5)
 
 
 class Call(NamedTuple):
-    """One request: method, path, body, the query parameter `api-version` (api §3.1), and further parameters."""
+    """One request: method, path, body and query. The client adds the `api-version` that the kind declares."""
 
     method: str
     path: str
     body: dict[str, Any] | None = None
-    version: str = "1.0"
     query: Mapping[str, str] = MappingProxyType({})
     effect: tuple[str, Any, Any] | None = None
     """For a plan: the field that an action changes, with its old and its new value."""

@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 from hooks.aruba.cloud.exchanges import Exchange
 from hooks.aruba.cloud.masking import mask
 from hooks.aruba.cloud.overrides import override_request
+from hooks.aruba.cloud.shapes import BodyParser
 from hooks.aruba.derived_settings import engine_settings
 from hooks.aruba.model.annotations import RECONCILE_AT
 from hooks.aruba.model.by_name import strip_id_suffix
@@ -67,9 +68,11 @@ async def describe_requests(objects: ObjectClient, obj: ObjectView, settings: Se
         else:
             lines += await _read_resource(cloud, steps.collection, obj, exchanges)
     lines += ["", f"What the operator would send for {obj.key}:"]
+    shapes = BodyParser(kind.collection for kind in objects.catalog)
     for call in steps.calls:
         sent = override_request(settings.cloud_overrides, call)
-        target = sent._replace(query={"api-version": sent.version, **sent.query}).target
+        version = shapes.api_version(sent.method, sent.path)
+        target = sent._replace(query={"api-version": version, **sent.query}).target
         lines += [f"  {target}", *_format_body(mask(sent.body))]
     return lines if steps.calls else [*lines, f"  Nothing. {steps.message}".rstrip()]
 

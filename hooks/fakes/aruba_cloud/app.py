@@ -31,6 +31,7 @@ from hooks.fakes.aruba_cloud.database.contents import (
     UserCollection,
 )
 from hooks.fakes.aruba_cloud.database.dbaas import DBaaSRules
+from hooks.fakes.aruba_cloud.database.versions import DBaaSCollection
 from hooks.fakes.aruba_cloud.errors import ApiError
 from hooks.fakes.aruba_cloud.middleware import ADMIN_PATH, RequestMiddleware
 from hooks.fakes.aruba_cloud.network import routes as network
@@ -90,7 +91,7 @@ def _build_collections(world: World) -> Mapping[str, Collection | NamedCollectio
     projects = ProjectCollection(world, ProjectRules(), vpcs)
     basic = {item.kind.name: item for item in (projects, *infrastructure)}
     managed: list[Collection | NamedCollection] = [ClusterCollection(world, KaaSRules(basic))]
-    managed += [Collection(world, DBaaSRules())]
+    managed += [DBaaSCollection(world, DBaaSRules())]
     managed += [RegistryCollection(world, RegistryRules()), KmsCollection(world, KMSRules())]
     managed += [FlatBodyCollection(world, KeyRules()), KmipCollection(world, KMIPRules())]
     managed += [DatabaseCollection(world), UserCollection(world), GrantCollection(world)]

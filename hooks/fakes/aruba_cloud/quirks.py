@@ -191,7 +191,7 @@ class Quirks(BaseModel):
     hidden_networking: bool = False
     """A DBaaS shows neither `networking` nor linked resources."""
     address_in_engine: bool = False
-    """A DBaaS shows `privateIpAddress` inside `engine`, where Aruba's SDK reads it."""
+    """A DBaaS shows `privateIpAddress` inside `engine`, where Aruba's SDK reads it, and no `nodes`."""
     engine_aliases: bool = False
     """The engine `mysql` is accepted, and shown as `mysql-8.0`."""
     same_size_refused: bool = False
@@ -201,7 +201,7 @@ class Quirks(BaseModel):
     flavor_change: Literal["works", "ignored", "refused"] | None = "works"
     """What a PUT of a DBaaS does with another flavor. null means `refused`."""
     address_change: Literal["works", "ignored", "refused"] = "works"
-    """What a PUT of a DBaaS does with another elastic IP, or without the one that the DBaaS has."""
+    """What a PUT of a DBaaS in version 1.1 does with other elastic IPs. Version 1.0 always ignores the address."""
     billing_change: Literal["works", "ignored", "refused"] = "works"
     """What a PUT of a DBaaS does with another billing period."""
     put_resets_omitted: bool = False

@@ -33,7 +33,7 @@ async def test_storage_that_autoscaling_has_raised_is_not_shrunk() -> None:
             assert [call["status"] for call in await system.calls(method="PUT")] == [200] * puts
         assert cloud_value(system, DBAAS, resource_id, "autoscaling.stepGB") == 5  # unchanged by the PUTs
         sent = [call["requestBody"]["properties"]["storage"] for call in await system.calls(method="PUT")]
-        assert sent == [{"sizeGb": 55}, {"sizeGb": 60}]
+        assert sent == [{"sizeGb": 55}, {"sizeGb": 60, "typology": "Standard"}]
 
 
 async def test_autoscaling_is_on_unless_the_spec_disables_it() -> None:
@@ -56,7 +56,7 @@ async def test_the_address_of_a_dbaas_is_shown_and_in_use_even_if_the_cloud_hide
         address = await system.status("ElasticIP", "shop")
         assert (await system.status(DBAAS, "shop"))["publicIP"] == address["address"]
         [put] = await system.calls(method="PUT")
-        assert put["requestBody"]["properties"]["networking"]["elasticIpUri"].endswith(address["resourceID"])
+        assert put["requestBody"]["properties"]["networking"]["elasticIpUris"][0].endswith(address["resourceID"])
         await system.delete("ElasticIP", "shop")
         await system.until(lambda: kinds.has_ready_reason(system, "ElasticIP", "InUse"))
 

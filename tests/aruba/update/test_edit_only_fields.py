@@ -236,7 +236,7 @@ async def test_the_spec_s_value_is_applied_by_following_the_cloud_and_setting_it
 async def test_without_a_record_only_a_proven_edit_is_sent(is_edited):
     """The status of an earlier release has no `edits`. Either the spec or the cloud changes while no operator runs."""
     async with running_system() as system:
-        resource_id = await create_server(system)
+        resource_id = await create_server(system, highAvailability=None)  # that release had no such field
         await system.stop_metacontroller()
         stored = await system.get(DBAAS, "shop")
         del stored["status"]["edits"]

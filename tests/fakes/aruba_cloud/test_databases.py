@@ -25,8 +25,8 @@ async def project_with_dbaas(**quirks: Any) -> tuple[CloudClient, Project, str]:
     cloud, project = await project_with_prerequisites()
     await cloud.set_quirks(**quirks)
     properties = dbaas_properties(project.uris)
-    properties["networking"]["elasticIpUri"] = project["ip"]  # the URI of the project's elastic IP
-    return cloud, project, await cloud.create(project.dbaas, "store", properties)
+    properties["networking"]["elasticIpUris"] = [project["ip"]]  # the URI of the project's elastic IP
+    return cloud, project, await cloud.create(project.dbaas, "store", properties, api_version="1.1")
 
 
 async def create_database_user_grant(cloud: CloudClient, dbaas: str) -> dict[str, str]:

@@ -400,6 +400,9 @@ spec:
                         description: Whether the cloud has accepted that value without applying it. The operator does not
                           send it again.
                         type: boolean
+                      apiVersion:
+                        description: 'For the address of a DBaaS: the version of Aruba''s API that the record is about.'
+                        type: string
                     required:
                       - field
                       - settled

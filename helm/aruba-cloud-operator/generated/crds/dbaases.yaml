@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   name: dbaases.arubacloud.com
   annotations:
-    component-operator.cs.sap.com/kind-description: '{"data":true,"external":true,"instructions":["arubacloud.com/"],"protectedBy":[{"annotation":"arubacloud.com/deletion-protection","namespace":true,"field":"status.inheritedPolicies.deletion-protection"}],"pausedBy":[{"annotation":"arubacloud.com/suspend","namespace":true,"field":"status.inheritedPolicies.suspend"},{"annotation":"arubacloud.com/mode","off":"manage","namespace":true,"field":"status.inheritedPolicies.mode","on":"observe"}],"orphanedBy":[{"annotation":"arubacloud.com/delete-policy","off":"delete","namespace":true,"field":"status.inheritedPolicies.delete-policy","on":"orphan"},{"annotation":"arubacloud.com/delete-policy","off":"delete","field":"status.origin","on":"Adopted","inherited":false},{"annotation":"arubacloud.com/delete-policy","off":"delete","field":"status.origin","on":"Observed","inherited":false}],"adoptWith":{"arubacloud.com/adoption-policy":"always"},"partOf":[{"field":"spec.projectReference","kind":"Project","idField":"status.projectID"},{"field":"status.projectReference","kind":"Project","idField":"status.projectID"}],"uses":[{"field":"spec.subnetReference","kind":"Subnet","idField":"status.subnetID"},{"field":"spec.securityGroupReference","kind":"SecurityGroup","idField":"status.securityGroupID"},{"field":"spec.elasticIPReference","kind":"ElasticIP","idField":"status.elasticIPID"}],"idField":"status.resourceID","releasedBy":"arubacloud.com/allow-delete","irreversible":[{"field":"spec.region"},{"field":"spec.projectReference","ifFailed":"restore"},{"field":"spec.engine"},{"field":"spec.flavorName","ifFailed":"restore"},{"field":"spec.zone"},{"field":"spec.sizeGB","grows":true,"ifFailed":"status.sizeGB"},{"field":"spec.billingPeriod","ifFailed":"restore"},{"field":"spec.vpcReference","ifFailed":"restore"},{"field":"spec.subnetReference","ifFailed":"restore"},{"field":"spec.securityGroupReference","ifFailed":"restore"},{"field":"spec.elasticIPReference","ifFailed":"restore"}],"rename":{"from":"arubacloud.com/moved-from","done":"arubacloud.com/handed-over","externalName":"arubacloud.com/resource-name"}}'
+    component-operator.cs.sap.com/kind-description: '{"data":true,"external":true,"instructions":["arubacloud.com/"],"protectedBy":[{"annotation":"arubacloud.com/deletion-protection","namespace":true,"field":"status.inheritedPolicies.deletion-protection"}],"pausedBy":[{"annotation":"arubacloud.com/suspend","namespace":true,"field":"status.inheritedPolicies.suspend"},{"annotation":"arubacloud.com/mode","off":"manage","namespace":true,"field":"status.inheritedPolicies.mode","on":"observe"}],"orphanedBy":[{"annotation":"arubacloud.com/delete-policy","off":"delete","namespace":true,"field":"status.inheritedPolicies.delete-policy","on":"orphan"},{"annotation":"arubacloud.com/delete-policy","off":"delete","field":"status.origin","on":"Adopted","inherited":false},{"annotation":"arubacloud.com/delete-policy","off":"delete","field":"status.origin","on":"Observed","inherited":false}],"adoptWith":{"arubacloud.com/adoption-policy":"always"},"partOf":[{"field":"spec.projectReference","kind":"Project","idField":"status.projectID"},{"field":"status.projectReference","kind":"Project","idField":"status.projectID"}],"uses":[{"field":"spec.subnetReference","kind":"Subnet","idField":"status.subnetID"},{"field":"spec.securityGroupReference","kind":"SecurityGroup","idField":"status.securityGroupID"},{"field":"spec.elasticIPReference","kind":"ElasticIP","idField":"status.elasticIPID"}],"idField":"status.resourceID","releasedBy":"arubacloud.com/allow-delete","irreversible":[{"field":"spec.region"},{"field":"spec.projectReference","ifFailed":"restore"},{"field":"spec.engine"},{"field":"spec.flavorName","ifFailed":"restore"},{"field":"spec.zone"},{"field":"spec.sizeGB","grows":true,"ifFailed":"status.sizeGB"},{"field":"spec.billingPeriod","ifFailed":"restore"},{"field":"spec.vpcReference","ifFailed":"restore"},{"field":"spec.subnetReference","ifFailed":"restore"},{"field":"spec.securityGroupReference","ifFailed":"restore"},{"field":"spec.elasticIPReference","ifFailed":"restore"},{"field":"spec.highAvailability","ifFailed":"restore"}],"rename":{"from":"arubacloud.com/moved-from","done":"arubacloud.com/handed-over","externalName":"arubacloud.com/resource-name"}}'
     helm.sh/resource-policy: keep
 spec:
   group: arubacloud.com
@@ -194,7 +194,8 @@ spec:
                   required:
                     - name
                 elasticIPReference:
-                  description: The public address of the server.
+                  description: The public address of the server. Further addresses that the server has in the cloud are
+                    kept.
                   type: object
                   properties:
                     name:
@@ -205,6 +206,10 @@ spec:
                       type: string
                   required:
                     - name
+                highAvailability:
+                  description: Whether the server runs on several nodes, whose number the cloud chooses. A change may restart
+                    the server. If it is omitted, the cloud keeps its setting.
+                  type: boolean
               required:
                 - engine
                 - flavorName
@@ -424,6 +429,9 @@ spec:
                         description: Whether the cloud has accepted that value without applying it. The operator does not
                           send it again.
                         type: boolean
+                      apiVersion:
+                        description: 'For the address of a DBaaS: the version of Aruba''s API that the record is about.'
+                        type: string
                     required:
                       - field
                       - settled
@@ -433,7 +441,7 @@ spec:
                   type: integer
                   format: int64
                 privateIP:
-                  description: Address of the server in its subnet.
+                  description: Address of the server in its subnet. With several nodes, it is that of the primary node.
                   type: string
                 publicIP:
                   description: Address of the ElasticIP that is bound to the server.

@@ -17,7 +17,7 @@ from hooks.aruba.model import keyed
 from hooks.aruba.model.annotations import is_owner_tag, resource_name, tag_of
 from hooks.aruba.model.fields import FieldSpec, plain, set_at, value_at
 from hooks.aruba.model.kind import Action, Kind, Put, Rotate, Switch
-from hooks.aruba.model.live import Live
+from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.schema import BaseSpec
 from hooks.aruba.model.wire import Call
 from hooks.common.kube_types.object_meta import ObjectMeta
@@ -37,6 +37,8 @@ class PutSubject(NamedTuple):
     """The names of the dropped items that this PUT must still contain."""
     other_tags: Collection[str] = ()
     """Tags that the resource keeps besides those of the spec."""
+    detached: Collection[str] = ()
+    """The IDs that this PUT removes from a list of references."""
 
 
 def create_request(
@@ -74,7 +76,7 @@ def create_request(
         set_at(body, kind.collection.by_name.at, references.resource_name(kind))
     if kind.collection.tag_in_name:
         body = {**body["properties"], "name": f"{resource_name(meta)}-{tag_of(meta)}"}
-    return Call("POST", path, body, kind.collection.create_version)
+    return Call("POST", path, body)
 
 
 def change_request(assessment: Assessment, pending: PendingChange, live: Live) -> Call:
@@ -94,8 +96,9 @@ def change_request(assessment: Assessment, pending: PendingChange, live: Live) -
     # An adoption may follow a failed create.
     created = assessment.attempt.at is not None and assessment.origin is not Origin.ADOPTED
     kept_tags = other_tags(assessment, live) if put.keeps_other_tags else []
+    meta, references = assessment.parent.metadata, assessment.references
     subject = PutSubject(
-        assessment.kind, assessment.parent.metadata, assessment.references, created, owned, pending.postponed, kept_tags
+        assessment.kind, meta, references, created, owned, pending.postponed, kept_tags, pending.remove
     )
     return Call(put.method, assessment.resource_path, put_body(subject, put, pending.fields, live))
 
@@ -192,6 +195,10 @@ def _put_value(subject: PutSubject, put: Put, field: FieldSpec, is_changed: bool
     if field.keyed is not None and references.spec is not None:
         owned_keys = subject.owned_keys.get(field.name, ())
         return keyed.request(field, references.spec, keyed.rows(field, live) or {}, owned_keys, subject.postponed)
+    if field.in_list and field.at and is_changed:
+        replaced = {*subject.detached, *as_set(references.ids(field))}
+        kept = [uri for uri in live.get(field.at.path) or () if last_segment(uri) not in replaced]
+        return [*(value or ()), *kept]
     is_derived = value is None and is_changed  # the translation derives it from other fields
     return desired_values(kind, references)[field.name] if is_derived else value
 
@@ -237,4 +244,6 @@ def _request_value(field: FieldSpec, references: ResolvedRefs) -> Any:
     uris = [{"uri": reference_uri(reference)} for reference in references.for_field(field.name) if reference.id]
     if field.many:
         return uris
+    if field.in_list:
+        return [item["uri"] for item in uris] or None
     return uris[0] if uris else None

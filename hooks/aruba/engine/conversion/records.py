@@ -5,6 +5,7 @@ from typing import Any, TypeVar
 
 from hooks.aruba.engine.read.status import PreviousStatus
 from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.schema import EditRecord
 
 Binding = TypeVar("Binding")
 
@@ -24,6 +25,21 @@ def convert_digest(applied: str, desired: Mapping[str, Any], digest_of: Callable
 def convert_bindings(kind: Kind, bindings: Mapping[str, Binding]) -> dict[str, Binding]:
     """Omits the bindings of references that have become mutable since they were recorded."""
     return {name: binding for name, binding in bindings.items() if name not in kind.mutable}
+
+
+def convert_edit(kind: Kind, record: EditRecord, wanted: str, attached: frozenset[str]) -> EditRecord:
+    """Converts the record of a DBaaS's address that has no `apiVersion`, because version 1.0 has ignored the address.
+
+    If the server has no address, that of the spec counts as a new edit. An ignored edit counts as not sent.
+    """
+    if record.apiVersion is not None:
+        return record
+    converted = record.model_copy(update={"apiVersion": kind.collection.versions.update})
+    if wanted and not attached:
+        converted = converted.model_copy(update={"settled": ""})
+    if record.sent == wanted:
+        converted = converted.model_copy(update={"sent": None, "ignored": None})
+    return converted
 
 
 def was_adopted_without_secret(previous: PreviousStatus) -> bool:

@@ -402,7 +402,8 @@ def _reference_id_fields(assessment: Assessment, live: Live) -> Raw:
             continue
         desired, actual = assessment.references.ids(field), field.read(live) if field.at or field.read_by else None
         if field in assessment.kind.edit_only:
-            fields[field.id_field] = actual or _settled_id(assessment, field)
+            shown = _id_value(False, desired, actual, assessment.previous.ids_of(field.id_field)) if actual else None
+            fields[field.id_field] = shown or _settled_id(assessment, field)
             continue
         recorded = assessment.previous.ids_of(field.id_field)
         confirmed = isinstance(actual, frozenset) and field.name not in live.assumed

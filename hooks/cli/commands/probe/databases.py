@@ -11,7 +11,7 @@ from hooks.aruba.cloud.errors import HIDDEN_TITLE
 from hooks.aruba.engine.act.requests import delete_request
 from hooks.aruba.engine.observe.differences.edits import as_text, shown_value
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.aruba.model.fields import set_at, without_none
+from hooks.aruba.model.fields import set_at
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.wire import Call
 from hooks.cli.commands.probe.account import ProbeError
@@ -193,8 +193,8 @@ async def _try_edit(session: ProbeSession, key: str, dbaas: CreatedResource, nam
     field = kind.by_name[name]
     assert field.at is not None
     body = await session.build_put(dbaas, {}, "tags")
-    set_at(body["properties"], field.at.path, value)
-    body["properties"] = without_none(body["properties"])
+    items = [value] if value else []
+    set_at(body["properties"], field.at.path, items if field.in_list else value)
     result = await session.send_put(dbaas, body, {})
     if isinstance(result, Failure):
         session.findings.record(key, f"{label} is refused with HTTP {result.status}")

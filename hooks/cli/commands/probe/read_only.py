@@ -87,7 +87,7 @@ def _check_rule(live: Live, findings: ProbeFindings) -> None:
 
 def _check_dbaas(live: Live, findings: ProbeFindings) -> None:
     if live.state == "Active":
-        no_address = "" if private_address(live) else "no privateIpAddress"
+        no_address = "" if private_address(live) else "no nodes.privateIp"
         findings.record("dbaas-network", _first_missing(live, "networking.vpc.uri") or no_address)
 
 

@@ -1,4 +1,7 @@
-"""Database services (api §8.13). A service uses its network until it is deleted, and takes its contents with it."""
+"""Database services (api §8.13). A service uses its network until it is deleted, and takes its contents with it.
+
+These are the rules of version 1.1 of the API. `versions` converts the requests and responses of version 1.0.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +29,9 @@ DBAAS = Kind("DBaaS", "dbaas", "dbaas", PROJECT, "Aruba.Database", binds=True)
 ENGINES = ("mysql-8.0", "mssql-2022-web", "mssql-2022-standard", "mssql-2022-enterprise")
 _SIZES = ("1A2", "1A4", "2A4", "2A8", "4A8", "4A16", "8A16", "8A32", "12A24", "16A32", "16A64", "24A48", "32A64")
 FLAVORS = tuple(f"DBO{size}" for size in _SIZES)
-_NETWORK_KINDS = {"vpc": VPC, "subnet": SUBNET, "securityGroup": SECURITY_GROUP, "elasticIp": ELASTIC_IP}
+_NETWORK_KINDS = {"vpc": VPC, "subnet": SUBNET, "securityGroup": SECURITY_GROUP}
+_TYPOLOGIES = ("Standard", "Performance")
+_SINGLE_NODE = {"enabled": False, "nodesCount": 1}
 _AUTOSCALING_OFF = {"status": "Disabled", "availableSpace": None, "stepSize": None, "ruleId": None}
 
 
@@ -44,33 +49,41 @@ class DBaaSRules(KindRules):
         stored = {
             "dataCenter": reader.choice("dataCenter", ZONES),
             "privateIpAddress": None,
-            "storage": {"sizeGb": _read_size(reader, minimum=1, required=True)},
+            "storage": {"sizeGb": _read_size(reader, minimum=1, required=True), "typology": _read_typology(reader)},
+            "highAvailability": _read_availability(reader),
             "billingPlan": read_billing_plan(reader),
             "autoscaling": _read_autoscaling(reader),
         }
-        for name in ("vpc", "subnet", "securityGroup"):
+        for name in _NETWORK_KINDS:
             reader.nested("networking").text(f"{name}Uri", required=True)
         request.check()
         _require_network(world, request)
+        _read_addresses(world, request.project, reader, [])
         return stored | {"engine": _engine_body(engine), "flavor": _flavor_body(flavor)}
 
     def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
         resource.hidden["network"] = _require_network(world, request)
         for other in resource.hidden["network"].values():
             bind_resource(resource, other, world.now())
+        _set_addresses(world, resource, _read_addresses(world, request.project, request.properties, []))
 
     def on_created(self, world: World, resource: Resource, when: datetime) -> None:
         resource.properties["privateIpAddress"] = lease_address(resource.hidden["network"]["subnet"])
+        _resize_replicas(resource)
         resource.hidden["ready"] = when
 
     def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
-        """A request must repeat the engine, data center, VPC, subnet and security group, and must have the size."""
+        """A request must repeat the engine, data center, VPC, subnet and security group, and must have the size.
+
+        No report says what happens to the members that version 1.1 has added if a request omits them. They are reset,
+        because that is the worse case for a client.
+        """
         stored, quirks = resource.properties, world.quirks
         if properties.nested("engine").text("id") != stored["engine"]["id"]:
             properties.add_error("Engine", NO_FLAVOR)
         if properties.text("dataCenter") != stored["dataCenter"]:
             properties.add_error("DataCenter", "DataCenter cannot be modified")
-        for name in ("vpc", "subnet", "securityGroup"):
+        for name in _NETWORK_KINDS:
             if (
                 last_segment(properties.nested("networking").text(f"{name}Uri") or "")
                 != resource.hidden["network"][name].id
@@ -81,18 +94,24 @@ class DBaaSRules(KindRules):
         )
         if flavor != stored["flavor"]["name"] and quirks.flavor_change in ("refused", None):
             properties.add_error("Flavor", "Flavor cannot be modified")
-        address = _read_address(world, resource, properties)
+        attached = resource.linked(ELASTIC_IP.name)
+        addresses = _read_addresses(world, resource.project, properties, attached)
+        if set(addresses) != set(attached) and quirks.address_change == "refused":
+            properties.add_error("ElasticIp", "ElasticIp cannot be modified")
         size = _read_size(properties, minimum=stored["storage"]["sizeGb"], required=not quirks.size_optional)
         changed = {"billingPlan": _read_plan(world, resource, properties), "autoscaling": _read_autoscaling(properties)}
+        availability, typology = _read_availability(properties), _read_typology(properties)
         properties.check()
         stored |= {name: value for name, value in changed.items() if name in properties or quirks.put_resets_omitted}
-        stored["storage"] = {"sizeGb": size or stored["storage"]["sizeGb"]}
+        stored["storage"] = {"sizeGb": size or stored["storage"]["sizeGb"], "typology": typology}
+        stored["highAvailability"] = availability
         if quirks.flavor_change == "works":
             stored["flavor"] = _flavor_body(flavor)
         if quirks.address_change == "works":
-            _set_address(world, resource, address)
+            _set_addresses(world, resource, addresses)
 
     def on_updated(self, world: World, resource: Resource, when: datetime) -> None:
+        _resize_replicas(resource)
         for content in world.store.descendants(resource) if world.quirks.put_resets_databases else ():
             lifecycle.delete(world, content, when)
 
@@ -107,15 +126,46 @@ class DBaaSRules(KindRules):
         return delete_backups if world.quirks.dbaas_takes_backups or world.quirks.database_takes_backups else None
 
     def properties(self, world: World, resource: Resource) -> Json:
-        used = resource.hidden["network"]
-        network = {name: bodies.reference(world, other) for name, other in used.items()}
-        shown = dict(resource.properties)
+        used = {name: resource.hidden["network"][name] for name in _NETWORK_KINDS}
+        addresses = resource.linked(ELASTIC_IP.name)
+        network: Json = {name: bodies.reference(world, other) for name, other in used.items()}
+        network["elasticIps"] = [bodies.reference(world, address) for address in addresses]
+        shown = {"highAvailability": dict(_SINGLE_NODE), **resource.properties}
+        private_address = shown.pop("privateIpAddress")
         if world.quirks.address_in_engine:
-            shown["engine"] = shown["engine"] | {"privateIpAddress": shown.pop("privateIpAddress")}
+            shown["engine"] = shown["engine"] | {"privateIpAddress": private_address}
+        else:
+            shown.setdefault("nodes", _nodes_body(resource))
         if world.quirks.hidden_networking:
             return {"linkedResources": []} | shown
-        links = bodies.links(world, list(used.values()))
+        links = bodies.links(world, [*used.values(), *addresses])
         return {"linkedResources": links, "networking": network} | shown
+
+
+def _resize_replicas(service: Resource) -> None:
+    """Gives each node besides the primary one an address, and forgets those of removed nodes."""
+    count = (bodies.dig(service.properties, "highAvailability.nodesCount") or 1) - 1
+    replicas = service.hidden.get("replicas", [])[:count]
+    while len(replicas) < count:
+        replicas.append(lease_address(service.hidden["network"]["subnet"]))
+    service.hidden["replicas"] = replicas
+
+
+def _nodes_body(service: Resource) -> list[Json]:
+    """Returns the nodes, of which a service has none until it is created. The names of their kinds are assumed."""
+    primary = service.properties["privateIpAddress"]
+    private = [primary, *service.hidden.get("replicas", [])] if primary else []
+    public = [address.properties.get("address") for address in service.linked(ELASTIC_IP.name)]
+    return [
+        {
+            "privateIp": address,
+            "floatingIp": public[index] if index < len(public) else None,
+            "privateHostname": None,
+            "publicHostname": None,
+            "kind": "Replica" if index else "Primary",
+        }
+        for index, address in enumerate(private)
+    ]
 
 
 def backups_of(world: World, service: Resource) -> list[Resource]:
@@ -133,31 +183,30 @@ def _read_plan(world: World, service: Resource, properties: BodyReader) -> Json:
     return current if world.quirks.billing_change == "ignored" else plan
 
 
-def _read_address(world: World, service: Resource, properties: BodyReader) -> Resource | None:
-    """Returns the elastic IP that a PUT asks for; raises an error if it is missing, not ready, or in use."""
-    current: Resource | None = service.hidden["network"].get("elasticIp")
-    uri = properties.nested("networking").text("elasticIpUri")
-    if last_segment(uri or "") == (current.id if current else ""):
-        return current
-    if world.quirks.address_change == "refused":
-        properties.add_error("ElasticIp", "ElasticIp cannot be modified")
-    if not uri:
-        return None
-    address = require_resource(world, service.project, ELASTIC_IP, uri, "elasticIp")
-    check_unused(address, "elasticIp")
-    return address
+def _read_addresses(world: World, project: Resource, reader: BodyReader, attached: list[Resource]) -> list[Resource]:
+    """Returns the elastic IPs that a request asks for; raises an error if a new one is not ready or not free."""
+    by_id = {address.id: address for address in attached}
+    addresses = []
+    for uri in reader.nested("networking").items("elasticIpUris"):
+        if not isinstance(uri, str):
+            reader.add_error("Networking.ElasticIpUris", "a string is expected")
+        elif last_segment(uri) in by_id:
+            addresses.append(by_id[last_segment(uri)])
+        else:
+            address = require_resource(world, project, ELASTIC_IP, uri, "elasticIp")
+            check_unused(address, "elasticIp")
+            addresses.append(address)
+    return addresses
 
 
-def _set_address(world: World, service: Resource, address: Resource | None) -> None:
-    network = service.hidden["network"]
-    if address is network.get("elasticIp"):
-        return
-    if old := network.pop("elasticIp", None):
-        unlink(service, old)
-        lifecycle.refresh_state(old, world.now())
-    if address is not None:
-        network["elasticIp"] = address
-        bind_resource(service, address, world.now())
+def _set_addresses(world: World, service: Resource, addresses: list[Resource]) -> None:
+    for old in service.linked(ELASTIC_IP.name):
+        if old not in addresses:
+            unlink(service, old)
+            lifecycle.refresh_state(old, world.now())
+    for address in addresses:
+        if address.id not in service.links:
+            bind_resource(service, address, world.now())
 
 
 def _read_product(reader: BodyReader, name: str, member: str, catalog: tuple[str, ...]) -> str:
@@ -184,13 +233,28 @@ def _read_size(reader: BodyReader, *, minimum: int, required: bool) -> int | Non
     return size
 
 
+def _read_typology(reader: BodyReader) -> str | None:
+    return reader.nested("storage").choice("typology", _TYPOLOGIES, _TYPOLOGIES[0])
+
+
+def _read_availability(reader: BodyReader) -> Json:
+    """The published API gives neither a default nor limits for the number of nodes. The simulator assumes them."""
+    availability = reader.nested("highAvailability")
+    if not availability.flag("enabled"):
+        return dict(_SINGLE_NODE)
+    count = availability.number("nodesCount")
+    if count is not None and not 2 <= count <= 9:
+        reader.add_error("HighAvailability.NodesCount", "must be between 2 and 9")
+    return {"enabled": True, "nodesCount": count or 2}
+
+
 def _read_autoscaling(reader: BodyReader) -> Json:
     """Reads the autoscaling settings. Requests have `enabled`, whereas responses have `status`."""
     scaling = reader.nested("autoscaling")
     if not scaling.flag("enabled"):
         return dict(_AUTOSCALING_OFF)
     numbers = {name: scaling.number(name, required=True) for name in ("availableSpace", "stepSize")}
-    return _AUTOSCALING_OFF | numbers | {"status": "Enabled"}
+    return numbers | {"status": "Enabled", "ruleId": scaling.text("ruleId")}
 
 
 def _require_network(world: World, request: CreateRequest) -> dict[str, Resource]:
@@ -203,6 +267,4 @@ def _require_network(world: World, request: CreateRequest) -> dict[str, Resource
     for name in ("subnet", "securityGroup"):
         if used[name].parent is not used["vpc"]:
             reader.add_error(f"Networking.{name}Uri", OTHER_VPC)
-    if "elasticIp" in used:
-        check_unused(used["elasticIp"], "elasticIp")
     return used

@@ -24,7 +24,8 @@ def put_properties(spec: Object) -> Object:
         "engine": {"id": "mysql-8.0"},
         "flavor": {"name": spec.get("flavorName", "DBO2A4")},
         "dataCenter": "ITBG-1",
-        "storage": {"sizeGb": spec.get("sizeGB", 20)},
+        "storage": {"sizeGb": spec.get("sizeGB", 20), "typology": "Standard"},
+        "highAvailability": {"enabled": spec.get("highAvailability", False)},
         "billingPlan": {"billingPeriod": spec.get("billingPeriod", "Hour")},
         "autoscaling": {"enabled": True, **numbers} if scaling.get("enabled", True) else {"enabled": False},
     }
@@ -41,6 +42,7 @@ DATA = KindData(  # __init__.py explains the fields and the imported constants
         "sizeGB": 40,
         "autoscaling": SCALING,
         "billingPeriod": "Hour",
+        "highAvailability": False,
         "vpcReference": SHOP,
         "subnetReference": SHOP,
         "securityGroupReference": SHOP,
@@ -61,6 +63,7 @@ DATA = KindData(  # __init__.py explains the fields and the imported constants
         "sizeGB": (50, 60),
         "flavorName": ("DBO4A8", "DBO1A2"),
         "billingPeriod": ("Month", "Hour"),
+        "highAvailability": (True, False),
         "elasticIPReference": (),  # see tests/aruba/update/test_edit_only_fields.py
         "autoscaling.enabled": (False, True),
         "autoscaling.freeGB": (3, 4),
@@ -78,6 +81,7 @@ DATA = KindData(  # __init__.py explains the fields and the imported constants
         "zone": {"properties": {"dataCenter": "ITBG-3"}},
         "sizeGB": {"properties": {"storage": {"sizeGb": 7}}},
         "billingPeriod": {"properties": {"billingPlan": {"billingPeriod": "Month"}}},
+        "highAvailability": {"properties": {"highAvailability": {"enabled": True, "nodesCount": 3}}},
     },
     columns=(  # name, JSONPath, priority
         ("Engine", ".spec.engine", 0),

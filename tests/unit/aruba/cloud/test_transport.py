@@ -31,9 +31,9 @@ from tests.unit.aruba.cloud.harness import (
 
 async def test_method_query_headers_and_body_of_a_write():
     harness = CloudHarness()
-    await harness.send(Call("POST", VPCS, {"metadata": {"name": "é"}}, version="1.1"))
+    await harness.send(Call("POST", VPCS, {"metadata": {"name": "é"}}))
     (request,) = harness.api.requests
-    assert (request.method, request.path, request.query) == ("POST", VPCS, {"api-version": "1.1"})
+    assert (request.method, request.path, request.query) == ("POST", VPCS, {"api-version": "1.0"})
     assert request.headers["authorization"] == "Bearer token-1"
     assert request.headers["accept"] == "application/json"
     assert request.headers["user-agent"] == "aruba-cloud-operator"

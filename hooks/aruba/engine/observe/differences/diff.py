@@ -17,7 +17,7 @@ from functools import partial
 from typing import Any, NamedTuple
 
 from hooks.aruba.engine.conversion.records import convert_digest
-from hooks.aruba.engine.observe.differences.edits import Edit, EditState, edit_digest, find_edits
+from hooks.aruba.engine.observe.differences.edits import Edit, EditState, edit_digest, find_edits, named_ids
 from hooks.aruba.engine.observe.differences.hidden_fields import find_hidden_fields
 from hooks.aruba.engine.observe.differences.owned_items import owned_keys
 from hooks.aruba.engine.observe.differences.shared_tags import managed_tags
@@ -160,25 +160,28 @@ def compute_diff(ctx: Context, live: Live | None) -> Diff:
 def _with_edits(ctx: Context, diff: Diff, live: Live, desired: Values, actual: Values) -> Diff:
     """Adds a request for each edit of a field that only an edit changes, so that a refusal blocks no other change."""
     edits = find_edits(ctx, live, desired, actual)
-    states = {edit.record.field: edit.state for edit in edits if edit.state is not EditState.NONE}
-    immutable = [item for item in diff.immutable if item.field not in states]
+    unsettled = {edit.record.field: edit for edit in edits if edit.state is not EditState.NONE}
+    immutable = [item for item in diff.immutable if item.field not in unsettled]
     changes, waits = list(diff.changes), list(diff.waits)
-    for name, state in states.items():
-        if state is EditState.IGNORED:
+    for name, edit in unsettled.items():
+        if edit.state is EditState.IGNORED:
             immutable.append(ImmutableField(name, desired[name], actual[name]))
         elif problems := [other.problem for other in ctx.references.for_field(name) if other.problem]:
             waits += problems
         else:
-            changes.append(_plan_edit(ctx.kind, ctx.kind.by_name[name], desired, actual))
+            changes.append(_plan_edit(ctx.kind, edit, desired, actual))
     return diff._replace(changes=tuple(changes), immutable=tuple(immutable), waits=tuple(waits), edits=edits)
 
 
-def _plan_edit(kind: Kind, field: FieldSpec, desired: Values, actual: Values) -> PendingChange:
+def _plan_edit(kind: Kind, edit: Edit, desired: Values, actual: Values) -> PendingChange:
+    field = kind.by_name[edit.record.field]
     put = next(change for change in kind.changes if field.name in change.fields)
     pending = PendingChange(put, put.fields, edit_digest(field, desired))
     if field.to is None:
         return pending
-    return pending._replace(add=as_set(desired[field.name]), remove=as_set(actual[field.name]))
+    wanted, attached = as_set(desired[field.name]), as_set(actual[field.name])
+    replaced = attached & named_ids(edit.record) if field.in_list else attached
+    return pending._replace(add=wanted, remove=replaced - wanted)
 
 
 def _with_rebuild(ctx: Context, diff: Diff, live: Live) -> Diff:

@@ -2,7 +2,8 @@
 
 Changing such a field can interrupt a service or cost money. So a value that somebody has set in the cloud is reported,
 and never corrected. `status.edits` has the value from which the spec counts as edited, and what was sent since. An
-adoption and an upgrade of the operator begin without that record, so they send nothing.
+adoption and an upgrade of the operator begin without that record, so they send nothing. `convert_edit` has the
+one exception.
 """
 
 from enum import Enum, auto
@@ -10,7 +11,8 @@ from typing import Any, NamedTuple
 
 from pydantic import ValidationError
 
-from hooks.aruba.engine.observe.differences.values import Values, desired_values, digest, spec_digest
+from hooks.aruba.engine.conversion.records import convert_edit
+from hooks.aruba.engine.observe.differences.values import Values, as_set, desired_values, digest, spec_digest
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
@@ -40,7 +42,17 @@ def edit_digest(field: FieldSpec, desired: Values) -> str:
 
 def as_text(value: Any) -> str:
     """Returns a value in the form of the record. The cloud's names and IDs do not depend on case."""
-    return str(value or "").strip().lower()
+    return "" if value is None else str(value).strip().lower()
+
+
+def named_ids(record: EditRecord) -> frozenset[str]:
+    """Returns the IDs that the spec has named in a reference since it was last settled."""
+    return frozenset(filter(None, (record.settled, record.sent)))
+
+
+def _settled_record(kind: Kind, field: FieldSpec, value: str) -> EditRecord:
+    version = kind.collection.versions.update if field.in_list else None
+    return EditRecord(field=field.name, settled=value, apiVersion=version)
 
 
 def recorded_edits(ctx: Context) -> dict[str, EditRecord]:
@@ -56,7 +68,7 @@ def recorded_edits(ctx: Context) -> dict[str, EditRecord]:
 def records_for_create(ctx: Context) -> list[EditRecord]:
     """Returns the values that a create sends, so that an edit during the creation is applied afterwards."""
     desired = desired_values(ctx.kind, ctx.references)
-    return [EditRecord(field=field.name, settled=as_text(desired[field.name])) for field in ctx.kind.edit_only]
+    return [_settled_record(ctx.kind, field, as_text(desired[field.name])) for field in ctx.kind.edit_only]
 
 
 def find_edits(ctx: Context, live: Live, desired: Values, actual: Values) -> tuple[Edit, ...]:
@@ -66,22 +78,41 @@ def find_edits(ctx: Context, live: Live, desired: Values, actual: Values) -> tup
     for field in ctx.kind.edit_only:
         record = recorded.get(field.name)
         if all(reference.id for reference in ctx.references.for_field(field.name)):
-            record = record or EditRecord(field=field.name, settled=_first_settled_value(ctx, field, desired, actual))
-            edits.append(_assess_edit(ctx, record, desired, shown_value(ctx.kind, field, live)))
+            record = record or _first_record(ctx, field, desired, actual)
+            shown = shown_value(ctx.kind, field, live)
+            if field.in_list:
+                attached = as_set(actual[field.name])
+                record = convert_edit(ctx.kind, record, as_text(desired[field.name]), attached)
+                shown = shown and _own_item(record, as_text(desired[field.name]), attached)
+            edits.append(_assess_edit(ctx, record, desired, shown))
         elif record is not None:
             edits.append(Edit(EditState.NONE, record))
     return tuple(edits)
 
 
-def _first_settled_value(ctx: Context, field: FieldSpec, desired: Values, actual: Values) -> str:
-    """Returns the value of the spec, unless `appliedSpec` proves that the spec has just had the cloud's values."""
-    changed = {
-        other.name: actual[other.name]
-        for other in ctx.kind.edit_only
-        if as_text(desired[other.name]) != as_text(actual[other.name]) and (other.optional or actual[other.name])
-    }
-    was_edited = spec_digest(ctx.kind, {**desired, **changed}) == ctx.previous.applied_spec
-    return as_text(changed.get(field.name, desired[field.name]) if was_edited else desired[field.name])
+def _own_item(record: EditRecord, wanted: str, attached: frozenset[str]) -> str:
+    """Returns the item of a list that stands for the reference: one that the spec has dropped, or else the spec's."""
+    dropped = (attached & named_ids(record)) - {wanted}
+    return min(dropped or attached & {wanted}, default="")
+
+
+def _first_record(ctx: Context, field: FieldSpec, desired: Values, actual: Values) -> EditRecord:
+    """Settles the value of the spec, unless `appliedSpec` proves that the spec has just had other values.
+
+    These are the cloud's values, and none for a field that a release has added.
+    """
+    earlier = dict(desired)
+    for other in ctx.kind.edit_only:
+        is_different = as_text(desired[other.name]) != as_text(actual[other.name])
+        if other.added:
+            earlier[other.name] = None
+        elif is_different and (other.optional or actual[other.name]):
+            earlier[other.name] = actual[other.name]
+    was_edited = spec_digest(ctx.kind, earlier) == ctx.previous.applied_spec
+    settled = as_text((earlier if was_edited else desired)[field.name])
+    if ctx.previous.applied_spec:  # a release that kept no record has managed the resource
+        return EditRecord(field=field.name, settled=settled)
+    return _settled_record(ctx.kind, field, settled)
 
 
 def shown_value(kind: Kind, field: FieldSpec, live: Live) -> str | None:
@@ -96,8 +127,9 @@ def shown_value(kind: Kind, field: FieldSpec, live: Live) -> str | None:
 def _assess_edit(ctx: Context, record: EditRecord, desired: Values, shown: str | None) -> Edit:
     field = ctx.kind.by_name[record.field]
     wanted = as_text(desired[field.name])
-    settled = Edit(EditState.NONE, EditRecord(field=field.name, settled=wanted))
-    if wanted == shown:
+    settled = Edit(EditState.NONE, _settled_record(ctx.kind, field, wanted))
+    keeps_cloud_value = field.to is None and desired[field.name] is None
+    if wanted == shown or keeps_cloud_value:
         return settled
     may_be_our_value = record.sent is not None and (shown is None or record.sent in (shown, wanted))
     if wanted == record.settled and not may_be_our_value:  # a revert undoes only what the operator has changed

@@ -38,9 +38,7 @@ def differs(kind: Kind, field: FieldSpec, desired: Any, actual: Any) -> bool:
     if actual is None:
         return False
     if field.to is not None:
-        if field.source and desired and strip_id_suffix(desired) == actual:
-            return False  # a copy shows only the name of a database
-        return (desired is not None or field.read_by is not None) and as_set(desired) != as_set(actual)
+        return _reference_differs(field, desired, actual)
     unspecified = desired is None or (field.ignores_case and desired == "")
     if unspecified or (kind.collection.cloud_names and actual == frozenset()):
         return False
@@ -51,6 +49,14 @@ def differs(kind: Kind, field: FieldSpec, desired: Any, actual: Any) -> bool:
     if field.name == "tags" and field.name not in kind.mutable:
         return not desired <= actual  # the API cannot remove additional tags of this kind, and they do no harm
     return bool(_normalize(field, desired) != _normalize(field, actual))
+
+
+def _reference_differs(field: FieldSpec, desired: Any, actual: Any) -> bool:
+    if field.in_list:
+        return not as_set(desired) <= as_set(actual)
+    if field.source and desired and strip_id_suffix(desired) == actual:
+        return False  # a copy shows only the name of a database
+    return (desired is not None or field.read_by is not None) and as_set(desired) != as_set(actual)
 
 
 def value_pairs(field: FieldSpec, left: Any, right: Any) -> Iterable[tuple[str, Any, Any]]:
