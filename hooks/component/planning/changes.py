@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from base64 import b64encode
 from collections.abc import Iterator, Mapping, Sequence
 from enum import StrEnum
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.secrets import with_stored_data
 from hooks.component.engine.decide.fields.managed_fields import is_managed_by_other_tool
 from hooks.component.engine.decide.pruning.data_loss import NO_LOSS, DataLoss
 from hooks.component.engine.decide.pruning.keep_or_delete import Deletion
@@ -110,8 +110,9 @@ def direct_change(before: Raw | None, after: Raw) -> ObjectChange | None:
     """Returns the change of an object that the user applies, or None if it stays as it is."""
     if before is None:
         return ObjectChange(Wave(False, 0), ChangeVerb.CREATE, Key.of(after), None, after)
+    after = with_stored_data(after)
     if is_secret(after):
-        after = {"type": before.get("type"), **_with_string_data_encoded(after), "stringData": None}
+        after = {"type": before.get("type"), **after}
     elif Key.of(after)[:2] == NAMESPACE:
         after = {"spec": before.get("spec"), **after}
     if not changed_fields(before, after):
@@ -187,10 +188,3 @@ def _classify(before: Raw | None, after: Raw | None, created: bool) -> ChangeVer
 
 def _owner_value(obj: Raw, part: str) -> str:
     return str((obj["metadata"].get(part) or {}).get(OWNER_ID, ""))
-
-
-def _with_string_data_encoded(body: Raw) -> Raw:
-    texts, data = body.get("stringData"), body.get("data") or {}
-    if body["kind"] != "Secret" or not isinstance(texts, dict) or not isinstance(data, dict):
-        return body
-    return body | {"data": data | {name: b64encode(str(text).encode()).decode() for name, text in texts.items()}}

@@ -5,12 +5,12 @@ because changes by others must reach the templates. So a field that has the valu
 value that it had before, and any other field as it is.
 """
 
-from base64 import b64encode
 from collections.abc import Collection, Iterator, Mapping
 from copy import deepcopy
 from typing import Any
 
 from hooks.common.kube_types.objects import Raw, dict_at, dig
+from hooks.common.kube_types.secrets import with_stored_data
 from hooks.component.model.names import DIGEST
 from hooks.component.model.resources import WORKLOAD_KINDS
 from hooks.component.model.status import Key
@@ -134,12 +134,9 @@ def _matches(live: Any, written: Any) -> bool:
 
 def _manifest_fields(manifest: Raw) -> dict[Path, Any]:
     meta = dict_at(manifest, "metadata")
-    content = {name: value for name, value in manifest.items() if name not in ("apiVersion", "kind", "status")}
+    stored = with_stored_data(manifest)
+    content = {name: value for name, value in stored.items() if name not in ("apiVersion", "kind", "status")}
     content["metadata"] = {name: meta.get(name) for name in ("labels", "annotations")}
-    if manifest["kind"] == "Secret":
-        texts = dict_at(manifest, "stringData").items()
-        encoded = {name: b64encode(str(text).encode(errors="replace")).decode() for name, text in texts}
-        content |= {"data": dict_at(manifest, "data") | encoded, "stringData": None}
     return dict(_flatten(content, ()))
 
 

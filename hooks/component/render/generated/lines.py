@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from textwrap import dedent
 
+from hooks.common.kube_types.secrets import unwrap_base64
 from hooks.component.render.generated.calls import (
     CERT_FUNCTIONS,
     KEY_FUNCTION,
@@ -70,7 +71,7 @@ def _has_plain_or_encoded_result(call: Call, place: Place, text: str) -> bool:
 def decode_base64(text: str) -> str:
     """Returns an empty text for anything else."""
     with suppress(ValueError):
-        return b64decode(text, validate=True).decode()
+        return b64decode(unwrap_base64(text), validate=True).decode()
     return ""
 
 

@@ -1,7 +1,8 @@
 """The built-in kinds. Their schemas are complete where clients rely on types and merged lists, and open elsewhere."""
 
 import base64
-from functools import cache
+from contextlib import suppress
+from functools import cache, partial
 
 from hooks.fakes.kubernetes.kinds import crd, events
 from hooks.fakes.kubernetes.kinds.builders import (
@@ -75,6 +76,7 @@ def _passive_kinds() -> list[Resource]:
             record(data=TEXT_MAP, binaryData=_BYTES, immutable=BOOLEAN),
             data,
             generations=False,
+            normalize=partial(_normalize_bytes, "binaryData"),
         ),
         kind(
             "v1",
@@ -84,6 +86,7 @@ def _passive_kinds() -> list[Resource]:
             (column("Type", ".type"), *data),
             generations=False,
             fields={"type": "type"},
+            normalize=partial(_normalize_bytes, "data"),
             write=_merge_string_data,
         ),
         kind(
@@ -104,6 +107,18 @@ def _passive_kinds() -> list[Resource]:
             generations=False,
         ),
     ]
+
+
+def _normalize_bytes(field: str, obj: Object) -> Object:
+    """Decodes and encodes the values of a field. Go ignores line breaks in base64, and kustomize writes them."""
+    if not isinstance(obj.get(field), dict):
+        return obj
+    values = dict(obj[field])
+    for name, text in values.items():
+        with suppress(AttributeError, ValueError):  # the validation reports it
+            content = base64.b64decode(text.replace("\r", "").replace("\n", ""), validate=True)
+            values[name] = base64.b64encode(content).decode()
+    return {**obj, field: values}
 
 
 def _merge_string_data(secret: Object) -> Object:

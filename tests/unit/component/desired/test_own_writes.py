@@ -85,3 +85,11 @@ def test_the_defaults_of_the_api_server_do_not_count_as_an_edit(containers, is_h
     key = Key.of(workload)
     writes = OwnView({}).next_writes({key: manifest("Deployment", "a", "apps/v1", spec=spec)}, ())
     assert (OwnView(writes).show(key, workload) is None) == is_hidden
+
+
+def test_a_write_in_wrapped_base64_is_recognized():
+    stored = encode(a="x" * 60)["a"]
+    view = OwnView({})
+    view.show(KEY, None)
+    writes = view.next_writes({KEY: manifest("Secret", "db", data={"a": f"{stored[:70]}\n{stored[70:]}\n"})}, ())
+    assert OwnView(writes).show(KEY, secret(a="x" * 60)) is None

@@ -1,6 +1,7 @@
 """Which values count as passwords, and how a revision gets their current values."""
 
 from base64 import b64encode
+from textwrap import wrap
 
 import pytest
 
@@ -104,3 +105,15 @@ def test_a_password_is_known_by_its_name_or_by_its_use():
 def test_a_password_that_has_moved_to_a_secret_since_the_revision_is_kept_in_a_single_line(applied, is_kept):
     [obj] = with_current_passwords([holder("earlier")], {}, Passwords({}, {"password": NEW}), [holder(applied)])
     assert obj == holder(applied if is_kept else "earlier")
+
+
+def wrapped(text):
+    """Returns base64 as kustomize's generators write it."""
+    return "".join(f"{line}\n" for line in wrap(encoded(text), 70))
+
+
+def test_a_password_is_found_across_the_line_breaks_of_base64():
+    earlier, other = f"{'a' * 45} {OLD} b=1", f"{'a' * 60} b=1"
+    assert rolled_back(wrapped(earlier), kind="Secret") == encoded(earlier.replace(OLD, NEW))
+    assert rolled_back(wrapped(other), kind="Secret") == wrapped(other)
+    assert select_passwords({"a": other}, [holder(wrapped(other), "Secret")]) == {"a": other}

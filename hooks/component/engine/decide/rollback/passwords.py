@@ -18,6 +18,7 @@ from typing import Any, NamedTuple
 from urllib.parse import quote, quote_plus
 
 from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.secrets import unwrap_base64
 from hooks.component.model.field_paths import differences, join_path, members
 from hooks.component.model.redaction import is_secret
 from hooks.component.model.secret_fields import EVERYTHING, FieldsByObject, SecretFields, data_path, object_id
@@ -71,7 +72,7 @@ def select_passwords(values: Mapping[str, str], objects: Sequence[Raw]) -> dict[
     for obj in objects if values else ():
         for path, _, text in differences(None, obj):
             if isinstance(text, str) and (_is_secret_data(obj, path) or _PASSWORD_NAME.search(path)):
-                used.add(text)
+                used.add(unwrap_base64(text) if _is_base64_field(obj, path) else text)
             if isinstance(text, str) and "@" in text:
                 used.update(value for value in values.values() if f":{value}@" in text)
     return {
@@ -118,7 +119,8 @@ class _Updater:
 
     def update(self, value: Any, applied: Any, path: str) -> Any:
         if isinstance(value, str):
-            return self._update_text(value, applied if isinstance(applied, str) else None, path)
+            update = self._update_base64 if _is_base64_field(self._obj, path) else self._update_text
+            return update(value, applied if isinstance(applied, str) else None, path)
         parts, applied_parts = members(value), members(applied) or {}
         if isinstance(value, dict):
             return {
@@ -132,6 +134,12 @@ class _Updater:
             return [self.update(item, applied_parts.get(step), join_path(path, step)) for step, item in items]
         others = applied if isinstance(applied, list) and len(applied) == len(value) else [None] * len(value)
         return [self.update(item, other, path) for item, other in zip(value, others, strict=True)]
+
+    def _update_base64(self, text: str, applied: str | None, path: str) -> str:
+        """Finds passwords across line breaks. A value that a manifest has already keeps its lines, and its digest."""
+        spellings = {unwrap_base64(wrapped): wrapped for wrapped in (applied or "", text)}
+        updated = self._update_text(unwrap_base64(text), applied and unwrap_base64(applied), path)
+        return spellings.get(updated, updated)
 
     def _update_text(self, text: str, applied: str | None, path: str) -> str:
         if path in ("metadata.name", "metadata.namespace"):
@@ -170,6 +178,10 @@ def _is_opaque(text: str, is_secret_data: bool) -> bool:
     """Recognizes a hash or an encoding, in which no password can be found."""
     plain = (_decode(text) if is_secret_data else None) or text
     return bool(_SALTED_HASH.search(plain) or _ENCODED.fullmatch(plain))
+
+
+def _is_base64_field(obj: Raw, path: str) -> bool:
+    return path.startswith("data." if is_secret(obj) else "binaryData.")
 
 
 def _is_secret_data(obj: Raw, path: str) -> bool:
