@@ -10,19 +10,29 @@ import yaml
 
 from comparisons.flux_imports import EQUAL, Comparison  # imports a repository, and compares each Kustomization
 from hooks.component.importing.fields import FIELDS
-from tests.e2e.flux.definitions import flux_definitions
+from tests.e2e.flux.definitions import newest_definition
 from tests.support.component.flux_objects import flux_object
 from tests.support.component.user import config_map
 
-NEWER_FIELDS = ("buildMetadata", "ignore.", "postBuild.substituteStrategy")
+NEWER_FIELDS = ("buildMetadata", "ignore", "postBuild.substituteStrategy")
 NEWER_FIELDS += ("postRenderStrategy", "upgrade.chartNameChangeStrategy", "valuesFrom.literal")
-"""Fields of Flux 2.9, which the pinned `flux` does not have."""
+NEWER_FIELDS += ("chart.kind", "chart.spec.verify.matchOIDCIdentity", "chart.spec.verify.trustedRootSecretRef")
+NEWER_FIELDS += tuple(
+    f"chart.spec.{name}"
+    for name in """url ref layerSelector provider serviceAccountName secretRef certSecretRef proxySecretRef insecure
+    ignore timeout suspend""".split()
+)
+"""Fields of Flux 2.9 and 2.10, which the pinned `flux` does not have."""
 DNS_SERVICE = """
 apiVersion: v1
 kind: Service
 metadata: {name: dns, namespace: elsewhere, labels: {team: old}}
 spec: {ports: [{name: tcp, port: 53}, {name: udp, port: 53, protocol: UDP}]}
 """
+
+
+def is_newer(path: str) -> bool:
+    return any(f"{path}.".startswith(f"{field}.") for field in NEWER_FIELDS)
 
 
 def leaf_paths(schema: dict, path: str = "") -> Iterator[str]:
@@ -36,9 +46,9 @@ def leaf_paths(schema: dict, path: str = "") -> Iterator[str]:
 
 @pytest.mark.parametrize("kind", FIELDS, ids=lambda kind: kind.kind)
 def test_each_field_of_the_crd_has_one_row(kind) -> None:  # a row of FIELDS says how `import` treats some fields
-    (crd,) = map(yaml.safe_load, flux_definitions(kind.kind))
+    crd, is_pinned = newest_definition(kind.kind)
     specs = (version["schema"]["openAPIV3Schema"]["properties"]["spec"] for version in crd["spec"]["versions"])
-    listed = sorted(path for row in FIELDS[kind] for path in row.paths if not path.startswith(NEWER_FIELDS))
+    listed = sorted(path for row in FIELDS[kind] for path in row.paths if not (is_pinned and is_newer(path)))
     assert listed == sorted({path for spec in specs for path in leaf_paths(spec)})
 
 

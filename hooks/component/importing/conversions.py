@@ -30,6 +30,7 @@ _RETRY_ON_FAILURE = "RetryOnFailure"
 _SOURCE_FIELDS = {kind.name: kind.field for kind in sources.KINDS}
 _GITOPS_MANAGERS = (KUSTOMIZATION.controller, SAP_OPERATOR_NAME)
 _OPERATIONS = ("install", "upgrade", "rollback", "uninstall")
+_ONLY_IN_HELM_CHART = ("chart", "version", "sourceRef", "reconcileStrategy", "valuesFiles", "ignoreMissingValuesFiles")
 _GENERATED_NAME = re.compile(r".+-[2456789bcdfghkmt]{10}")
 """A name with the hash that kustomize appends."""
 
@@ -215,18 +216,35 @@ def decryption(item: Translated) -> Parts:
 
 
 def chart_template(item: Translated) -> Parts:
-    """Yields the HelmChart that helm-controller has created. Flux leaves it when a suspended HelmRelease is deleted."""
+    """Yields the source that helm-controller has created. Flux leaves it when a suspended HelmRelease is deleted."""
     flux = item.flux
-    if not (spec := flux.get("chart.spec")):
+    if not (template := flux.get("chart.spec")):
         return
-    source = source_key(spec["sourceRef"], flux.key.namespace)
-    key = source._replace(kind="HelmChart", name=f"{flux.key.namespace}-{flux.key.name}")
-    own_spec = {"interval": flux.get("interval"), **spec, "sourceRef": {"kind": source.kind, "name": source.name}}
+    build_source = {"HelmChart": _helm_chart, "OCIRepository": _oci_repository}[flux.get("chart.kind") or "HelmChart"]
+    key, spec = build_source(flux, {"interval": flux.get("interval"), **template})
     metadata = {"name": key.name, "namespace": key.namespace, **(flux.get("chart.metadata") or {})}
-    yield NewSource({"apiVersion": f"{key.group}/v1", "kind": key.kind, "metadata": metadata, "spec": own_spec})
-    yield from _chart_source(flux, key, spec["chart"])
+    yield NewSource({"apiVersion": f"{key.group}/v1", "kind": key.kind, "metadata": metadata, "spec": spec})
+    yield from _chart_source(flux, key, spec.get("url") or spec["chart"])
     if key.namespace != flux.key.namespace and flux.key in item.setup.parents:
         yield ImportNote(f"spec.chart: its HelmChart must stay in the Namespace {key.namespace}, also in Git")
+
+
+def _helm_chart(flux: FluxObject, template: Raw) -> tuple[Key, Raw]:
+    """The API server accepts most fields of an OCIRepository here too, and helm-controller ignores them."""
+    source = source_key(template["sourceRef"], flux.key.namespace)
+    spec = {name: value for name, value in template.items() if name in ("interval", *_ONLY_IN_HELM_CHART)}
+    spec["sourceRef"] = {"kind": source.kind, "name": source.name}
+    if (verify := template.get("verify")) is not None:
+        spec["verify"] = {name: value for name, value in verify.items() if name in ("provider", "secretRef")}
+    return source._replace(kind="HelmChart", name=f"{flux.key.namespace}-{flux.key.name}"), spec
+
+
+def _oci_repository(flux: FluxObject, template: Raw) -> tuple[Key, Raw]:
+    """A stored template can have the defaults of a HelmChart, which an OCIRepository does not accept."""
+    spec = {name: value for name, value in template.items() if name not in _ONLY_IN_HELM_CHART}
+    if spec.get("layerSelector") is None:
+        spec["layerSelector"] = {"mediaType": sources.CHART_LAYER, "operation": "copy"}
+    return Key(sources.GROUP, "OCIRepository", flux.key.namespace, f"{flux.key.namespace}-{flux.key.name}"), spec
 
 
 def chart_reference(item: Translated) -> Parts:

@@ -18,6 +18,15 @@ _TARGET = "target.{group,version,kind,name,namespace,labelSelector,annotationSel
 _PATCHES = f"patches.{{patch,{_TARGET}}}"
 _IMAGES = "images.{name,newName,newTag,digest}"
 _REFERENCE = "{apiVersion,kind,name,namespace}"
+_OF_HELM_CHART = (
+    "chart,version,interval,reconcileStrategy,valuesFiles,ignoreMissingValuesFiles,verify.{provider,secretRef.name},"
+    f"sourceRef.{_REFERENCE}"
+)
+_OF_OCI_REPOSITORY = (
+    "url,ref.{digest,semver,semverFilter,tag},layerSelector.{mediaType,operation},provider,serviceAccountName,"
+    "{secretRef,certSecretRef,proxySecretRef}.name,insecure,ignore,timeout,suspend,"
+    "verify.{matchOIDCIdentity.{issuer,subject},trustedRootSecretRef.name}"
+)
 _CHART_ADVICE = (
     "Name a HelmChart in spec.sourceRef.fluxHelmChart, or an OCIRepository in spec.sourceRef.fluxOciRepository. "
     "For a chart in Git, use spec.sourceRef.fluxGitRepository and spec.path"
@@ -138,11 +147,10 @@ OF_KUSTOMIZATION = (
 
 OF_HELM_RELEASE = (
     FluxField(
-        "chart.{metadata.{labels,annotations},spec.{chart,version,interval,reconcileStrategy,valuesFiles,"
-        f"ignoreMissingValuesFiles,verify.{{provider,secretRef.name}},sourceRef.{_REFERENCE}}}}}",
+        f"chart.{{kind,metadata.{{labels,annotations}},spec.{{{_OF_HELM_CHART},{_OF_OCI_REPOSITORY}}}}}",
         "sourceRef path",
         to.chart_template,
-        "The command also prints a HelmChart",
+        "The command also prints the HelmChart or the OCIRepository",
         advice=_CHART_ADVICE,
     ),
     FluxField(f"chartRef.{_REFERENCE}", "sourceRef path", to.chart_reference, advice=_CHART_ADVICE),

@@ -6,8 +6,7 @@ from typing import NamedTuple
 from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.component.archive import Files
 from hooks.component.model.status import Key
-
-_CHART_LAYER = "application/vnd.cncf.helm.chart.content.v1.tar+gzip"
+from hooks.component.sources.flux import CHART_LAYER
 
 
 class ChartAddress(NamedTuple):
@@ -55,7 +54,7 @@ def find_chart_address(source: Raw, repository: Raw | None, revision: str = "") 
 def _address_in_registry(spec: Raw, revision: str) -> ChartAddress | None:
     """Flux prefers a digest to a range, and a range to a tag. A revision has the form TAG@DIGEST or DIGEST."""
     url, ref, layer = str(spec.get("url")), dict_at(spec, "ref"), dig(spec, "layerSelector", "mediaType")
-    if not url.startswith("oci://") or layer not in (None, _CHART_LAYER):
+    if not url.startswith("oci://") or layer not in (None, CHART_LAYER):
         return None
     address = ChartAddress(url, None, None, bool(spec.get("insecure")), is_certain=layer is not None)
     if digest := revision.rpartition("@")[2] or ref.get("digest"):

@@ -27,6 +27,8 @@ from hooks.kube.dynamic import ClusterClient
 GROUP = FLUX_SOURCE_GROUP
 EXTERNAL_ARTIFACT = "ExternalArtifact"
 """Another controller than the source controller writes such a source. It answers no request to fetch."""
+CHART_LAYER = "application/vnd.cncf.helm.chart.content.v1.tar+gzip"
+"""The media type of a chart in a registry."""
 BUILT_KINDS = ("HelmChart", EXTERNAL_ARTIFACT)
 """Flux builds these kinds from other sources, so their paths are not those of a repository."""
 FETCH_REQUEST = "reconcile.fluxcd.io/requestedAt"

@@ -6,7 +6,7 @@ A test compares this description with the CRDs of the pinned `flux`. It leaves o
 from hooks.common.kube_types.objects import Raw
 from hooks.component.sources.flux import GROUP
 
-FLUX_VERSION = "2.8"
+FLUX_VERSION = "2.10"
 
 
 def _object(required: str = "", **fields: Raw) -> Raw:
@@ -33,11 +33,11 @@ _TEXT = {"type": "string"}
 _FLAG = {"type": "boolean"}
 _REFERENCE = _object("name", name=_TEXT)
 _CLOUD_PROVIDER = _one_of("generic aws azure gcp")
-_SIGNATURE = _object(
-    provider=_one_of("cosign notation"),
-    secretRef=_REFERENCE,
-    matchOIDCIdentity=_list_of(_object("issuer subject", issuer=_TEXT, subject=_TEXT)),
-)
+_SIGNATURE = {
+    "provider": _one_of("cosign notation"),
+    "secretRef": _REFERENCE,
+    "matchOIDCIdentity": _list_of(_object("issuer subject", issuer=_TEXT, subject=_TEXT)),
+}
 _OF_ALL = {"interval": _duration("ms|s|m|h"), "suspend": _FLAG}
 _OF_REMOTE = {**_OF_ALL, "secretRef": _REFERENCE, "timeout": _duration("ms|s|m")}
 _OF_FILES = {**_OF_REMOTE, "ignore": _TEXT, "proxySecretRef": _REFERENCE, "serviceAccountName": _TEXT}
@@ -48,7 +48,7 @@ SPECS = {
         "interval url",
         **_OF_FILES,
         url=_url("(http|https|ssh)"),
-        provider=_one_of("generic azure github"),
+        provider=_one_of("generic aws azure github"),
         ref=_object(branch=_TEXT, tag=_TEXT, semver=_TEXT, name=_TEXT, commit=_TEXT),
         include=_list_of(_object("repository", repository=_REFERENCE, fromPath=_TEXT, toPath=_TEXT)),
         recurseSubmodules=_FLAG,
@@ -63,7 +63,7 @@ SPECS = {
         provider=_CLOUD_PROVIDER,
         ref=_object(tag=_TEXT, semver=_TEXT, semverFilter=_TEXT, digest=_TEXT),
         layerSelector=_object(mediaType=_TEXT, operation=_one_of("extract copy")),
-        verify=_SIGNATURE,
+        verify=_object("", **_SIGNATURE, trustedRootSecretRef=_REFERENCE),
     ),
     "Bucket": _object(
         "bucketName endpoint interval",
@@ -106,7 +106,7 @@ SPECS = {
         reconcileStrategy=_one_of("ChartVersion Revision"),
         valuesFiles=_list_of(_TEXT),
         ignoreMissingValuesFiles=_FLAG,
-        verify=_SIGNATURE,
+        verify=_object("", **_SIGNATURE),
     ),
 }
 SCHEMAS = {f"{GROUP}/v1/{kind}": _object(spec=spec) for kind, spec in SPECS.items()}

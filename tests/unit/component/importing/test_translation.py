@@ -201,6 +201,34 @@ def test_a_chart_template_becomes_the_helm_chart_that_flux_has_created():
     assert result.component["spec"]["path"] == "web"
 
 
+def import_template(kind, **spec):
+    release = flux_object(HELM_RELEASE)
+    release["spec"] = {"interval": "10m", "chart": {"kind": kind, "spec": spec}}
+    return import_results(release)["app"]
+
+
+@pytest.mark.parametrize("layer", [None, {"operation": "extract"}])
+def test_a_chart_template_becomes_the_oci_repository_that_flux_has_created(layer):
+    spec = {"url": "oci://registry.example/charts/web", "ref": {"semver": "1.x"}, "secretRef": {"name": "login"}}
+    spec |= {"layerSelector": layer} if layer else {}
+    result = import_template("OCIRepository", version="*", reconcileStrategy="ChartVersion", **spec)
+    (source,) = result.inputs
+    default = {"mediaType": "application/vnd.cncf.helm.chart.content.v1.tar+gzip", "operation": "copy"}
+    assert (source["kind"], source["metadata"]) == ("OCIRepository", {"name": "default-app", "namespace": "default"})
+    assert source["spec"] == {"interval": "10m", "layerSelector": default, **spec}
+    assert result.component["spec"]["sourceRef"] == {"fluxOciRepository": {"name": "default-app"}}
+    assert (result.component["spec"]["path"], result.is_blocked) == ("web", False)
+
+
+def test_a_helm_chart_gets_only_the_fields_that_flux_copies_from_the_template():
+    spec = {"chart": "web", "sourceRef": {"kind": "HelmRepository", "name": "charts"}}
+    verify = {"provider": "cosign", "trustedRootSecretRef": {"name": "root"}}
+    result = import_template("HelmChart", insecure=True, verify=verify, **spec)
+    assert result.inputs[0]["spec"] == {"interval": "10m", "verify": {"provider": "cosign"}, **spec}
+    assert not result.is_blocked
+    assert import_template("Bucket", **spec).is_blocked
+
+
 @pytest.mark.parametrize(
     ("copies", "path"),
     [
