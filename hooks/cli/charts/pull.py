@@ -20,6 +20,8 @@ from hooks.component.render.fault import BadInput
 
 PULL_TIMEOUT = 120
 """Seconds, as in Helm."""
+PULL_MEMORY = 1024
+"""MiB. This limits the size of an index and of an archive."""
 CHART_URL = re.compile(r"(?i)(https?|oci)://")
 LOGIN_IN_URL = re.compile(r"(?<=://)[^/\s]*@")
 _QUERY = re.compile(r"""\?[^\s"]+""")
@@ -76,11 +78,12 @@ def pull_chart(chart: RemoteChart, plain_http_option: str = "--plain-http") -> b
         cause = f"the repository {repository.name} needs a client certificate, which this command does not support"
         raise CommandError(cause, pull)
     access = repository.model_dump(include={"username", "password", "pass_credentials_all", "insecure_skip_tls_verify"})
+    options = chart._asdict() | access | {"memory_limit": PULL_MEMORY}
     environ = {**os.environ, **({"SSL_CERT_FILE": repository.caFile} if repository.caFile else {})}
     start = partial(run, command, capture_output=True, encoding="utf-8", env=environ, timeout=PULL_TIMEOUT, check=False)
     with TemporaryDirectory() as folder:
         try:
-            done = start(input=json.dumps(chart._asdict() | access | {"destination": folder}))
+            done = start(input=json.dumps(options | {"destination": folder}))
         except TimeoutExpired:
             raise CommandError(f"cannot download {chart} within {PULL_TIMEOUT} s", pull) from None
         archive = next(Path(folder).iterdir(), None)
@@ -128,6 +131,8 @@ def _explain(chart: RemoteChart, repository: HelmRepository, cause: str, plain_h
         return Message(f"{text}. The login is missing or wrong, or has no access", (chart.advise_login(repository),))
     if "HTTP response to HTTPS client" in cause:
         advice = "The server has no TLS: " + (f"add {plain_http_option}" if is_oci else "use http://")
+    elif "too large to read" in cause:
+        advice = "Check the address, or download the chart with Helm and pass its file"
     elif _MISSING.search(cause):
         advice = "Check the chart's name and version"
     else:

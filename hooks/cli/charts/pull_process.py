@@ -6,9 +6,11 @@ A call into Helm's library has no time limit and ignores Ctrl-C, so `pull.py` ru
 import json
 import os
 import re
+import resource
 import sys
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from threading import Event, Thread
 from typing import Any
 from urllib.parse import urljoin, urlsplit
 
@@ -23,6 +25,7 @@ def main() -> None:
     options = json.load(sys.stdin)
     credentials = os.environ.get("HELM_REGISTRY_CONFIG") or None  # Helm's command reads it, but its library does not
     shares_login = options.pop("pass_credentials_all", False)
+    Thread(target=_limit_memory, args=(options.pop("memory_limit"), options["chart_ref"]), daemon=True).start()
     try:
         if options["repo_url"]:
             options |= _find_in_index(options, shares_login)
@@ -31,6 +34,21 @@ def main() -> None:
     except HelmError as error:
         print(json.dumps({"error": str(error), "address": options["chart_ref"]}))
         sys.exit(1)
+
+
+def _limit_memory(limit: int, address: str) -> None:
+    """Ends the process when it has grown by `limit` MiB. The library reads an index or an archive of any size."""
+    start, pause = _peak_memory(), Event()
+    while _peak_memory() - start < limit * 2**20:
+        pause.wait(0.02)
+    error = f"the repository's index or the chart is too large to read with {limit} MiB of memory"
+    print(json.dumps({"error": error, "address": address}), flush=True)
+    os._exit(1)
+
+
+def _peak_memory() -> int:
+    peak = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
+    return peak if sys.platform == "darwin" else peak * 1024
 
 
 def _find_in_index(options: dict[str, Any], shares_login: bool) -> dict[str, Any]:

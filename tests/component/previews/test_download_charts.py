@@ -2,13 +2,16 @@
 
 import json
 import threading
+from contextlib import suppress
 from functools import partial
 from http.server import HTTPServer, SimpleHTTPRequestHandler
 
 import pytest
 import yaml
 
+from hooks.cli.charts import pull
 from hooks.cli.charts.downloads import ChartDownloads
+from hooks.cli.objects.object_client import CommandError
 from hooks.component.planning.remote_charts import ChartAddress, ChartDownloadError, find_chart_address
 from tests.component.previews.checkouts import SHOP, VENDOR, source
 from tests.support.artifacts import GROUP, pack
@@ -123,3 +126,22 @@ def test_check_renders_a_downloaded_chart_and_blames_no_local_file(run_check, re
     assert 'ConfigMap default/vendor: unknown field "date"' in error
     [error], _ = check("3.0.0", "--download-charts")
     assert "cannot download app 3.0.0" in error
+
+
+@pytest.mark.quick
+def test_a_download_ends_when_the_index_is_too_large(monkeypatch, tmp_path):
+    class LargeIndex(SimpleHTTPRequestHandler):
+        def do_GET(self):
+            self.send_response(200)
+            self.end_headers()
+            with suppress(OSError):
+                for _ in range(1000):
+                    self.wfile.write(b"#" * 2**20)
+
+    monkeypatch.setenv("HELM_REPOSITORY_CONFIG", str(tmp_path / "repositories.yaml"))
+    monkeypatch.setenv("HELM_CACHE_HOME", str(tmp_path))
+    monkeypatch.setattr(pull, "PULL_MEMORY", 32)
+    with HTTPServer(("127.0.0.1", 0), LargeIndex) as server:
+        threading.Thread(target=server.handle_request, daemon=True).start()
+        with pytest.raises(CommandError, match="index or the chart is too large to read with 32 MiB"):
+            pull.pull_chart(pull.RemoteChart("app", f"http://127.0.0.1:{server.server_port}"))
