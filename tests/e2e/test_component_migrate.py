@@ -71,6 +71,21 @@ async def test_the_migration_and_its_undo_change_no_object(tmp_path: Path) -> No
             assert await _snapshot(user) == before
 
 
+async def test_the_crds_are_not_replaced_while_an_object_has_a_field_that_ours_lack(tmp_path: Path) -> None:
+    async with install_environment(tmp_path) as env:
+        await _install_sap_crds(env)
+        field = "/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/newer"
+        change = json.dumps([{"op": "add", "path": field, "value": {"type": "string"}}])
+        await env.sh(f"kubectl patch crd components.core.cs.sap.com --type=json -p '{change}'")
+        env.write("app.yaml", json.dumps(component("app", newer="kept")))
+        await env.until(lambda: env.sh("kubectl create -f app.yaml &>/dev/null && echo 1 || :"))
+        await install_metacontroller(env)
+        await prepare_installation(env)
+        with pytest.raises(AssertionError, match=r"Component default/app: spec\.newer"):
+            await follow_page(env, PAGE, ["1. Replace the CRDs"])
+        assert await env.sh("kubectl get component app -o jsonpath='{.spec.newer}'") == "kept"
+
+
 def _one_replica(_name: str, text: str) -> str:
     return text + "controller: {replicas: 1}\n"
 

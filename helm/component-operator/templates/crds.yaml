@@ -2,6 +2,7 @@
 {{- /* The CRDs are templates because Helm never upgrades the folder crds/. `helm uninstall` keeps them. */}}
 {{- if .Values.crds.install }}
 {{- if .Release.IsInstall }}{{ include "component.checkRestrictions" (list . "components.core.cs.sap.com") }}{{ end }}
+{{- include "component.checkStoredFields" . }}
 {{- range $path, $_ := .Files.Glob "generated/crds/*.yaml" }}
 ---
 {{- $crd := $.Files.Get $path }}

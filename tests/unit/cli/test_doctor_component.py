@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from copy import deepcopy
 from datetime import timedelta
 
 import pytest
@@ -219,3 +220,14 @@ async def test_what_cannot_be_read_or_located_is_not_called_missing(forbidden):
     found = "\n".join([str(item) async for item in check_operator(installation.cluster, installation.client, "shop")])
     assert "settings not checked" in found
     assert not re.search("does not exist|not found|no Deployment|service account shop/", found)
+
+
+async def test_crds_with_a_field_that_ours_lack_are_replaced_only_by_the_migration():
+    installation = ComponentInstallation()
+    path = f"{installed.CRDS}/components.core.cs.sap.com"
+    installation.paths[path] = deepcopy(installation.paths[path])
+    fields = installation.paths[path]["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]
+    del fields["status"]["properties"]["releaseService"]
+    assert "from-sap.md" not in await installation.problems()
+    fields["spec"]["properties"]["newer"] = {"type": "string"}
+    assert "follow docs/apps/from-sap.md" in await installation.problems()

@@ -7,6 +7,7 @@ from typing import Any
 from hooks.cli.commands.doctor.expected import ExpectedManifests
 from hooks.cli.connection.cluster import CRD_API, ApiClient, meta
 from hooks.cli.inspection.finding import Finding, fail, merge_by_fix, not_checked, ok, warn
+from hooks.cli.installation.operators import COMPONENT
 from hooks.cli.installation.setup import OperatorSetup, Step
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw, dig
@@ -24,6 +25,8 @@ async def check_crds(cluster: ApiClient, expected: ExpectedManifests, setup: Ope
     version = expected.names.version
     pairs = list(zip(desired.values(), found, strict=True))
     newer = _find_newer_crds(pairs, version)
+    if setup.chart is COMPONENT and any(_has_other_fields(crd, live, version) for crd, live in pairs):
+        fix = f"follow {setup.chart.migration_guide}, because the installed CRDs have fields that this version lacks"
     problems = {
         crd["metadata"]["name"]: finding
         for crd, live in pairs
@@ -51,14 +54,21 @@ def _find_newer_crds(pairs: list[tuple[Raw, Raw | KubeFailure | None]], version:
     for desired, live in pairs:
         if not isinstance(live, dict):
             continue
-        needed, accepted = (
-            set(_list_fields(dig(_find_version(crd, version), "schema", "openAPIV3Schema"))) for crd in (desired, live)
-        )
+        needed, accepted = _fields_of(desired, version), _fields_of(live, version)
         if needed - accepted:
             return []
         if accepted - needed:
             newer.append(desired["metadata"]["name"])
     return newer
+
+
+def _has_other_fields(desired: Raw, live: Raw | KubeFailure | None, version: str) -> bool:
+    """Says whether applying the desired CRD could remove fields from stored objects."""
+    return isinstance(live, dict) and bool(_fields_of(live, version) - _fields_of(desired, version))
+
+
+def _fields_of(crd: Raw, version: str) -> set[str]:
+    return set(_list_fields(dig(_find_version(crd, version), "schema", "openAPIV3Schema")))
 
 
 def _list_fields(schema: Any, path: str = "") -> Iterator[str]:
