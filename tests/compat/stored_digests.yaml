@@ -248,3 +248,5 @@ Component:
               kind: ConfigMap}}], images: [{name: app, newTag: v2}], commonMetadata: {
           labels: {team: blue}}, syntax: Flux}}
     digests: {operation: 2a0191ee7333741dee78891cd178ea5b47c88adfc3cabff3ef652a0cf0878485}
+  - spec: {postBuild: {substituteFrom: [{name: a, items: [{key: host, as: HOST}]}]}}
+    digests: {operation: 189953e5c4bb0b66716377e0aa3c7af602fe56a7cc6a20e83f5c2cb889a561de}

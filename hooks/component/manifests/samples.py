@@ -77,7 +77,7 @@ COMPONENTS = {
             "decryption": {"provider": "sops", "secretRef": {"name": "shop-keys"}},
             "postBuild": {
                 "substitute": {"region": "it"},
-                "substituteFrom": [{"name": "shop-variables"}],
+                "substituteFrom": [{"name": "shop-variables", "items": [{"key": "host", "as": "MAIL_HOST"}]}],
                 "patches": [{"patch": _PATCH, "target": {"kind": "ConfigMap", "name": "greeting"}}],
                 "images": [{"name": "nginx", "newTag": "1.29"}],
             },

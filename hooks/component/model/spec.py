@@ -63,6 +63,24 @@ class DataKeyRef(DataRef):
     """Path of a single value, such as db.password. The content of the key is assigned to this path, as with Helm's --set, and overrides all other values."""  # noqa: E501 - one text, shown whole by kubectl explain
 
 
+class VariableItem(ApiModel):
+    """A key of a Secret or a ConfigMap, and the variable that gets its value."""
+
+    model_config = ConfigDict(serialize_by_alias=True)
+
+    key: str
+    """Key in the Secret or ConfigMap. It must exist."""
+    as_: Annotated[str, Field(alias="as")]
+    """Name of the variable."""
+
+
+class VariablesRef(DataRef):
+    """A reference to a Secret or a ConfigMap with variables, in the Component's Namespace."""
+
+    items: tuple[VariableItem, ...] | None = None
+    """The keys to use, each with the name of its variable. Default: each key is a variable of the same name."""
+
+
 class HttpRepository(ApiModel):
     """An archive on an HTTP server."""
 
@@ -173,7 +191,7 @@ class PostBuild(ApiModel):
 
     substitute: dict[str, str] | None = None
     """Values for ${name} variables in the rendered objects."""
-    substituteFrom: tuple[DataRef, ...] | None = None
+    substituteFrom: tuple[VariablesRef, ...] | None = None
     """Secrets and ConfigMaps with additional variables. Values in substitute take precedence."""
     patches: tuple[Patch, ...] | None = None
     """Patches. They are applied after variables are substituted. If syntax is Flux, they are applied before that."""

@@ -337,6 +337,8 @@ class Takeover(ApiModel):
     """The chart's files differ from the release's, so the takeover is an upgrade and needs no confirmation."""
     chartVersion: str | None = None
     """The release's chart version, if Flux has appended a digest to it."""
+    keepsBlanks: bool | None = None
+    """The release has texts that end with blanks or empty lines. Helm keeps these before a separator since 4.2.4."""
 
 
 class Revision(ApiModel):

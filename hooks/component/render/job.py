@@ -67,9 +67,9 @@ class RenderJob(NamedTuple):
     """The Component's Namespace, whose fair share of the workers the job uses. `namespace` is chosen by the user."""
     release: int = 1
     """`.Release.Revision`; 1 is the installation, unless there is a `takeover`."""
-    last_operation: tuple[str, int, float, int, bool] | None = None
-    """The digest, `release`, `revised`, `renewal` and `argo_order` of the last operation. It continues if its digest is
-    empty or matches the values and files. Otherwise the job's own fields describe the next operation.
+    last_operation: tuple[str, int, float, int, bool, bool] | None = None
+    """The digest, `release`, `revised`, `renewal`, `argo_order` and `as_older_helm` of the last operation. It continues
+    if its digest is empty or matches the values and files. Otherwise the job's own fields describe the next operation.
     """
     skip_crds: bool = False
     skip_templates: bool = False
@@ -104,6 +104,8 @@ class RenderJob(NamedTuple):
     """If set, the job is a decoy render, which replaces these and all other secret inputs."""
     decrypts_all_files: bool = False
     """Neither Flux's syntax nor an annotation keeps a file encrypted (`desired.earlier_decryption`)."""
+    as_older_helm: bool = False
+    """A chart gets the result of Helm 4.2.3, where a later version has another (`conversion.operation`)."""
     time_limit: float = 0.0
     """The seconds that the worker has. The pool sets them."""
     ends_at: float | None = None
@@ -123,9 +125,12 @@ def continue_operation(job: RenderJob, inputs: str | None) -> RenderJob:
     """Returns the job as a part of the last operation, unless that had other inputs."""
     if job.last_operation is None:
         return job
-    digest, release, revised, renewal, argo_order = job.last_operation
-    continues = not digest or inputs in (None, digest)
-    return job._replace(release=release, revised=revised, renewal=renewal, argo_order=argo_order) if continues else job
+    digest, release, revised, renewal, argo_order, as_older_helm = job.last_operation
+    if digest and inputs not in (None, digest):
+        return job
+    return job._replace(
+        release=release, revised=revised, renewal=renewal, argo_order=argo_order, as_older_helm=as_older_helm
+    )
 
 
 def health_check_job(

@@ -11,7 +11,7 @@ from hooks.common.kube_types.results import KubeFailure, checked
 from hooks.common.parsing.text import decode_text
 from hooks.component.model.faults import Fault, missing, refused
 from hooks.component.model.gojson import checksum, go_digest
-from hooks.component.model.spec import ComponentSpec, SecretKeyRef
+from hooks.component.model.spec import ComponentSpec, SecretKeyRef, VariablesRef
 
 SECRET = ApiResource("", "v1", "Secret", "secrets", namespaced=True)
 CONFIG_MAP = ApiResource("", "v1", "ConfigMap", "configmaps", namespaced=True)
@@ -25,7 +25,7 @@ class ReferencedData(NamedTuple):
     values: tuple[tuple[str, bytes], ...]
     """For each item of `spec.valuesFrom`: its name for messages, and its YAML."""
     variables: dict[str, str]
-    """The keys of `spec.postBuild.substituteFrom`; a later object wins."""
+    """The variables of `spec.postBuild.substituteFrom`; a later object wins."""
     keys: dict[str, bytes]
     """The keys of `spec.decryption.secretRef`."""
     digests: dict[str, str]
@@ -100,14 +100,14 @@ def referenced_objects(spec: ComponentSpec) -> set[KindAndName]:
 
 def _references(spec: ComponentSpec) -> Iterator[tuple[str, KindAndName]]:
     yield from ((f"spec.valuesFrom[{index}]", (ref.kind, ref.name)) for index, ref in enumerate(spec.valuesFrom or ()))
-    yield from _substitute_references(spec)
+    yield from ((field, (ref.kind, ref.name)) for field, ref in _substitute_references(spec))
     if spec.decryption:
         yield "spec.decryption.secretRef", (SECRET.kind, spec.decryption.secretRef.name)
 
 
-def _substitute_references(spec: ComponentSpec) -> Iterator[tuple[str, KindAndName]]:
+def _substitute_references(spec: ComponentSpec) -> Iterator[tuple[str, VariablesRef]]:
     refs = spec.postBuild.substituteFrom if spec.postBuild else None
-    return ((f"spec.postBuild.substituteFrom[{index}]", (ref.kind, ref.name)) for index, ref in enumerate(refs or ()))
+    return ((f"spec.postBuild.substituteFrom[{index}]", ref) for index, ref in enumerate(refs or ()))
 
 
 def _decode_data(
@@ -129,19 +129,31 @@ def _decode_data(
     origins = tuple(origin for origin, _ in values if origin.startswith(SECRET.kind))
     variables: dict[str, str] = {}
     kinds: dict[str, str] = {}
-    for field, (kind, name) in _substitute_references(spec):
-        for key, value in data[kind, name].items():
-            try:
-                variables[key] = b64decode(value or "").decode()
-            except UnicodeDecodeError:
-                return refused(
-                    f"key {key} of {kind} {namespace}/{name} is not valid UTF-8 text: remove it, or change {field}"
-                )
-            kinds[key] = kind
-            sensitive += [variables[key]] * (kind == SECRET.kind)
+    for field, ref in _substitute_references(spec):
+        decoded = _decode_variables(f"{ref.kind} {namespace}/{ref.name}", field, ref, data[ref.kind, ref.name])
+        if isinstance(decoded, Fault):
+            return decoded
+        variables |= decoded
+        kinds |= dict.fromkeys(decoded, ref.kind)
+        if ref.kind == SECRET.kind:
+            sensitive += decoded.values()
     encoded = data[SECRET.kind, spec.decryption.secretRef.name] if spec.decryption else {}
     keys = {name: b64decode(value or "") for name, value in encoded.items()}
     secret_variables = tuple(name for name, kind in kinds.items() if kind == SECRET.kind)
     return ReferencedData(
         tuple(values), variables, keys, digests, (*sensitive, *keys.values()), origins, secret_variables
     )
+
+
+def _decode_variables(origin: str, field: str, ref: VariablesRef, data: Mapping[str, str]) -> dict[str, str] | Fault:
+    """Of several items with the same key, only the last counts, as in SAP's operator."""
+    names = {item.key: item.as_ for item in ref.items} if ref.items else {key: key for key in data}
+    variables = {}
+    for key, name in names.items():
+        if key not in data:
+            return missing(f"{origin} has no key {key}: add it, or change {field}.items")
+        try:
+            variables[name] = b64decode(data[key] or "").decode()
+        except UnicodeDecodeError:
+            return refused(f"key {key} of {origin} is not valid UTF-8 text: remove it, or change {field}")
+    return variables

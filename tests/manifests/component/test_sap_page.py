@@ -22,12 +22,12 @@ SAP_FIELDS = {
     "`spec.dependencies`": "name namespace",
     "`spec.kubeConfig`": "secretRef",
     "`spec.postBuild`": "images patches substitute substituteFrom",
-    "`spec.postBuild.substituteFrom`": "name",
+    "`spec.postBuild.substituteFrom`": "items name",
     "`spec.sourceRef`": "blueprint fluxBucket fluxGitRepository fluxHelmChart fluxOciRepository httpRepository",
     "`spec.valuesFrom`": "key name",
     "A Blueprint's `spec`": "files",
 }
-"""The fields of SAP's operator 0.1.52. Each key is the first cell of a row that the page has or would need."""
+"""The fields of SAP's operator 0.1.78. Each key is the first cell of a row that the page has or would need."""
 SAP_ANNOTATIONS = """
     adoption-policy apply-order delete-order delete-policy disable-events disableSubstitution purge-order
     reapply-interval reconcile-policy status-hint update-policy

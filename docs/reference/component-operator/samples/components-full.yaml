@@ -33,6 +33,9 @@ spec:
       region: it
     substituteFrom:
       - name: shop-variables
+        items:
+          - key: host
+            as: MAIL_HOST
     patches:
       - patch: |
           - op: replace

@@ -269,7 +269,7 @@ spec:
                       description: Secrets and ConfigMaps with additional variables. Values in substitute take precedence.
                       type: array
                       items:
-                        description: A reference to a Secret or a ConfigMap in the Component's Namespace.
+                        description: A reference to a Secret or a ConfigMap with variables, in the Component's Namespace.
                         type: object
                         properties:
                           name:
@@ -282,6 +282,23 @@ spec:
                             enum:
                               - Secret
                               - ConfigMap
+                          items:
+                            description: 'The keys to use, each with the name of its variable. Default: each key is a variable
+                              of the same name.'
+                            type: array
+                            items:
+                              description: A key of a Secret or a ConfigMap, and the variable that gets its value.
+                              type: object
+                              properties:
+                                key:
+                                  description: Key in the Secret or ConfigMap. It must exist.
+                                  type: string
+                                as:
+                                  description: Name of the variable.
+                                  type: string
+                              required:
+                                - key
+                                - as
                         required:
                           - name
                     patches:
@@ -814,6 +831,10 @@ spec:
                         chartVersion:
                           description: The release's chart version, if Flux has appended a digest to it.
                           type: string
+                        keepsBlanks:
+                          description: The release has texts that end with blanks or empty lines. Helm keeps these before
+                            a separator since 4.2.4.
+                          type: boolean
                       required:
                         - offset
                     retries:
@@ -1067,6 +1088,10 @@ spec:
                                     chartVersion:
                                       description: The release's chart version, if Flux has appended a digest to it.
                                       type: string
+                                    keepsBlanks:
+                                      description: The release has texts that end with blanks or empty lines. Helm keeps
+                                        these before a separator since 4.2.4.
+                                      type: boolean
                                   required:
                                     - offset
                                 retries:
@@ -1314,6 +1339,10 @@ spec:
                                 chartVersion:
                                   description: The release's chart version, if Flux has appended a digest to it.
                                   type: string
+                                keepsBlanks:
+                                  description: The release has texts that end with blanks or empty lines. Helm keeps these
+                                    before a separator since 4.2.4.
+                                  type: boolean
                               required:
                                 - offset
                             retries:

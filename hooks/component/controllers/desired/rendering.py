@@ -3,7 +3,6 @@
 import asyncio
 import posixpath
 import re
-from base64 import b64encode
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from datetime import datetime
@@ -13,8 +12,9 @@ from typing import NamedTuple
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
-from hooks.common.kube_types.objects import Raw, dict_at, dig
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked
+from hooks.common.kube_types.secrets import with_stored_data
 from hooks.common.parsing.documents import merge_values
 from hooks.common.parsing.text import normalize_text
 from hooks.component.clusters.lookup_reader import LookupReader
@@ -29,6 +29,7 @@ from hooks.component.controllers.ports import Ports, PrepareStored
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.conversion.digests import inherit_digests
 from hooks.component.engine.conversion.hook_records import without_hook_records
+from hooks.component.engine.conversion.operation import has_used_older_helm
 from hooks.component.engine.decide.applying.jobs import PURGE_PHASES
 from hooks.component.engine.decide.release.operation import (
     current_operation,
@@ -317,9 +318,7 @@ async def _read_missing_secret(
     manifests = await ports.releases.read_manifests(component, release, digest, deadline)
     if manifests is None or (body := manifests.bodies(()).get(key)) is None:
         return None
-    texts = {name: b64encode(str(text).encode()).decode() for name, text in dict_at(body, "stringData").items()}
-    secret = {name: value for name, value in body.items() if name != "stringData"}
-    return merge_values({"type": "Opaque"} | secret, {"data": texts, "metadata": owner.metadata})
+    return merge_values({"type": "Opaque", "data": {}} | with_stored_data(body), {"metadata": owner.metadata})
 
 
 async def _render_source(
@@ -479,10 +478,11 @@ def _describe_takeover(takeover: Takeover) -> tuple[int, dict[str, tuple[str, st
 
 def _describe_operation(
     last: Operation, status: ComponentStatus, created: datetime, spec: ComponentSpec
-) -> tuple[str, int, float, int, bool]:
+) -> tuple[str, int, float, int, bool, bool]:
     started = last.startedAt or created
     argo_order = bool(spec.argoOrder) and not last.facts.ignoresArgoHooks
-    return expected_inputs(last, status), last.release_revision, started.timestamp(), _renewal(last), argo_order
+    inputs = expected_inputs(last, status)
+    return inputs, last.release_revision, started.timestamp(), _renewal(last), argo_order, has_used_older_helm(last)
 
 
 def _short_digest(status: Raw) -> str:

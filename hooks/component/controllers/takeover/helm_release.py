@@ -10,6 +10,7 @@ OCIRepository, the digest is kept, because dropping it would restart Pods that h
 
 import asyncio
 import json
+import re
 import zlib
 from base64 import b64decode
 from collections.abc import Iterable, Mapping, Sequence
@@ -43,6 +44,8 @@ MAX_RECORD_BYTES = 64 * 2**20
 SAMPLE_SIZE = 3
 """Objects that are read to see whether a chart without a readable release is installed."""
 _SUCCEEDED = ("deployed", "superseded")
+_ENDS_WITH_BLANKS = re.compile(r'(?: |\\[nt])\\n"')
+"""Finds a string in JSON that has a blank or an empty line before its last line break."""
 
 
 class HelmRelease(NamedTuple):
@@ -58,6 +61,8 @@ class HelmRelease(NamedTuple):
     """The record proves that the chart of the Component differs from that of this revision."""
     chart_version: str | None = None
     """See `Takeover.chartVersion`."""
+    keeps_blanks: bool = False
+    """See `Takeover.keepsBlanks`."""
 
 
 class _LastRecord(NamedTuple):
@@ -76,7 +81,8 @@ async def find_release(
     (states, record), revision = found, max(found.states)
     installed = states[revision] != "uninstalled" and any(state in _SUCCEEDED for state in states.values())
     version = await asyncio.to_thread(version_with_digest, record.get("chart"), files)
-    release = HelmRelease(revision, installed, chart_version=version)
+    keeps_blanks = await asyncio.to_thread(_has_trailing_blanks, name, record)
+    release = HelmRelease(revision, installed, chart_version=version, keeps_blanks=keeps_blanks)
     same_chart = await asyncio.to_thread(is_same_chart, record.get("chart"), files)
     if states[revision] != "deployed" or not same_chart:
         return release._replace(other_chart=same_chart is False)
@@ -91,10 +97,19 @@ async def read_release_objects(
     found = await _read_last_record(name, namespaces, client, deadline)
     if found is None:
         return []
-    text = str(found.content.get("manifest") or "").encode(errors="replace")
-    objects, _ = await asyncio.to_thread(find_objects, {name: text})
-    manifests = (obj for _, raw in objects if isinstance(obj := read_manifest(raw, 0), Manifest))
+    objects = await asyncio.to_thread(_read_manifest, name, found.content)
+    manifests = (obj for raw in objects if isinstance(obj := read_manifest(raw, 0), Manifest))
     return [Key(obj.group, obj.kind, obj.namespace or namespaces[0], obj.name) for obj in manifests]
+
+
+def _read_manifest(name: str, record: Raw) -> list[Raw]:
+    objects, _ = find_objects({name: str(record.get("manifest") or "").encode(errors="replace")})
+    return [raw for _, raw in objects]
+
+
+def _has_trailing_blanks(name: str, record: Raw) -> bool:
+    """The record does not name Helm's version. But without such a text, the older rule has the recorded result."""
+    return bool(_ENDS_WITH_BLANKS.search(json.dumps(_read_manifest(name, record), default=str)))
 
 
 async def _read_last_record(
@@ -132,12 +147,18 @@ def takeover_operation(release: HelmRelease | None, revision: int, unchanged: bo
     """Returns the first operation. If nothing changes, it continues the Helm release, and no Helm hook runs."""
     last = release or HelmRelease(revision=1, installed=True)
     offset = last.revision + (not unchanged) - revision
+    takeover = Takeover(
+        offset=offset,
+        otherChart=last.other_chart,
+        chartVersion=last.chart_version,
+        keepsBlanks=last.keeps_blanks or None,
+    )
     return Operation(
         type=OperationType.UPGRADE,
         stage=OperationStage.DONE if unchanged else OperationStage.PRE_HOOKS,
         revision=revision,
         startedAt=last.deployed if unchanged else None,
-        takeover=Takeover(offset=offset, otherChart=last.other_chart, chartVersion=last.chart_version),
+        takeover=takeover,
         converted=convert_helm_release(),
     )
 

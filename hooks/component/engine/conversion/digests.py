@@ -9,7 +9,7 @@ from collections.abc import Iterable, Mapping
 from contextlib import suppress
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.conversion.sap_digest import sap_digest
+from hooks.component.engine.conversion.sap_digest import sap_digests
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import component_digest
 from hooks.component.model.names import SAP_OPERATOR_NAME
@@ -29,8 +29,8 @@ def effective_digest(component: Raw, status: ComponentStatus, references: Mappin
     """Returns the digest of a Component: that of SAP's operator until the first change, to keep the revision."""
     if status.releaseService == SAP_OPERATOR_NAME:
         with suppress(RecursionError):  # from values with hundreds of levels
-            if (digest := sap_digest(component, references)) == status.processingDigest:
-                return digest
+            if status.processingDigest and status.processingDigest in sap_digests(component, references):
+                return status.processingDigest
     return component_digest(component, references)
 
 
@@ -44,8 +44,8 @@ def is_only_resumed(component: Raw, references: Mapping[str, str]) -> bool:
     base = {name: value for name, value in spec.items() if name != "suspend"}
     earlier = [component | {"metadata": meta, "spec": variant} for variant in (base, base | {"suspend": False})]
     with suppress(RecursionError):  # from values with hundreds of levels
-        digests = (digest(variant, references) for variant in earlier for digest in (component_digest, sap_digest))
-        return last.get("processingDigest") in digests
+        known = ({component_digest(variant, references), *sap_digests(variant, references)} for variant in earlier)
+        return any(last.get("processingDigest") in digests for digests in known)
     return False
 
 

@@ -30,6 +30,14 @@ def has_decrypted_all_files(operation: Operation) -> bool:
     return operation.rulesVersion < 5
 
 
+def has_used_older_helm(operation: Operation) -> bool:
+    """Says whether the operation began with the results of Helm 4.2.3, which removes the blanks before a separator.
+
+    The first operation after a takeover has the version 0, so Helm's record of the release decides.
+    """
+    return operation.rulesVersion < 6 and not (operation.takeover and operation.takeover.keepsBlanks)
+
+
 def convert_helm_release() -> ConvertedOperation:
     """Returns the facts of an operation that continues a release of Helm, which has none of our rules."""
     return ConvertedOperation(**_list_facts(0))

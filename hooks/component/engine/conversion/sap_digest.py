@@ -20,6 +20,8 @@ _FIELD_ORDER = {
     "kubeConfig": "secretRef",
     "decryption": "provider secretRef",
     "postBuild": "substitute substituteFrom patches images",
+    "substituteFrom": "name items",
+    "items": "key as",
     "patches": "patch target",
     "target": "group version kind name namespace annotationSelector labelSelector",
     "images": "name newName newTag digest",
@@ -30,9 +32,18 @@ _VERBATIM_FIELDS = ("values", "substitute", "additionalManagedTypes")
 _DURATIONS = ("requeueInterval", "retryInterval", "timeout", "reapplyInterval")
 _MAX_GO_DURATION = 2**63 / 1e9
 """In seconds."""
-_POINTER_FIELDS = ("values", "postBuild", "target")
+_ALWAYS_WRITTEN = ("values", "postBuild", "target", "key", "as")
 """Fields that Go also writes if they are empty."""
 _REFERENCE_PATHS = {"source": "spec.sourceRef", "spec.kubeConfig": "spec.clientSpec.kubeConfig.secretRef"}
+
+
+def sap_digests(component: Raw, references: Mapping[str, str]) -> set[str]:
+    """Returns the digests of all versions of SAP's operator. Since 0.1.65, `substituteFrom` embeds its references."""
+    embedded = {
+        f"{field}.secretReference" if field.startswith("spec.postBuild.substituteFrom") else field: digest
+        for field, digest in references.items()
+    }
+    return {sap_digest(component, references), sap_digest(component, embedded)}
 
 
 def sap_digest(component: Raw, references: Mapping[str, str]) -> str:
@@ -61,7 +72,7 @@ def _as_go_value(field: str, value: Any) -> Any:
         return [_as_go_value(field, item) for item in value]
     if isinstance(value, dict):
         names = (name for name in _FIELD_ORDER.get(field, _REFERENCE_FIELDS).split() if value.get(name) is not None)
-        return GoStruct({key: _as_go_value(key, value[key]) for key in names if value[key] or key in _POINTER_FIELDS})
+        return GoStruct({key: _as_go_value(key, value[key]) for key in names if value[key] or key in _ALWAYS_WRITTEN})
     if field in _DURATIONS:
         with suppress(ValueError):
             span = parse_duration(value, _MAX_GO_DURATION)

@@ -15,8 +15,10 @@ _CLASS_KINDS = (
     ("networking.k8s.io", "IngressClass"),
     ("node.k8s.io", "RuntimeClass"),
     ("scheduling.k8s.io", "PriorityClass"),
+    ("storage.k8s.io", "CSIDriver"),
     ("storage.k8s.io", "StorageClass"),
 )
+_ROLE_KINDS = ((RBAC_GROUP, "ClusterRole"), (RBAC_GROUP, "Role"))
 _BEFORE_PODS = (
     *(("", kind) for kind in ("ServiceAccount", "ResourceQuota", "LimitRange")),
     ("networking.k8s.io", "NetworkPolicy"),
@@ -26,7 +28,7 @@ _BEFORE_PODS = (
 # As with Helm. Kubernetes deletes a token whose account is missing, and a new webhook has no server yet.
 _APPLY_PRIORITY = {
     NAMESPACE: -4,
-    **dict.fromkeys((CRD, *_CLASS_KINDS, *_BEFORE_PODS, (RBAC_GROUP, "ClusterRole"), (RBAC_GROUP, "Role")), -3),
+    **dict.fromkeys((CRD, *_CLASS_KINDS, *_BEFORE_PODS, *_ROLE_KINDS), -3),
     **dict.fromkeys((("", "ConfigMap"), ("", "Secret"), *BINDING_KINDS), -2),
     **dict.fromkeys((("", "PersistentVolume"), ("", "PersistentVolumeClaim"), ("", "Service")), -1),
     **dict.fromkeys((_VALIDATING, _MUTATING), 1),
@@ -35,6 +37,7 @@ _DELETE_PRIORITY = {
     **dict.fromkeys((CRD, API_SERVICE), -1),
     **dict.fromkeys((_VALIDATING, _MUTATING), 1),
     **dict.fromkeys((("", "Service"), ("", "ConfigMap"), ("", "Secret")), 2),
+    **dict.fromkeys((("", "ServiceAccount"), *_ROLE_KINDS, *BINDING_KINDS), 2),
     NAMESPACE: 3,
     **dict.fromkeys(_CLASS_KINDS, 4),
 }

@@ -6,6 +6,7 @@ import json
 import posixpath
 import re
 from collections.abc import Mapping
+from functools import partial
 from string import whitespace
 from typing import Any
 
@@ -40,6 +41,7 @@ _NOTES_WRAPPER = b"""{{ $__was := .Release.IsUpgrade }}{{ $_ := set .Release "Is
 MAX_NOTES_LENGTH = 32_000
 _MANIFEST = re.compile(r"(charts/\d+/)*templates/(?!tests/)(.*/)?(?!_|NOTES\.txt)[^/]+")
 """The templates that can render an object."""
+_VALUES = re.compile(r"(charts/\d+/)*values\.yaml")
 _CRDS = re.compile(r"(charts/[^/]+/)*crds/")
 _TEMPLATES = re.compile(r"(charts/[^/]+/)*templates/")
 _REJECTING_KEYWORDS = ("oneOf", "not", "if", "unevaluatedProperties", "unevaluatedItems")
@@ -76,6 +78,8 @@ def render_chart(
     dialect = Dialect(job, context)
     files = _prepare_chart(_unpack(job, chart), job.folder, (), dialect)
     context.defaults = values_digest(_read_yaml(chart, job.folder, "values.yaml"))
+    if not job.as_older_helm:
+        files |= {path: content + b"\n" for path, content in files.items() if _lacks_last_line_break(path, content)}
     if job.chart_version:
         files[CHART_FILE] = _with_version_of_flux(files, job)
     context.blank = all(is_blank(decode_text(content)) for path, content in files.items() if _MANIFEST.fullmatch(path))
@@ -86,7 +90,8 @@ def render_chart(
     outputs = {path: text for path, text in texts.items() if not path.endswith("NOTES.txt")}
     crd_texts = {f"the output of {origin(path)}": f"{text}\n" for path, text in outputs.items() if _CRDS.match(path)}
     templates = {path: text for path, text in outputs.items() if not _CRDS.match(path)}
-    manifests = {f"the output of {origin(path)}": _trim_documents(text) for path, text in templates.items()}
+    trim = partial(_trim_documents, trims_ends=job.as_older_helm)
+    manifests = {f"the output of {origin(path)}": trim(text) for path, text in templates.items()}
     # Subcharts often bring the same CRD, and Helm creates the first.
     crds: dict[tuple[str, str], Raw] = {}
     for crd in read_objects(crd_texts):
@@ -144,15 +149,24 @@ def _with_version_of_flux(files: Mapping[str, bytes], job: RenderJob) -> bytes:
     return re.sub(rb"(?m)^version:.*", lambda _: f"version: {json.dumps(version)}".encode(), files[CHART_FILE])
 
 
-def _trim_documents(text: str) -> str:
-    """Removes the blanks around separators as Helm does. Empty lines move behind them, so that line numbers stay."""
+def _lacks_last_line_break(path: str, content: bytes) -> bool:
+    """The library drops such a last line of values if its length is a multiple of 4,096 bytes."""
+    return bool(_VALUES.fullmatch(path) and content) and not content.endswith(b"\n")
+
+
+def _trim_documents(text: str, trims_ends: bool) -> str:
+    """Splits and joins the documents as Helm does, which adds a line break to each. That changes a block with `|+`.
+
+    Up to 4.2.3, Helm also removed the blanks before a separator. The empty lines at the start of a document make up for
+    the difference, so that errors name the right line.
+    """
     stripped = text.lstrip(whitespace)
     documents = re.split(r"(?m)^---", stripped)
     parts: list[str] = []
     lines = text.count("\n") - stripped.count("\n")
     for number, document in enumerate(documents, 1):
         rest = document.lstrip(whitespace)
-        content = rest if number == len(documents) else rest.rstrip(whitespace)
+        content = rest.rstrip(whitespace) if trims_ends and number < len(documents) else rest
         lines += document.count("\n") - rest.count("\n")
         if content:
             parts.append("---" * bool(parts) + "\n" * max(lines, bool(parts)) + content + "\n")

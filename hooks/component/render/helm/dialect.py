@@ -15,7 +15,7 @@ from typing import Any
 
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import as_bytes
-from hooks.component.render.helm import functions, seeded_random
+from hooks.component.render.helm import durations, functions, seeded_random
 from hooks.component.render.helm.gateway import CALL
 from hooks.component.render.helm.missing_values import MissingValueChecks
 from hooks.component.render.helm.rewrite import DELIMITERS, Replacement, rewrite
@@ -31,10 +31,12 @@ _WHOLE_API_LIST = re.compile(
 )
 """Matches uses of `.Capabilities.APIVersions` in which the operator cannot see which API is asked for."""
 _HAS_OF_VARIABLE = re.compile(r"\$\w+\.Has")
+_LINES = re.compile(r"((?:[.$][\w.]*)?)\.Lines")
 
 _CASTS = {"readFile": " | b64dec", "randInt": " | int"}
 """Converts results that JSON cannot carry."""
 _IN_BOX = ' | set ($_box := dict) "arguments"'
+_AS_TEXTS = ' | include "operator:texts" | fromJsonArray'
 _ARGUMENT_TYPES = {"str": (str, "a text"), "int": (int, "a whole number")}
 
 _HELPERS = """
@@ -53,6 +55,13 @@ _HELPERS = """
     {{- $_ := set $ "" . }}{{ break }}
   {{- end }}{{ end }}
 {{- end }}
+{{- define "operator:lines" }}{{ $owner := first .arguments }}{{ $path := last .arguments }}
+  {{- if eq (len .arguments) 1 }}{{ $_ := set . "" $owner.Lines }}
+  {{- else }}{{ $_ := set . "" ($owner.Lines (and ($owner.Get $path) $path)) }}{{ end }}
+{{- end }}
+{{- define "operator:texts" }}{{ $texts := list }}
+  {{- range . }}{{ $texts = append $texts (toString .) }}{{ end }}{{ toJson $texts }}
+{{- end }}
 {{- define "operator:top" }}{{ if and (kindIs "map" .) (kindIs "map" .Template) }}{{ .Template.Name }}{{ end }}{{ end }}
 {{- define "operator:caller" }}
   {{- with include "operator:top" . }}{{ . }}{{ else }}{{ if or (kindIs "map" .) (kindIs "slice" .) }}
@@ -67,6 +76,9 @@ also adds the checks for missing values, unless JSON would change bytes that are
 
 `operator:values` and `operator:selectBy` store their result under the empty key, because a template can return only
 text. The gateway would change the types of numbers.
+
+`operator:lines` treats an empty file as a missing one, because the library's `.Files.Lines` fails for it. Without an
+argument, `.Lines` is an ordinary field.
 
 `operator:caller` tells the calls of one helper apart: by the file that is being rendered, and by the texts that the
 helper got together with the context, as in `include "password" (dict "key" "admin" "context" $)`.
@@ -103,6 +115,9 @@ class Dialect:
         """For each file that has printed a missing value, the first such line."""
         exported = (name for name in table if name != functions.CHECK_API_FUNCTION)
         self._replacements = {name: Replacement(f'list "{name}"', CALL + _CASTS.get(name, "")) for name in exported}
+        for name, function in durations.FUNCTIONS.items():
+            self._functions[name] = function.call
+            self._replacements[name] = Replacement(f'list "{name}"', _AS_TEXTS + CALL + function.cast)
         revised = datetime.fromtimestamp(int(job.revised), UTC).isoformat()
         self._replacements |= {
             "tpl": Replacement('list ""', ' | include "operator:tpl"'),
@@ -123,7 +138,8 @@ class Dialect:
                 self._replacements[name] = self._replacements[name]._replace(printed=' | dig "GitVersion" ""')
         names = "|".join((*self._replacements, *seeded_random.FUNCTIONS))
         # A name before a colon is a key of the manifest, such as a probe's `httpGet`.
-        self._call_pattern = rf"[^\w.$](?:{names})[^\w:]|\.Has\b|APIVersions" if delimiters == DELIMITERS else ""
+        calls = rf"[^\w.$](?:{names})[^\w:]|\.(?:Has|Lines)\b|APIVersions"
+        self._call_pattern = calls if delimiters == DELIMITERS else ""
 
     @property
     def helpers(self) -> str:
@@ -157,7 +173,7 @@ class Dialect:
                 return Replacement(f'print "{SERVED_PREFIX}"', f" | {word}")
             if word == "tpl" and check_values:
                 return self._replacements[word]._replace(head=f"list {_quote(origin)}")
-            return self._replacements.get(word)
+            return self._replacements.get(word) or self._replace_lines(word)
 
         def trace(line: int) -> str:
             return f'list "trace" {_quote(f"{origin}, line {line}")}{CALL}'
@@ -171,6 +187,12 @@ class Dialect:
         if not (checks or is_traced or re.search(self._call_pattern, text)):
             return text
         return rewrite(text, replacement_for, self._delimiters, trace if is_traced else None, checks)
+
+    def _replace_lines(self, word: str) -> Replacement | None:
+        found = _LINES.fullmatch(word)
+        if not (self._is_chart and found):
+            return None
+        return Replacement(f"list {found[1] or '.'}", f'{_IN_BOX} | include "operator:lines" | get $_box')
 
     def call(self, name: str, *arguments: Any) -> Any:
         """Executes a function call from a template."""

@@ -24,7 +24,9 @@ RBAC = "rbac.authorization.k8s.io"
 FURTHER_KINDS = [
     ApiResource("admissionregistration.k8s.io", "v1", "MutatingWebhookConfiguration", "x", namespaced=False),
     ApiResource("storage.k8s.io", "v1", "StorageClass", "storageclasses", namespaced=False),
+    ApiResource("storage.k8s.io", "v1", "CSIDriver", "csidrivers", namespaced=False),
     ApiResource("", "v1", "Service", "services", namespaced=True),
+    ApiResource("", "v1", "ServiceAccount", "serviceaccounts", namespaced=True),
     ApiResource("", "v1", "Pod", "pods", namespaced=True),
     ApiResource(RBAC, "v1", "RoleBinding", "rolebindings", namespaced=True),
 ]
@@ -38,6 +40,8 @@ OBJECTS = (
     config_map(),
     manifest("RoleBinding", "r", f"{RBAC}/v1"),
     manifest("StorageClass", "c", "storage.k8s.io/v1"),
+    manifest("CSIDriver", "d", "storage.k8s.io/v1"),
+    manifest("ServiceAccount", "a"),
     manifest("ClusterRole", "r", f"{RBAC}/v1"),
     crd(),
     manifest("MutatingWebhookConfiguration", "m", "admissionregistration.k8s.io/v1"),
@@ -59,6 +63,8 @@ def test_instances_and_api_services_are_applied_last_in_their_wave():
         "ConfigMap",  # wave -1
         "Namespace",
         "StorageClass",
+        "CSIDriver",
+        "ServiceAccount",
         "ClusterRole",
         "CustomResourceDefinition",
         "ConfigMap",
@@ -83,14 +89,16 @@ def test_instances_are_deleted_first_in_their_wave():
         "Widget",
         "CustomResourceDefinition",
         "APIService",
-        "ClusterRole",
-        "RoleBinding",
         "Pod",
         "Deployment",
         "MutatingWebhookConfiguration",
+        "ClusterRole",
+        "ServiceAccount",
+        "RoleBinding",
         "ConfigMap",
         "Service",
         "Namespace",
+        "CSIDriver",
         "StorageClass",
         "ConfigMap",  # wave 1
     ]

@@ -31,12 +31,6 @@ def test_a_document_of_a_chart_may_begin_with_stray_blanks_or_dashes(start):
     assert texts(chart(a=start + config_map_template("1"))) == ["1"]  # `a` is templates/a.yaml
 
 
-def test_blanks_before_a_separator_are_dropped_and_lines_keep_their_numbers():
-    first = CONFIG_MAP_HEADER + "  text: |\n    a  \n      \n---\n"
-    assert texts(chart(a=first)) == ["a\n"]
-    assert "near line 12" in render_error(chart(a=f"\n{first}\na: b\nc: d: e"))
-
-
 def test_helmignore_ignores_blanks_around_a_pattern():
     assert texts(
         chart(a=config_map_template('.Files.Get "a.txt"')) | {".helmignore": "  a.txt\t\n", "a.txt": "secret"}

@@ -87,3 +87,31 @@ async def test_a_config_map_does_not_replace_a_secret_with_the_same_name():
     found = await read_secrets("home", spec, cluster, DEADLINE)
     assert [content for _, content in found.values] == [b"public", b"password"]
     assert found.sensitive == (b"password",)
+
+
+def with_items(*pairs):
+    return {"substituteFrom": [B, A | {"items": [{"key": key, "as": name} for key, name in pairs]}]}
+
+
+@pytest.mark.parametrize(
+    ("pairs", "variables"),
+    [
+        ([], {"host": "a", "port": "1"}),
+        ([("host", "HOST")], {"host": "b", "HOST": "a"}),
+        ([("port", "host")], {"host": "1"}),
+        ([("host", "FIRST"), ("host", "LAST")], {"host": "b", "LAST": "a"}),
+    ],
+)
+async def test_items_select_and_rename_keys(pairs, variables):
+    found = await read({"a": {"host": b"a", "port": b"1"}, "b": {"host": b"b"}}, postBuild=with_items(*pairs))
+    assert found.variables == variables
+    assert set(found.secret_variables) == set(variables)
+    assert set(found.sensitive) >= set(variables.values())
+
+
+async def test_only_the_keys_of_items_must_exist_and_be_text():
+    secrets = {"a": {"host": b"a", "binary": b"\xff"}, "b": {}}
+    assert (await read(secrets, postBuild=with_items(("host", "HOST")))).variables == {"HOST": "a"}
+    fault = await read(secrets, postBuild=with_items(("port", "PORT")))
+    assert fault.cause is FaultCause.MISSING
+    assert "has no key port: add it, or change spec.postBuild.substituteFrom[1].items" in fault.text
