@@ -45,4 +45,5 @@ def test_the_description_of_a_source_agrees_with_its_crd(kind) -> None:
         elif kind == "OCIRepository":
             expected["required"] = {"interval", "url"}  # since Flux 2.10, rules in CEL require them
         assert rules_of(ours["properties"]["spec"]) == expected
-        assert Schema(real).validate({}, None) == []  # `check` can use the CRD that -f supplies
+        errors = Schema(real).validate({}, None)  # `check` can use the CRD that -f supplies
+        assert [error for error in errors if not error.text.endswith(" is required")] == []

@@ -129,7 +129,7 @@ async def test_the_documented_crd_patch_lets_a_flux_alert_name_components(user) 
     sources = {"type": "array", "items": object_schema(kind={"type": "string", "enum": sorted(SOURCE_KINDS)})}
     crd = yaml.safe_load(crd_manifest("notification.toolkit.fluxcd.io", "Alert"))
     schema = {"openAPIV3Schema": object_schema(spec=object_schema(eventSources=sources))}
-    crd["spec"]["versions"][0] |= {"name": "v1beta3", "schema": schema}
+    crd["spec"]["versions"][0] |= {"name": "v1", "schema": schema}
     await user.apply(crd)
     await asyncio.sleep(1)
     with pytest.raises(AssertionError, match='"Component": supported values'):
