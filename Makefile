@@ -127,14 +127,15 @@ generate: $(VENV)/.test ## regenerate crds/, schemas/, metacontroller/, componen
 
 # The commit of Aruba's repository against which the contract tests run by default. Its files are never committed here.
 OPENAPI_URL ?= https://github.com/Arubacloud/api.git
-OPENAPI_REVISION ?= 30a72aba346bb3d5c7d1db2e199748db1a9e2ce8
+OPENAPI_REVISION ?= cfeb3c502005057be0932f14eb5a1f708a35ec1e
+OPENAPI_FOLDER = .downloads/openapi-$(shell printf %.7s "$(OPENAPI_REVISION)" | tr / -)
 
 .PHONY: openapi
-openapi: ## download Aruba's OpenAPI files for the contract tests into .downloads/openapi: [OPENAPI_URL=MIRROR]
+openapi: ## download Aruba's OpenAPI files for the contract tests into .downloads: [OPENAPI_URL=MIRROR]
 	@rm -rf .downloads/draft && git init --quiet .downloads/draft
 	git --git-dir=.downloads/draft/.git fetch --quiet --depth=1 "$(OPENAPI_URL)" $(OPENAPI_REVISION)
 	@git -C .downloads/draft -c core.autocrlf=false checkout --quiet FETCH_HEAD -- static/openapi
-	@rm -rf .downloads/openapi && mv .downloads/draft/static/openapi .downloads/ && rm -rf .downloads/draft
+	@rm -rf $(OPENAPI_FOLDER) && mv .downloads/draft/static/openapi $(OPENAPI_FOLDER) && rm -rf .downloads/draft
 
 # Make passes OPENAPI_REVISION on to the tests only if the caller sets it.
 .PHONY: contract

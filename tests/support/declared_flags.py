@@ -5,25 +5,18 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from tests.fakes.contract.openapi import FILES, find_operation, load_openapi
+from tests.fakes.contract.openapi import find_operation, load_openapi
 
 
 def declared_flags(method: str, path: str) -> tuple[set[str], set[str]]:
     """Returns the flags in `properties`, and those in the query."""
     operation = find_operation(method, path)
     assert operation is not None, f"{method} {path} is not declared"
-    pattern = operation.name.partition(" ")[2]
-    for name in FILES:
-        document = load_openapi(name)
-        call = document["paths"].get(pattern, {}).get(method.lower())
-        if call is not None:
-            query = {
-                parameter["name"]
-                for parameter in call.get("parameters", ())
-                if parameter.get("schema") == {"type": "boolean"}
-            }
-            return set(_booleans(document, call)), query
-    raise AssertionError(f"{operation.name} is in no file")
+    document = load_openapi(operation.file)
+    call = document["paths"][operation.name.partition(" ")[2]][method.lower()]
+    parameters = call.get("parameters", ())
+    query = {parameter["name"] for parameter in parameters if parameter.get("schema") == {"type": "boolean"}}
+    return set(_booleans(document, call)), query
 
 
 def _booleans(document: Any, call: Any) -> Iterator[str]:

@@ -6,6 +6,7 @@ They are in the folder `shared` beside the checkout, if there is one. `make open
 from __future__ import annotations
 
 import os
+import re
 from pathlib import Path
 
 import pytest
@@ -29,5 +30,5 @@ def shared(name: str) -> Path:
     if os.environ.get(REQUIRED):
         pytest.fail(f"../shared/{name} is missing, and {REQUIRED} forbids skipping the test", pytrace=False)
     if not (DOWNLOADS / name).exists():
-        pytest.skip(SKIP_REASONS[name.partition("/")[0]])
+        pytest.skip(SKIP_REASONS[re.split("[/-]", name)[0]])
     return DOWNLOADS / name

@@ -82,6 +82,7 @@ def status(resource: Resource) -> Json:
         "creationDate": format_time(resource.since) if resource.since else None,
         "disableStatusInfo": disabled,
         "failureReason": resource.failure_reason,
+        **({"error": resource.error} if resource.error else {}),
     }
 
 

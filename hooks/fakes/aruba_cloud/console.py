@@ -5,7 +5,7 @@ The admin API calls this module. Changes are not validated, because clients must
 
 from base64 import b64encode
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, Literal
 
 from pydantic import BaseModel, ConfigDict, Field
 
@@ -48,6 +48,7 @@ class ResourceChange(BaseModel):
     model_config = ConfigDict(extra="forbid")
     state: str | None = None
     failureReason: str | None = None  # noqa: N815  JSON name
+    error: dict[Literal["reason", "message"], str] | None = None
     reasons: list[str] = Field(default_factory=list)
     properties: dict[str, Any] = Field(default_factory=dict)
     metadata: dict[str, Any] = Field(default_factory=dict)
@@ -78,6 +79,8 @@ def change_resource(world: World, resource: Resource, changes: ResourceChange) -
         resource.disabled_for = changes.reasons
     if "failureReason" in changes.model_fields_set:
         resource.failure_reason = changes.failureReason
+    if "error" in changes.model_fields_set:
+        resource.error = dict(changes.error.items()) if changes.error else None
     resource.properties |= changes.properties
     metadata = dict(changes.metadata)
     if isinstance(metadata.get("name"), str):

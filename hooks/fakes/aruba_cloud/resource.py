@@ -73,6 +73,7 @@ class Resource:
     since: datetime | None = None
     previous_state: tuple[str, datetime | None] | None = None
     failure_reason: str | None = None
+    error: Json | None = None
     disabled_for: list[str] = field(default_factory=list)
     updated: datetime | None = None
     revision: int = 1

@@ -65,7 +65,7 @@ async def test_the_openapi_file_declares_every_request() -> None:
             await system.until(lambda kind=kind: is_up_to_date(system, kind))
         writes = [call for call in await system.writes() if "/vpn" in call["path"] or "/vpcPeer" in call["path"]]
         assert sorted(call["method"] for call in writes) == ["POST"] * 4 + ["PUT"] * 4  # one for each kind
-        assert [fault for call in writes for fault in request_violations(call, "network-provider.json")] == []
+        assert [fault for call in writes for fault in request_violations(call)] == []
 
 
 async def test_a_plan_predicts_that_an_adopted_tunnel_refuses_a_change() -> None:

@@ -162,9 +162,9 @@ async def test_the_requests_for_jobs_and_database_backups_fit_the_published_api(
         await system.until(lambda: all_active_and_ready(system))
         await edit(system, JOB, "enabled", False)
         await system.until(lambda: is_up_to_date(system, JOB))
-        for path_part, provider, count in (("/jobs", "schedule", 3), ("/backups", "database", 1)):  # by OpenAPI file
+        for path_part, count in (("/jobs", 3), ("/backups", 1)):
             writes = [call for call in await system.writes() if path_part in call["path"]]
-            assert [request_violations(call, f"{provider}-provider.json") for call in writes] == [[]] * count
+            assert [request_violations(call) for call in writes] == [[]] * count
 
 
 async def test_the_api_server_refuses_a_bad_schedule() -> None:

@@ -18,7 +18,7 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 
-from tests.fakes.contract.openapi import IS_PINNED, Violation
+from tests.fakes.contract.openapi import Violation
 
 
 @dataclass(frozen=True)
@@ -40,27 +40,7 @@ class KnownDifference:
 
 UNDECLARED = "undeclared status"
 
-PUBLISHED_LATER = (
-    *(
-        KnownDifference(
-            ".*/cloudServers.*",
-            status,
-            "(values/)?properties: additionalProperties",
-            "`privateIp`, `billingPlan` (api §8.9)",
-        )
-        for status in (200, 201, 202)
-    ),
-    *(
-        KnownDifference("PATCH .*/cloudServers/{id}", status, "undeclared call", "tags and `variant` (api §8.9)")
-        for status in (202, 400, 404)
-    ),
-    KnownDifference("GET .*/cloudServerFlavors", 200, "undeclared call", "the flavor catalog (api §10.3)"),
-    KnownDifference("GET .*Database/backups/.*", 200, "undeclared call", "a database backup by ID (api §8.19)"),
-)
-"""What the pinned files lack, but newer files declare. These entries do not apply to another revision."""
-
 KNOWN_DIFFERENCES = (
-    *(PUBLISHED_LATER if IS_PINNED else ()),
     KnownDifference(".*", 401, UNDECLARED, "any call may return 401; the files list it for a few (api §8, §12)"),
     KnownDifference(".*", 403, UNDECLARED, "a project of another client; listed for three deletes only (api §12)"),
     KnownDifference(
@@ -93,6 +73,7 @@ KNOWN_DIFFERENCES = (
     KnownDifference("POST .*/securityRules", 201, "properties/target/kind: enum", "`Ip` comes back as `IP`"),
     KnownDifference("PUT .*/securityRules/.*", 200, "properties/port: type", "the PUT's port is an object (api §8.5)"),
     KnownDifference("DELETE .*/(databases|users)/[^/]*", 409, UNDECLARED, "it still has grants (api §8.14)"),
+    KnownDifference("DELETE .*/dbaas/{id}", 405, UNDECLARED, "version 1.1 has no DELETE (api §8.13)"),
     KnownDifference("PUT .*/kaas/{id}", 200, "undeclared body", "declared without a body, but the SDK reads one"),
     KnownDifference("PUT .*/kaas/{id}", 500, "undeclared body", "the response to a request without pools (api §14)"),
     KnownDifference("PUT .*/registries/{id}", 200, "undeclared body", "declared without a body, but the SDK reads one"),

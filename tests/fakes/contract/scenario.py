@@ -88,8 +88,28 @@ async def add_services(cloud: CloudClient, uris: dict[str, str]) -> dict[str, st
     }
 
 
+async def _use_database_versions(cloud: CloudClient, uris: dict[str, str]) -> None:
+    """Reads a DBaaS with a public address and several nodes in both versions, at last with an error."""
+    collection = _collection(uris["dbaas"])
+    address = await cloud.create(_collection(uris["ip"]), "store-ip", {"billingPlan": {"billingPeriod": "Hour"}})
+    properties = dbaas_properties(uris, highAvailability={"enabled": True, "nodesCount": 3})
+    properties["networking"]["elasticIpUris"] = [address]
+    dbaas = await cloud.create(collection, "cluster", properties, api_version="1.1")
+    await cloud.call("PUT", dbaas, {"metadata": {"name": "cluster"}, "properties": properties}, api_version="1.1")
+    await cloud.finish_transitions()
+    await cloud.admin(
+        "POST", f"/resources/{id_of(dbaas)}", {"error": {"reason": "NodeLost", "message": "A node failed"}}
+    )
+    for version in ("1.1", "1.0"):
+        for method, path in (("GET", dbaas), ("GET", collection), ("POST", collection), ("DELETE", dbaas)):
+            await cloud.call(method, path, api_version=version)
+    await cloud.finish_transitions()
+    await cloud.call("DELETE", address)
+
+
 async def _use_services(cloud: CloudClient, uris: dict[str, str]) -> None:
     await use_job_and_backup(cloud, uris)
+    await _use_database_versions(cloud, uris)
     dbaas, kaas, renamed = uris["dbaas"], uris["kaas"], {"metadata": {"name": "other-name"}}
     database, user, grant = (f"{dbaas}/{path}/shop" for path in ("databases", "users", "databases/shop/grants"))
     for uri in (dbaas, kaas, database, user, grant, f"{user}/grants/shop"):

@@ -21,7 +21,7 @@ from hooks.common.http import Response
 from tests.fakes.aruba_cloud.harness import CloudClient, id_of
 from tests.fakes.contract.exceptions import known_difference  # an accepted deviation from the OpenAPI files
 from tests.fakes.contract.jobs_and_backups import add_job_and_backup
-from tests.fakes.contract.openapi import FILES, find_violations, load_openapi, needs_pinned_files
+from tests.fakes.contract.openapi import FILES, find_violations, load_openapi, needs_pinned_files, version_of
 from tests.fakes.contract.scenario import add_keys_and_registry, add_services, create_resources
 from tests.support.time import virtual_loop
 
@@ -40,7 +40,7 @@ EXCLUDED_PATHS = re.compile(
 def operations() -> list[Any]:
     found = []
     for name in FILES:
-        schema = schemathesis.openapi.from_dict(load_openapi(name))
+        schema = schemathesis.openapi.from_dict(load_openapi(name) | {"x-version": version_of(name)})
         found += [result.ok() for result in schema.get_all_operations() if isinstance(result, Ok)]
     return [item for item in found if IN_PROJECTS.match(item.path) and not EXCLUDED_PATHS.search(item.path)]
 
@@ -73,9 +73,9 @@ def _fuzz(operation: Any) -> None:
         @given(case=operation.as_strategy(), use_existing_ids=st.booleans())
         def fuzz(case: Any, use_existing_ids: bool) -> None:
             response = runner.run(_send(cloud, case, _ids(operation.path, uris) if use_existing_ids else {}))
-            found = find_violations(
-                operation.method.upper(), response.request.url.path, response.status_code, response.content
-            )
+            url = response.request.url
+            version = url.params.get("api-version")
+            found = find_violations(operation.method.upper(), url.path, response.status_code, response.content, version)
             assert [violation for violation in found if known_difference(violation) is None] == [], operation.label
 
         fuzz()
@@ -119,4 +119,5 @@ async def _send(cloud: CloudClient, case: Any, ids: Mapping[str, str]) -> Respon
     body = None if case.body is NOT_SET else case.body
     content = {} if body is None else {"json": body}
     query = {name: str(value) for name, value in (case.query or {}).items()}
+    query["api-version"] = case.operation.schema.raw_schema["x-version"]
     return await cloud.client.request(case.method, case.formatted_path, params=query, **content)

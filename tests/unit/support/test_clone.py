@@ -77,7 +77,7 @@ def test_make_openapi_gets_the_pinned_revision_and_keeps_it_if_a_download_fails(
         source = f"OPENAPI_URL={origin}", f"OPENAPI_REVISION={revision}"
         done = run("make", "-f", REPO_ROOT / "Makefile", "openapi", *source, cwd=tmp_path)
         assert (done.returncode == 0) is succeeds, done.stderr
-        assert (tmp_path / shared.DOWNLOADS.name / "openapi/project.json").read_text() == "pinned"
+        assert (tmp_path / shared.DOWNLOADS.name / f"openapi-{pinned[:7]}/project.json").read_text() == "pinned"
 
 
 @pytest.mark.sweep
