@@ -16,11 +16,16 @@ CLOSE = b"<close>"
 
 @asynccontextmanager
 async def answering(
-    *responses: bytes, largest: float = inf, tls: ssl.SSLContext | None = None, encoding: str = "gzip"
+    *responses: bytes,
+    largest: float = inf,
+    tls: ssl.SSLContext | None = None,
+    encoding: str = "gzip",
+    heads: list[bytes] | None = None,
 ) -> AsyncIterator[tuple[AsyncClient, asyncio.Queue[int]]]:
     """Yields a client, and a queue with the source port of each request. The same port means the same connection.
 
-    `largest` limits the bytes of a response, and `encoding` is the client's Accept-Encoding.
+    `largest` limits the bytes of a response, and `encoding` is the client's Accept-Encoding. `heads` receives
+    the request line and the headers of each request.
     """
     remaining, ports = list(responses), asyncio.Queue[int]()
 
@@ -28,7 +33,9 @@ async def answering(
         with closing(writer), suppress(asyncio.IncompleteReadError, OSError):
             close_marker = b""
             while not close_marker:
-                await reader.readuntil(b"\r\n\r\n")
+                head = await reader.readuntil(b"\r\n\r\n")
+                if heads is not None:
+                    heads.append(head)
                 ports.put_nowait(writer.get_extra_info("peername")[1])
                 response, close_marker, _ = remaining.pop(0).partition(CLOSE)
                 writer.write(response)

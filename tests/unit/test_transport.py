@@ -6,6 +6,7 @@ import asyncio
 import gzip
 import socket
 import ssl
+from base64 import b64encode
 from contextlib import aclosing
 from pathlib import Path
 
@@ -180,6 +181,41 @@ async def test_a_response_with_endless_headers_is_refused() -> None:
     async with answering(OK + b"A: b\r\n" * 2 * MAX_HEADERS) as (client, _):
         with pytest.raises(ReadError):
             await client.get("/")
+
+
+async def test_a_write_succeeds_although_its_response_has_a_long_header() -> None:
+    async with answering(PLAIN.replace(OK, OK + b"Set-Cookie: " + b"a" * 60_000 + b"\r\n")) as (server, _):
+        assert (await create_at(str(server.base_url).rstrip("/"))).body == b"{}"
+
+
+async def test_a_post_without_a_body_has_no_content_type() -> None:
+    heads: list[bytes] = []
+    async with answering(PLAIN, heads=heads) as (server, _):
+        await create_at(str(server.base_url).rstrip("/"))
+    [head] = heads
+    assert b"content-length: 0" in head.lower()
+    assert b"content-type" not in head.lower()
+
+
+@pytest.mark.parametrize(
+    ("scheme", "password", "encoding"), [("http", "geheim€", "Latin-1"), ("socks5", "geheimä", "ASCII")]
+)
+async def test_a_proxy_password_that_cannot_be_sent_is_explained(scheme, password, encoding, monkeypatch) -> None:
+    async with answering() as (proxy, ports):
+        monkeypatch.setenv("https_proxy", f"{scheme}://user:{password}@127.0.0.1:{proxy.base_url.port}")
+        failure = await create_at("https://cloud.invalid")
+    assert not failure.sent
+    assert ports.empty()
+    assert f"the login of the proxy in https_proxy has a character outside of {encoding}" in failure.text
+    assert "geheim" not in failure.text
+
+
+async def test_a_proxy_gets_a_password_in_latin_1(monkeypatch: pytest.MonkeyPatch) -> None:
+    heads: list[bytes] = []
+    async with answering(PLAIN, heads=heads) as (proxy, _):
+        monkeypatch.setenv("http_proxy", f"http://user:geheimä@127.0.0.1:{proxy.base_url.port}")
+        await create_at("http://cloud.invalid")
+    assert b64encode("user:geheimä".encode("latin-1")) in heads[0]
 
 
 async def test_a_redirect_is_not_followed() -> None:

@@ -22,6 +22,8 @@ from hooks.common.http.tls import server_name_of
 
 MAX_HEADERS = 256
 """A response with more is refused. The API server sends one for each warning."""
+MAX_HEADER_BYTES = 64 * 1024
+"""The longest header of a response. The default of aiohttp, 8,190 bytes, is too little for a gateway's cookies."""
 _COMPRESSIONS = ("gzip", "x-gzip", "deflate")
 
 
@@ -52,6 +54,8 @@ class ServerSession:
         """Sends one request. `target` is the path with the query."""
         if not all(value.isprintable() for value in headers.values()):
             raise ConnectError(BAD_HEADER)
+        if self._proxy:
+            _check_login(self._proxy)
         if self._session.closed:
             raise ConnectError("the client is closed")
         request = self._session.request(
@@ -59,6 +63,7 @@ class ServerSession:
             self._url_of(target),
             headers=headers,
             data=content,
+            skip_auto_headers=() if content else ("Content-Type",),
             allow_redirects=False,
             server_hostname=self._server_name,
             timeout=aiohttp.ClientTimeout(connect=limits.connect, total=limits.respond, ceil_threshold=inf),
@@ -97,6 +102,7 @@ class ServerSession:
             cookie_jar=aiohttp.DummyCookieJar(),
             auto_decompress=False,
             max_headers=MAX_HEADERS,
+            max_field_size=MAX_HEADER_BYTES,
             middlewares=(_send_once,),
         )
 
@@ -105,6 +111,16 @@ class ServerSession:
             return yarl.URL(self._origin + target)
         except ValueError as error:
             raise ConnectError(str(error)) from None
+
+
+def _check_login(proxy: ProxyAddress) -> None:
+    """Raises ConnectError for a login that the libraries cannot encode. Their own error would quote it."""
+    encoding = "ASCII" if proxy.url.scheme.startswith("socks") else "Latin-1"
+    try:
+        f"{proxy.url.username}{proxy.url.password}".encode(encoding)
+    except UnicodeEncodeError:
+        cause = f"the login of the proxy in {proxy.source} has a character outside of {encoding}"
+        raise ConnectError(f"{cause}: use a user name and a password without such characters") from None
 
 
 class _Connector(aiohttp.TCPConnector):
