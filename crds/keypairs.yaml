@@ -92,7 +92,7 @@ spec:
                   required:
                     - name
                 value:
-                  description: The public key in OpenSSH format.
+                  description: The public key in OpenSSH format. Its comment is not compared with the cloud.
                   type: string
                   minLength: 1
               required:

@@ -136,11 +136,12 @@ spec:
                   type: object
                   properties:
                     cloudSite:
-                      description: Identifier of the tunnel's end in Aruba Cloud.
+                      description: IKE identity of the tunnel's end in Aruba Cloud, not a key.
                       type: string
                       minLength: 1
                     onPremSite:
-                      description: Identifier of the peer.
+                      description: IKE identity of the peer, not a key. With a Fortinet gateway, it must be the peer's public
+                        address.
                       type: string
                       minLength: 1
                     secretFrom:

@@ -26,6 +26,4 @@ def plausible_quirks(lag: float) -> dict[str, Any]:
         "serverInterfaces": "null",
         "serverLinks": "null",
         "backLinks": "null",
-        "portlessRules": "*",
-        "volumeGrowth": "refused",
     }

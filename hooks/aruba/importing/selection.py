@@ -123,7 +123,9 @@ def _check_adoptable(resource: FoundResource, target: ImportTarget) -> str:
     if state in (StateClass.DELETING, StateClass.GONE):
         return "it is being deleted in the cloud"
     if state is StateClass.FAILED:
-        reason = f": {resource.live.failure_reason}" if resource.live.failure_reason else ""
+        may_have_secret = any(field.confidential for field in resource.kind.fields)
+        cause = resource.live.failure_reason(may_quote_secret=may_have_secret)
+        reason = f": {cause}" if cause else ""
         return f"the cloud reports {resource.live.state}{reason}"
     if resource.owner_tags and not target.take_over:
         return (

@@ -1,21 +1,28 @@
 """KeyPair: an SSH public key. It cannot be changed, and the API may return no state for it (api §8.6)."""
 
+import re
 from typing import Annotated
 
 from pydantic import Field
 
 from hooks.aruba.kinds.samples import PROJECT_FIELD, REGIONAL_FIELDS
 from hooks.aruba.model.kind import Collection, Impossible, Kind, Names
-from hooks.aruba.model.marks import At
+from hooks.aruba.model.marks import At, ComparedBy
 from hooks.aruba.model.schema import CommonStatus, RegionalSpec
 from hooks.aruba.model.states import States
+
+
+def type_and_key(text: str) -> str:
+    """Returns a public key without its comment, which the cloud may drop."""
+    found = re.search(r"(?:ssh|ecdsa|sk)-\S+\s+AAAA\S*", text)
+    return " ".join((found[0] if found else text).split())
 
 
 class KeyPairSpec(RegionalSpec):
     """An SSH public key for logging in to servers."""
 
-    value: Annotated[str, At("value"), Field(min_length=1)]
-    """The public key in OpenSSH format."""
+    value: Annotated[str, At("value"), ComparedBy(type_and_key), Field(min_length=1)]
+    """The public key in OpenSSH format. Its comment is not compared with the cloud."""
 
 
 class KeyPairStatus(CommonStatus):

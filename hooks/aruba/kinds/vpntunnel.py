@@ -40,9 +40,9 @@ class Psk(Schema):
     """How the two sites recognise each other."""
 
     cloudSite: Annotated[str, At(f"{CLIENT}.psk.cloudSite"), _SITE]
-    """Identifier of the tunnel's end in Aruba Cloud."""
+    """IKE identity of the tunnel's end in Aruba Cloud, not a key."""
     onPremSite: Annotated[str, At(f"{CLIENT}.psk.onPremSite"), _SITE]
-    """Identifier of the peer."""
+    """IKE identity of the peer, not a key. With a Fortinet gateway, it must be the peer's public address."""
     secretFrom: KeyFrom | None = None
     """Required for a new tunnel. An adopted tunnel keeps its key and refuses changes until the Secret changes."""
 

@@ -17,6 +17,7 @@ from hooks.aruba.model.marks import (
     AtLeast,
     AtMeta,
     CaseInsensitive,
+    ComparedBy,
     Confidential,
     DefaultFrom,
     Exclusive,
@@ -76,6 +77,7 @@ class FieldSpec(NamedTuple):
     overwrites: bool = False
     variables: Variables | None = None
     in_list: bool = False
+    compared_by: ComparedBy | None = None
 
     @property
     def attached_later(self) -> bool:
@@ -185,6 +187,7 @@ def spec_fields(model: type[BaseModel], prefix: str = "") -> Iterator[FieldSpec]
             on_delete=_find_mark(info, OnDelete),
             overwrites=_find_mark(info, Overwrites) is not None,
             variables=_find_mark(info, Variables),
+            compared_by=_find_mark(info, ComparedBy),
             in_list=_find_mark(info, InList) is not None,
             added=_find_mark(info, Added) is not None,
         )

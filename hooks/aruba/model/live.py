@@ -6,11 +6,16 @@ from types import MappingProxyType
 from typing import Any, NamedTuple
 
 from hooks.common.kube_types.objects import raw_at
+from hooks.common.text import one_line
 from hooks.common.times import format_time, parse_time
 
 Ids = frozenset[str]
 ANY_OWNER_TAG = re.compile("k8s-[a-z2-7]{16}")
 COPIES = ("snapshots", "backups", "restores")
+MAX_REASON_LENGTH = 300
+"""It leaves room in a condition for the next step."""
+_CODE = re.compile("([A-Z][a-z]+){1,6}|[A-Z]+(_[A-Z]+){0,5}")
+_LONG_WORD = re.compile(r"[\w.+=-]{40,}")
 
 
 def last_segment(uri: object) -> str:
@@ -69,13 +74,21 @@ class Live(NamedTuple):
     def with_state(self, state: str) -> "Live":
         return self._replace(body={**self.body, "status": {**self._section("status"), "state": state}})
 
-    @property
-    def failure_reason(self) -> str:
-        """Why the resource failed or was disabled, in the API's words. Empty if the API gives no reason."""
-        texts = [raw_at(self.body, "status.failureReason"), raw_at(self.body, "status.error.message")]
+    def failure_reason(self, *, may_quote_secret: bool = False) -> str:
+        """Returns why the resource failed or was disabled, in the API's words, or "" if it gives no reason (api §4.3).
+
+        The error is about an earlier request, whose confidential values are not at hand to compare it with. So with
+        `may_quote_secret`, only a reason that is a code is shown. A word that is long enough for a token never is.
+        """
+        error = _texts(raw_at(self.body, "status.error.reason"), raw_at(self.body, "status.error.message"))
+        codes = [text for text in error if _CODE.fullmatch(text)]
+        if may_quote_secret and error != codes:
+            error = [*codes, "the explanation is hidden, because it may quote a secret"]
         reasons = raw_at(self.body, "status.disableStatusInfo.reasons")
-        texts += reasons if isinstance(reasons, list) else []
-        return ", ".join(str(text) for text in texts if text)
+        texts = _texts(
+            raw_at(self.body, "status.failureReason"), *error, *(reasons if isinstance(reasons, list) else ())
+        )
+        return one_line(_LONG_WORD.sub("(hidden)", ", ".join(texts)), MAX_REASON_LENGTH)
 
     def _section(self, name: str) -> Mapping[str, Any]:
         part = self.body.get(name)
@@ -97,6 +110,12 @@ class Live(NamedTuple):
         uris = [link.get("uri") for link in links if isinstance(link, Mapping)]
         marker = f"/{collection.lower()}/"
         return frozenset(last_segment(uri) for uri in uris if isinstance(uri, str) and marker in uri.lower())
+
+
+def _texts(*values: object) -> list[str]:
+    """Returns the different texts among the values, each on one line."""
+    lines = (one_line(value) for value in values if isinstance(value, str))
+    return list(dict.fromkeys(filter(None, lines)))
 
 
 def creation_time(live: Live) -> str | None:

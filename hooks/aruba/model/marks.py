@@ -199,6 +199,13 @@ class CaseInsensitive(NamedTuple):
 
 
 @_mark
+class ComparedBy(NamedTuple):
+    """Two texts of the field are equal if this function returns the same for both. Digests cover the whole text."""
+
+    essence: Callable[[str], str]
+
+
+@_mark
 class Exclusive(NamedTuple):
     """Only one resource at a time can use the referenced one. Its `linkedResources` name the user."""
 

@@ -129,7 +129,7 @@ class Quirks(BaseModel):
     put_ignores_dhcp: bool = False
     """A PUT of a subnet is accepted, but does not change `dhcp`, which the published request lacks (api §8.3)."""
     portless_rules: Literal["null", "*"] | None = None
-    """The `port` of rules for ANY and ICMP in responses. Off: `*` for ANY, and null for ICMP (api §8.5)."""
+    """The `port` of rules for ANY and ICMP in responses. Off: `*` (api §8.5)."""
     one_rule_per_port: bool = False
     """A second rule with the same direction, protocol and port in a group returns 400, whatever its target is."""
     rule_put_needs_properties: bool = False
@@ -201,7 +201,9 @@ class Quirks(BaseModel):
     flavor_change: Literal["works", "ignored", "refused"] | None = "works"
     """What a PUT of a DBaaS does with another flavor. null means `refused`."""
     address_change: Literal["works", "ignored", "refused"] = "works"
-    """What a PUT of a DBaaS in version 1.1 does with other elastic IPs. Version 1.0 always ignores the address."""
+    """What a PUT of a DBaaS in version 1.1 does with other elastic IPs."""
+    old_address_works: bool = False
+    """Version 1.0 of the API applies the `elasticIpUri` of a DBaaS, as published. Off: it is ignored (api §14)."""
     billing_change: Literal["works", "ignored", "refused"] = "works"
     """What a PUT of a DBaaS does with another billing period."""
     put_resets_omitted: bool = False

@@ -23,7 +23,7 @@ QUIRKS = [
     ("server-list", {"thinServerList": True}),  # a listed server shows no interfaces and no links
     *(("back-links", {"backLinks": value}) for value in ("empty", "null")),  # attachments do not name their servers
     ("copy-links", {"volumeLinksCopies": True}),  # a volume links to its snapshots and backups
-    *(("portless", {"portlessRules": value}) for value in ("null", "*")),  # the `port` of ANY and ICMP rules
+    ("portless", {"portlessRules": "null"}),  # the `port` of ANY and ICMP rules
     ("create-tags", {"rejectTags": True}),  # a POST with tags returns 400
     *(("create-response", {"thinCreate": value}) for value in ("noBody", "204")),  # a create returns no body
     ("list-lag", {"listLag": 20.0}),  # seconds until a new resource is listed

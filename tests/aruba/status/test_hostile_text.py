@@ -114,10 +114,13 @@ async def test_text_in_annotations_is_made_harmless(annotation: str) -> None:
         await assert_reports_are_intact(system)
 
 
-async def test_text_in_the_state_of_a_resource_is_made_harmless() -> None:
+@pytest.mark.parametrize(
+    "member", [{"failureReason": HOSTILE}, {"error": {"reason": HOSTILE, "message": HOSTILE}}], ids=["reason", "error"]
+)
+async def test_text_in_the_state_of_a_resource_is_made_harmless(member: Object) -> None:
     async with running_system() as system:
         resource = await kinds.create_subject(system, "VPC")
-        await system.admin("POST", f"resources/{resource}", {"state": "Failed", "failureReason": HOSTILE})
+        await system.admin("POST", f"resources/{resource}", {"state": "Failed", **member})
         await system.annotate("VPC", "shop", reconcile_at="now")  # triggers a read of the cloud
 
         await until_subject_has_reason(system, "VPC", "CloudFailed")

@@ -50,6 +50,30 @@ async def test_a_dbaas_blocks_the_deletion_of_its_network_and_is_deleted_with_it
     assert not [row for row in await cloud.resources() if "DBaaS" in row["kind"]]
 
 
+@pytest.mark.parametrize(("quirks", "state"), [({}, "NotUsed"), ({"oldAddressWorks": True}, "Used")])
+async def test_version_1_0_accepts_an_address_and_ignores_it(quirks: dict[str, Any], state: str) -> None:
+    cloud, project = await project_with_prerequisites(**quirks)
+    properties = dbaas_properties(project.uris)
+    properties["networking"]["elasticIpUri"] = project["ip"]
+    dbaas = await cloud.create(project.dbaas, "store", properties, api_version="1.0")
+    assert (await cloud.get(project["ip"]))["status"]["state"] == state
+    assert (
+        await cloud.call("PUT", dbaas, {"metadata": {"name": "store"}, "properties": properties})
+    ).status_code == 200
+    assert (await cloud.get(project["ip"]))["status"]["state"] == state
+
+
+async def test_each_version_shows_the_addresses_in_its_own_members_and_only_1_0_deletes() -> None:
+    cloud, project, dbaas = await project_with_dbaas()
+    old, new = [(await cloud.get(dbaas, api_version=version))["properties"] for version in ("1.0", "1.1")]
+    assert old["networking"]["elasticIp"] == {"uri": project["ip"]}
+    assert new["networking"]["elasticIps"] == [{"uri": project["ip"]}]
+    assert [node["privateIp"] for node in new["nodes"]] == [old["privateIpAddress"]]
+    assert old.keys() ^ new.keys() == {"privateIpAddress", "nodes", "highAvailability"}
+    assert (await cloud.call("DELETE", dbaas, api_version="1.1")).status_code == 405
+    assert (await cloud.call("DELETE", dbaas, api_version="1.0")).status_code == 202
+
+
 @pytest.mark.parametrize(
     ("quirks", "changes", "status"),
     [

@@ -80,7 +80,7 @@ async def test_a_basic_subnet_gets_the_requested_range_only_with_the_quirk(keeps
     assert response.json()["properties"]["network"]["address"] == expected
 
 
-@pytest.mark.parametrize(("quirk", "expected"), [(None, ["*", None]), ("null", [None, None]), ("*", ["*", "*"])])
+@pytest.mark.parametrize(("quirk", "expected"), [(None, ["*", "*"]), ("null", [None, None]), ("*", ["*", "*"])])
 async def test_the_port_of_a_rule_without_ports_depends_on_the_quirk(quirk: str | None, expected: Any) -> None:
     cloud, project = await project_with_prerequisites(portlessRules=quirk)  # their `port` in responses
     path = f"{project['group']}/securityRules"

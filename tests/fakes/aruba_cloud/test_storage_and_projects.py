@@ -45,7 +45,7 @@ async def test_an_update_can_grow_a_volume_but_not_change_its_type_zone_or_image
         await cloud.finish_transitions()  # waits until states such as Updating have ended
         return await cloud.call("PUT", project["data"], {"metadata": {"name": "data"}, "properties": properties})
 
-    assert (await put(sizeGb=40)).json()["errors"] == [{"field": "SizeGb", "message": "size cannot be decreased"}]
+    assert (await put(sizeGb=40)).json()["errors"] == [{"field": "Size", "message": "invalid"}]
     assert (await put(type="Performance")).json()["errors"][0]["message"] == "type cannot be modified"
     assert (await put(dataCenter="ITBG-2")).json()["errors"][0]["message"] == "dataCenter cannot be modified"
     response = await put(sizeGb=80, billingPeriod="Month", bootable=True, image="LU24-001")  # the last two are ignored

@@ -2,7 +2,7 @@
 
 A person creates databases in the console, also under a name that an object wants, and changes the password. Or a
 cluster gets other node pools, beside a pool of that person. Nothing of the person may be deleted without a request, and
-no password may appear anywhere.
+no password may appear anywhere. An edit of a DBaaS must keep the settings that the person has given it.
 """
 
 from __future__ import annotations
@@ -48,6 +48,10 @@ EXTRAS = {"lag": 0.5, "replace": 0.3, "delete": 0.4, "cold_start": 0.3, "foreign
 resource (`foreign`), creates the database `CONTESTED` (`same_name`), or changes the password (`rotate`)."""
 CLUSTER_SHARE = 0.25
 """The share of seeds with a KaaS in place of the databases."""
+CONSOLE_SETTINGS = {
+    "highAvailability": {"enabled": True, "nodesCount": 3},
+    "storage": {"sizeGb": 40, "typology": "Performance"},
+}
 CONNECTION_SECRET = {"connectionSecret": {"name": "out"}}
 LASTING_QUIRKS: dict[str, tuple[object, ...]] = {
     "flatDates": ("seconds", "noZone"),  # creation dates have whole seconds, or no time zone
@@ -121,6 +125,11 @@ class DatabaseOwner(User):
         else:
             await super()._adopt(item, resource)
 
+    async def retag(self, service: Object) -> None:
+        service["spec"]["tags"] = ["edited"]
+        self._log("the DBaaS gets another tag")
+        await self._patch_field(service, "tags")
+
     async def scale(self, cluster: Object, seconds: float) -> None:
         """Changes the size of one pool, and adds and removes another."""
         for nodes in range(3, self._rng.randint(4, 7)):  # one to four edits
@@ -144,7 +153,7 @@ async def run_seed(seed: int, plan: Plan | None = None) -> Result:
 async def _scenario(harness: ArubaHarness) -> None:
     system, is_cluster = harness.system, harness.plan.objects == "cluster"
     await harness.set_lasting_quirks(LASTING_QUIRKS, share=0.25)
-    kind, spec = ("KaaS", CONNECTION_SECRET) if is_cluster else ("DBaaS", {})
+    kind, spec = ("KaaS", CONNECTION_SECRET) if is_cluster else ("DBaaS", {"highAvailability": None})
     services = [*kinds.prerequisites(kind), kinds.subject(kind, **spec)]
     if "cold_start" not in harness.plan.extras:
         await system.apply(*services)
@@ -186,14 +195,27 @@ async def _cluster_scenario(harness: ArubaHarness) -> None:
 async def _database_scenario(harness: ArubaHarness) -> None:
     system, owner = harness.system, harness.user
     await set_password(system, valid_password())
+    service = owner.wanted[-1]  # the DBaaS is the last manifest
+    upgraded = await system.resources("DBaaS") if "foreign" in harness.plan.extras else []
+    for row in upgraded:
+        await system.admin("POST", f"resources/{row['id']}", {"properties": CONSOLE_SETTINGS})
     contested = database(CONTESTED)
     contested["spec"]["name"] = CONTESTED
     owner.wanted += [database(), dbaas_user(), grant(**CONNECTION_SECRET), contested]
     person = ConsoleUser(harness)
-    await harness.create_under_faults(lambda seconds: person.act(seconds, harness.plan.extras))
+
+    async def act(seconds: float) -> None:
+        await person.act(seconds, harness.plan.extras)
+        if upgraded:
+            await owner.retag(service)
+
+    await harness.create_under_faults(act)
     await harness.expect(lambda: _all_match_cloud(system, owner, person), "not all Active with the last password")
     harness.problems += await person.find_losses() + await _created_twice(system)
     harness.problems += await find_leaked_secrets(system, person)
+    for row in upgraded:
+        if not CONSOLE_SETTINGS.items() <= system.simulator.world.store.find(row["id"]).properties.items():
+            harness.problems.append("an edit has reset a setting of the person")
     if harness.problems:
         return
     # A database that the object has found after a lost response would be deleted with its service.

@@ -325,7 +325,7 @@ def is_change_given_up(ctx: Context, observation: Observation, change: PendingCh
     Each request would make the resource busy again, and so block its backups and other changes.
     """
     may_be_ignored = isinstance(change.change, Put) and set(change.fields) <= set(change.change.may_be_ignored)
-    has_failed = observation.ready is not None and bool(observation.ready.failure_reason)
+    has_failed = observation.ready is not None and bool(observation.ready.failure_reason())
     return ctx.previous.change_accepted and change.digest == ctx.previous.last_change and (may_be_ignored or has_failed)
 
 

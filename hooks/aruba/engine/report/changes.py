@@ -20,7 +20,7 @@ from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.policies import keeps_resource
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.read.users import user_conflicts
-from hooks.aruba.engine.report.messages import EXPIRED_NOTE, format_value
+from hooks.aruba.engine.report.messages import EXPIRED_NOTE, cloud_reason, format_value
 from hooks.aruba.engine.report.progress import PassReport, next_poll
 from hooks.aruba.engine.report.user_data import user_data_notes
 from hooks.aruba.model import remedies
@@ -69,7 +69,8 @@ def report_without_effect(assessment: Assessment) -> PassReport | None:
     if not (is_given_up or (assessment.is_resend and assessment.overdue)):
         return None
     fields = ", ".join(f"spec.{name}" for name in change.fields)
-    cause = f" ({live.failure_reason})" if live.failure_reason else ""
+    reason = cloud_reason(assessment)
+    cause = f" ({reason})" if reason else ""
     text = f"The cloud has accepted the change of {fields}, but has not applied it{cause}"
     resend = remedies.SEND_AGAIN.advise(assessment.subject, value=assessment.previous.text_of("nextAttemptTime") or "1")
     advice = (resend, GIVE_UP)
@@ -185,6 +186,8 @@ def _describe_unresolved(assessment: Assessment) -> Iterator[Message]:
     unedited_names = {field.name for field in assessment.kind.edit_only} - ignored_names
     if ignored := [field for field in diff.immutable if field.field in ignored_names]:
         cause = f"The cloud has accepted the change, but has not applied it: {_format_fields(assessment, ignored)}"
+        if reason := cloud_reason(assessment):
+            cause += f" ({reason})"
         resend = remedies.SEND_AGAIN.advise(assessment.subject, value=_new_reconcile_value(assessment))
         yield Message(f"{cause}. The operator does not repeat the request", (GIVE_UP, resend))
     if unedited := [field for field in diff.immutable if field.field in unedited_names]:

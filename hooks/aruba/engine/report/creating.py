@@ -12,6 +12,7 @@ from hooks.aruba.engine.observe.shared_advice import advise_take_over, advise_un
 from hooks.aruba.engine.read.remembered import UNKNOWN_OUTCOME_REASONS
 from hooks.aruba.engine.read.secrets import SecretRead
 from hooks.aruba.engine.read.status import Origin
+from hooks.aruba.engine.report.messages import cloud_reason
 from hooks.aruba.engine.report.progress import MESSAGE_HOLD_TIME, PassReport, next_poll
 from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import RESOURCE_ID, is_copy
@@ -188,7 +189,8 @@ def report_not_ready(assessment: Assessment) -> PassReport:
         delay = requeue.POLL_INTERVAL
         return PassReport(Phase.CREATING, Reason.SHALL_SYNCHRONIZE, text, "NameTaken", requeue_after=delay)
     if assessment.situation.resource is ResourceState.FAILED:
-        cause = f": {live.failure_reason}" if live.failure_reason else ""
+        reason = cloud_reason(assessment)
+        cause = f": {reason}" if reason else ""
         text = (
             f"The cloud reports {live.state}{cause}. {_advise_on_failed(assessment, live)}; the operator keeps checking"
         )

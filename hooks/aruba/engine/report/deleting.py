@@ -19,7 +19,7 @@ from hooks.aruba.engine.read.remembered import BLOCKED, WAITING_FOR_SOURCE
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.engine.report.conflicts import describe_ambiguity
 from hooks.aruba.engine.report.errors import describe_lookup_failure, report_kubernetes_refusal
-from hooks.aruba.engine.report.messages import ORPHANED_PREFIX, failure_digest
+from hooks.aruba.engine.report.messages import ORPHANED_PREFIX, cloud_reason, failure_digest
 from hooks.aruba.engine.report.progress import (
     MESSAGE_HOLD_TIME,
     PassReport,
@@ -255,7 +255,8 @@ def _report_accepted(assessment: Assessment) -> PassReport:
 def _describe_cloud_failure(assessment: Assessment) -> str:
     live = assessment.observation.live
     assert live is not None, "only a resource that was seen has failed"
-    cause = f": {live.failure_reason}" if live.failure_reason else ""
+    reason = cloud_reason(assessment)
+    cause = f": {reason}" if reason else ""
     return f"The cloud accepted the deletion, but then reported {live.state}{cause}"
 
 

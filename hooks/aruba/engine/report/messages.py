@@ -10,6 +10,7 @@ from hooks.aruba.engine.observe.differences.diff import PendingChange, compared_
 from hooks.aruba.engine.observe.differences.values import digest, value_pairs
 from hooks.aruba.model.kind import Action, Rotate
 from hooks.aruba.model.live import Live
+from hooks.common.kube_types.objects import raw_at
 from hooks.common.text import one_line
 from hooks.common.times import format_time
 
@@ -75,3 +76,10 @@ def _describe_attachments(assessment: Assessment, change: PendingChange) -> Iter
 def source_noun(assessment: Assessment) -> str:
     """Returns what a copy is made of: `volumeReference` -> `volume`."""
     return assessment.kind.source.stem if assessment.kind.source else ""
+
+
+def cloud_reason(assessment: Assessment) -> str:
+    """Returns the reason that the cloud gives for a failure of the resource, if any."""
+    live, spec = assessment.observation.live, assessment.parent.spec
+    has_secret = any(raw_at(spec, field.name) for field in assessment.kind.fields if field.confidential)
+    return live.failure_reason(may_quote_secret=has_secret) if live else ""

@@ -25,7 +25,7 @@ ASSUMPTIONS = MappingProxyType(
         "server-list": "a list shows as much of a server as a GET",
         "back-links": "a boot volume links to its server",
         "copy-links": "a volume does not link to its copies",
-        "portless": "the port of a rule is * for ANY, and null for ICMP",
+        "portless": "the port of a rule for ANY or ICMP is *",
         "create-tags": "a create request with tags is accepted",
         "create-response": "the response to a create has the ID",
         "as-sent": "a ready resource shows no other values than those that were sent",

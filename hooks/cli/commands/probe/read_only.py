@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from hooks.aruba.importing import FoundResource
 from hooks.aruba.kinds.cloudserver import subnet_ids
 from hooks.aruba.kinds.dbaas import private_address
+from hooks.aruba.kinds.securityrule import PORTLESS
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import COPIES, Live, last_segment, users
 from hooks.aruba.model.states import StateClass, classify_state
@@ -79,10 +80,9 @@ async def _check_server(
 
 
 def _check_rule(live: Live, findings: ProbeFindings) -> None:
-    expected = {"ANY": "*", "ICMP": None}
-    if (protocol := str(live.get("protocol")).upper()) in expected:
-        observed = {None: "null", "*": "*"}.get(live.get("port") and str(live.get("port")), "another port")
-        findings.record("portless", "" if live.get("port") == expected[protocol] else observed)
+    if str(live.get("protocol")).upper() in PORTLESS:
+        observed = "null" if live.get("port") is None else "another port"
+        findings.record("portless", "" if live.get("port") == "*" else observed)
 
 
 def _check_dbaas(live: Live, findings: ProbeFindings) -> None:

@@ -231,7 +231,9 @@ class ProbeSession:
             live = await self.account.read(found)
             state = classify_state(found.kind.states, live.state) if live else StateClass.GONE
             if live is None or state is StateClass.FAILED:
-                message = f"{found} is {state.value}. {live.failure_reason if live else ''}".strip()
+                may_have_secret = any(field.confidential for field in found.kind.fields)
+                reason = live.failure_reason(may_quote_secret=may_have_secret) if live else ""
+                message = f"{found} is {state.value}. {reason}".strip()
                 raise ResourceFailedError(message, f"the {found.kind} is {state.value}")
             if state is StateClass.READY:
                 polls -= 1

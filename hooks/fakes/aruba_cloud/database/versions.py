@@ -27,37 +27,40 @@ class DBaaSCollection(Collection):
         return _convert_response(request, super().handle_get(request))
 
     def handle_create(self, request: ApiRequest) -> Response:
-        return _convert_response(request, super().handle_create(_convert_request(request, None)))
+        return _convert_response(request, super().handle_create(self._convert_request(request, None)))
 
     def handle_update(self, request: ApiRequest) -> Response:
-        return _convert_response(request, super().handle_update(_convert_request(request, self.find(request))))
+        converted = self._convert_request(request, self.find(request))
+        return _convert_response(request, super().handle_update(converted))
 
     def handle_delete(self, request: ApiRequest) -> Response:
         if _is_new_version(request):
             raise method_not_allowed()
         return super().handle_delete(request)
 
+    def _convert_request(self, request: ApiRequest, service: Resource | None) -> ApiRequest:
+        """Returns the request in version 1.1. What version 1.0 cannot set gets the value that the service has."""
+        properties = dig(request.body, "properties")
+        if _is_new_version(request) or not isinstance(properties, dict):
+            return request
+        stored = service.properties if service else {}
+        uris = [address.uri for address in service.linked(ELASTIC_IP.name)] if service else []
+        if self.world.quirks.old_address_works:
+            requested = dig(properties, "networking.elasticIpUri")
+            uris = [requested] if requested else []
+        converted = {**properties, "highAvailability": stored.get("highAvailability")}
+        kept = {
+            "networking": {"elasticIpUris": uris},
+            "storage": {"typology": dig(stored, "storage.typology")},
+        }
+        for name, members in kept.items():
+            given = properties.get(name) or {}
+            converted[name] = given | members if isinstance(given, dict) else given
+        return replace(request, body={**request.body, "properties": converted})
+
 
 def _is_new_version(request: ApiRequest) -> bool:
     return request.query.get("api-version") == "1.1"
-
-
-def _convert_request(request: ApiRequest, service: Resource | None) -> ApiRequest:
-    """Returns the request in version 1.1. What version 1.0 cannot set gets the value that the service has."""
-    properties = dig(request.body, "properties")
-    if _is_new_version(request) or not isinstance(properties, dict):
-        return request
-    stored = service.properties if service else {}
-    addresses = service.linked(ELASTIC_IP.name) if service else []
-    converted = {**properties, "highAvailability": stored.get("highAvailability")}
-    kept = {
-        "networking": {"elasticIpUris": [address.uri for address in addresses]},
-        "storage": {"typology": dig(stored, "storage.typology")},
-    }
-    for name, members in kept.items():
-        given = properties.get(name) or {}
-        converted[name] = given | members if isinstance(given, dict) else given
-    return replace(request, body={**request.body, "properties": converted})
 
 
 def _convert_response(request: ApiRequest, response: Response) -> Response:

@@ -89,9 +89,9 @@ class SecurityRuleRules(defaults.NetworkRules):
         return body
 
     def properties(self, world: World, resource: Resource) -> Json:
-        """Shows the port `*` for ANY, which Aruba's Terraform examples expect of the live cloud (api §8.5)."""
+        """Shows the port `*` for ANY and ICMP, as Aruba's Terraform provider reports (api §8.5)."""
         shown = defaults.with_links(resource, [])
-        wildcards = {None: ("ANY",), "null": (), "*": ("ANY", "ICMP")}[world.quirks.portless_rules]
+        wildcards = () if world.quirks.portless_rules == "null" else ("ANY", "ICMP")
         return shown | {"port": "*"} if shown["protocol"] in wildcards and not shown["port"] else shown
 
 

@@ -66,7 +66,7 @@ class VolumeRules(KindRules):
         size = properties.number("sizeGb")
         period = properties.choice("billingPeriod", PERIODS, current["billingPeriod"])
         if size is not None and size < current["sizeGb"]:
-            properties.add_error("sizeGb", "size cannot be decreased")
+            properties.add_error("Size", "invalid")  # the words of the live cloud (api §14)
         if size is not None and size > MAX_SIZE_GB:
             properties.add_error("sizeGb", f"at most {MAX_SIZE_GB} GB")
         if size is not None and size > current["sizeGb"] and world.quirks.volume_growth:

@@ -79,7 +79,7 @@ DATA = KindData(  # __init__.py explains the fields and the imported constants
     put_copies_from_create=("networking",),
     non_default_values={
         "zone": {"properties": {"dataCenter": "ITBG-3"}},
-        "sizeGB": {"properties": {"storage": {"sizeGb": 7}}},
+        "sizeGB": {"properties": {"storage": {"sizeGb": 7, "typology": "Performance"}}},
         "billingPeriod": {"properties": {"billingPlan": {"billingPeriod": "Month"}}},
         "highAvailability": {"properties": {"highAvailability": {"enabled": True, "nodesCount": 3}}},
     },

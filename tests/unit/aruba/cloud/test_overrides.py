@@ -77,7 +77,7 @@ def test_a_request_without_a_body_gets_none():
 def test_declared_states_apply_to_their_kind(path, state, expected):
     overrides = parse_overrides('VPC:\n  readyStates: [Up, Pending, ""]\n  pendingStates: [Wiring]', KINDS)
     live = override_response(overrides, path, Live({"status": {"state": state, "failureReason": "kept"}}))
-    assert (classify_state(States.SHOWN, live.state), live.failure_reason) == (expected, "kept")
+    assert (classify_state(States.SHOWN, live.state), live.failure_reason()) == (expected, "kept")
     assert live.state.startswith(state)
 
 

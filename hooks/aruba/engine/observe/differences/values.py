@@ -92,6 +92,8 @@ def _normalize(field: FieldSpec, value: Any) -> Any:
     """Ignores surrounding blanks, and the case of names that the platform defines."""
     if not isinstance(value, str):
         return value
+    if field.compared_by is not None:
+        return field.compared_by.essence(value)
     return value.strip().casefold() if field.ignores_case else value.strip()
 
 
