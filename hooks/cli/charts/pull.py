@@ -20,8 +20,8 @@ from hooks.component.render.fault import BadInput
 
 PULL_TIMEOUT = 120
 """Seconds, as in Helm."""
-PULL_MEMORY = 1024
-"""MiB. This limits the size of an index and of an archive."""
+PULL_MEMORY = 2048
+"""MiB. An index needs about 20 times its size, so this is close to the 100 MiB that Helm 4.3 allows."""
 CHART_URL = re.compile(r"(?i)(https?|oci)://")
 LOGIN_IN_URL = re.compile(r"(?<=://)[^/\s]*@")
 _QUERY = re.compile(r"""\?[^\s"]+""")
