@@ -28,6 +28,14 @@ from tests.support.system import CLOUD, System
 from tests.support.types import Object
 
 SHORT_TIMEOUT = {"arubacloud.com/timeout": "1m"}
+WITH_TUNNELS = {"kinds": ["VPNTunnel"]}
+
+
+async def address_ignored(system: System) -> str:
+    """The cloud accepts the create of a tunnel, but does not attach its address."""
+    await system.set_quirks(ignored=[{"kind": "VPNTunnel", "member": "properties.ipConfigurations.publicIp"}])
+    await kinds.create_subject(system, "VPNTunnel")
+    return "VPNTunnel"
 
 
 def tags_edited(then: Object | None = None) -> Setup:
@@ -352,6 +360,8 @@ ACTIVE_RESOURCES = [
         "support",
         options=FAST_POLLING,
     ),
+    Situation("An address is being attached", "WaitingForAttachment", address_ignored, "spec.", options=WITH_TUNNELS),
+    Situation("An address is not attached", "NotAttached", address_ignored, "spec.", within=180, options=WITH_TUNNELS),
     Situation("The API is unreachable", "ApiUnreachable", api_unreachable, "cloud.test", options=FAST_POLLING),
     Situation("A proxy responds instead of the API", "ApiUnreachable", PROXY_ERROR, "HTTP 404", options=FAST_POLLING),
     Situation("The API shows an empty tenant", "TenantUnreadable", NO_PROJECTS, "project <id>", options=FAST_POLLING),

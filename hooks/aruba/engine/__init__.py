@@ -76,6 +76,8 @@ follows:
 - Situation: The response was lost. The resource has the name and is not older than the request, but it has lost its
   tag.
   Whose resource it is: unproven
+- Situation: The response to the last create request had the resource's ID, but another name and no tag.
+  Whose resource it is: unproven
 - Situation: Any other situation
   Whose resource it is: another object's, or nobody's
 
@@ -139,7 +141,7 @@ way.
   Next step: record the ID in `created-id` and report it
 - Result of the POST: any other success
   Mark: is kept
-  Next step: the response proves nothing: search as in §6
+  Next step: the response proves nothing: record any ID in `unproven-id`, and search as in §6
 - Result of the POST: no connection, 429, or a 4xx that names the faulty fields
   Mark: becomes `none`, followed by the current time
   Next step: report the failure, and try again after a pause
@@ -433,6 +435,8 @@ An error does not tell reliably whether its cause is temporary, so a refused req
   `status.resourceID` is set. Only the tenant of a Project is fixed from the start.
 - A value that the cloud does not show (hooks/aruba/engine/observe/differences/hidden_fields.py) is unknown. The
   operator sends it after an edit of the spec, but cannot check it for drift.
+- An accepted request proves nothing. An address or a volume must also be in use
+  (hooks/aruba/engine/observe/differences/use.py) before its user is Ready, or the status shows the address.
 - Some fields (hooks/aruba/engine/observe/differences/edits.py) change only after an edit, and never to correct drift.
   Each has a request of its own. If the cloud accepts that request without applying it, the operator does not repeat
   it.

@@ -28,6 +28,7 @@ from hooks.aruba.engine.observe.deletion.reported_contents import observe_conten
 from hooks.aruba.engine.observe.differences.attachments import observe_attachments
 from hooks.aruba.engine.observe.differences.diff import Diff, prioritize_changes
 from hooks.aruba.engine.observe.differences.rotation import with_rotation
+from hooks.aruba.engine.observe.differences.use import observe_use
 from hooks.aruba.engine.observe.differences.user_data import compare_user_data
 from hooks.aruba.engine.observe.health import HealthSchedule, observe_health
 from hooks.aruba.engine.observe.lookup.job_durations import JobDurationEstimator
@@ -183,6 +184,7 @@ async def _find_changes(ctx: Context, observation: Observation, ports: Ports, de
 async def _observe_cloud(ctx: Context, ports: Ports, deadline: Deadline) -> Observation:
     observation = await observe(ctx, ports.cloud, deadline)
     observation = await observe_attachments(ctx, observation, ports.cloud, deadline)
+    observation = await observe_use(ctx, observation, ports.cloud, deadline)
     observation = await observe_contents(ctx, observation, ports.cloud, deadline)
     return await check_sibling_consent(ctx, observation, ports, deadline)
 

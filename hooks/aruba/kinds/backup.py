@@ -65,6 +65,7 @@ BACKUP = Kind(
         ),
     ),
     recreate=False,
+    may_be_absent=("retentionDays",),
     sample={"volumeReference": {"name": "shop-web1-data", "namespace": "default"}, **PROJECT_FIELD},
     full_sample={
         **REGIONAL_FIELDS,

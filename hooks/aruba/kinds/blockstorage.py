@@ -126,6 +126,7 @@ BLOCK_STORAGE = Kind(
     max_job_duration=timedelta(minutes=45),  # a boot volume has needed 30 minutes to be deleted (api §7.2)
     created_quickly=is_empty,
     free_when={name: f"!has(self.spec.{name})" for name in ("snapshotReference", "backupReference")},
+    may_be_absent=("zone", "image"),
     sample={"sizeGB": 20, **PROJECT_FIELD},
     full_sample={
         **ZONAL_FIELDS,

@@ -271,6 +271,7 @@ CLOUD_SERVER = Kind(
         losses=replacement_losses,
     ),
     cel=(("!has(self.userData) || !has(self.userDataFrom)", "set either userData or userDataFrom", ".userDataFrom"),),
+    may_be_absent=("keyPairReference",),
     sample={
         "flavorName": "CSO2A4",
         **VPC_FIELD,

@@ -196,6 +196,7 @@ KAAS = Kind(
     group="containers",
     irreplaceable=True,
     max_job_duration=timedelta(minutes=45),
+    may_be_absent=("maxStorageGB",),
     sample=_SAMPLE,
     full_sample={
         **REGIONAL_FIELDS,

@@ -52,6 +52,7 @@ PROJECT = Kind(
     inventory="resources",
     presets={"VPC": "default|automatic-.*"},
     recreate=False,
+    may_be_absent=("description",),
     sample={"tenant": "ARU-000001"},
     full_sample={
         "tenant": "ARU-000001",

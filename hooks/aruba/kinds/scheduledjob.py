@@ -220,6 +220,7 @@ SCHEDULED_JOB = Kind(
         metric="job_last_result",
         events=EventList(start_time, result="success", if_empty="NotRun"),
     ),
+    may_be_absent=("region",),
     sample=_SAMPLE,
     full_sample={**REGIONAL_FIELDS, **_SAMPLE, "enabled": True, **PROJECT_FIELD},
 )

@@ -52,14 +52,14 @@ class Route(Schema):
 def read_routes(live: Live) -> list[Route] | None:
     routes = live.get("dhcp.routes")
     try:
-        return [Route.model_validate(route) for route in routes] or None
+        return [Route.model_validate(route) for route in routes]
     except (TypeError, ValueError):
         return None
 
 
 def name_servers(live: Live) -> list[str] | None:
     servers = live.get("dhcp.dns")
-    return [item for item in servers if item and isinstance(item, str)] or None if isinstance(servers, list) else None
+    return [item for item in servers if item and isinstance(item, str)] if isinstance(servers, list) else None
 
 
 class Dhcp(Schema):

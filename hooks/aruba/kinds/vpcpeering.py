@@ -39,6 +39,7 @@ VPC_PEERING = Kind(
     changes=(Put(("tags",), metadata=("name", "tags")),),
     checks=(Check(("remoteVpcReference",), vpcs_must_differ),),
     impossible=(Impossible("self.vpcReference == self.remoteVpcReference", SAME_VPC),),
+    may_be_absent=("region",),
     sample=_SAMPLE,
     sample_needs={"remoteVpcReference": {}},
     full_sample={**REGIONAL_FIELDS, **PROJECT_FIELD, **_SAMPLE},

@@ -79,6 +79,7 @@ VPC_PEERING_ROUTE = Kind(
         exactly_one_rule("remoteSubnetReference", "remoteCIDR"),
     ),
     refusals=(Refusal("LocalNetworkAddress", local_cidr_advice), Refusal("RemoteNetworkAddress", remote_cidr_advice)),
+    may_be_absent=("region",),
     sample=_SAMPLE,
     sample_needs={
         "remoteSubnetReference": {

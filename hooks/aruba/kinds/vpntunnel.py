@@ -168,6 +168,10 @@ VPN_TUNNEL = Kind(
         metric="vpn_connection_state",
     ),
     max_job_duration=timedelta(minutes=20),
+    may_be_absent=(
+        *("psk.cloudSite", "psk.onPremSite", "ike.encryption", "ike.hash", "ike.dhGroup", "ike.dpdAction"),
+        *("esp.encryption", "esp.hash", "esp.pfs"),
+    ),
     sample=_SAMPLE,
     sample_needs={"elasticIPReference": {}},
     full_sample={

@@ -43,6 +43,18 @@ recognises it by its name, its creation time and the requested values. If the op
 the resource, the object reports `Ambiguous` until you [give it the ID](../cloud/import.md#adopt-a-single-resource).
 The operator does not create a second resource, provided that the cloud creates the first within a minute, and that the
 cloud's clock is at most a minute behind.
+
+## What Ready confirms
+
+The cloud may accept a request and ignore a part of it. So an object is Ready only if no response contradicts its spec.
+That includes the responses for its addresses and volumes: while one of them is `NotUsed`, or has another user, the
+object reports [`NotAttached`](messages.md#notattached). `status.publicIP`, and `publicHost` in a connection Secret,
+appear only once the address is attached.
+
+A value that the cloud does not show is unknown, and does not keep an object from being Ready. The
+[page of each kind](kinds/README.md) lists the fields that **cannot be confirmed** for that reason. Some are in no
+response, such as a password. For others, such as a key pair, a missing value looks like a hidden one. If such a
+field matters, check it in the console. The lists hold for the simulated cloud, and the live cloud may show less.
 """
 
 

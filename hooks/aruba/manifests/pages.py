@@ -228,6 +228,9 @@ def _describe_relations(catalog: Catalog, kind: Kind) -> str:
             facts.append(f"{title}: {', '.join(map(_link, others))}")
     action = f"/{{id}}/{kind.invocation.name}" if kind.invocation else ""
     facts.append(f"Path in Aruba's API: `{kind.collection.path}{action}`")
+    if kind.unconfirmable:
+        names = ", ".join(f"`{name}`" for name in kind.unconfirmable)
+        facts.append(f"Fields that [cannot be confirmed](../needs.md#what-ready-confirms): {names}")
     if kind.max_job_duration:
         minutes = kind.max_job_duration.total_seconds() / 60
         exception = f" It is not extended when you create an empty {kind}." if kind.created_quickly else ""

@@ -51,6 +51,8 @@ RESOURCE_ACCOUNT = "arubacloud.com/resource-account"
 """The account of the resource, as a digest of the API key's ID."""
 CREATED_ID = "arubacloud.com/created-id"
 """The resource that the operator created. An invalid value is ignored."""
+UNPROVEN_ID = "arubacloud.com/unproven-id"
+"""The resource in a response to a create that did not prove whose resource it is."""
 REQUESTED = "arubacloud.com/requested"
 """The values that were sent for a kind that an edit replaces, or their digest."""
 REPLACED = "arubacloud.com/replaced"
@@ -95,6 +97,7 @@ OPERATOR_ANNOTATIONS = (
     OWNER_REFERENCES,
     CREATE_PENDING,
     CREATED_ID,
+    UNPROVEN_ID,
     REQUESTED,
     REPLACED,
     RESIZING,
@@ -243,6 +246,11 @@ def mark_refused(meta: ObjectMeta, now: datetime) -> dict[str, str | None]:
 def mark_created(meta: ObjectMeta, resource_id: str) -> dict[str, str | None]:
     """Returns the annotation that names the resource which a request of this object created."""
     return {CREATED_ID: f"{resource_id} {meta.uid}"}
+
+
+def mark_unproven(meta: ObjectMeta, resource_id: str) -> dict[str, str | None]:
+    """Returns the annotation that names a resource which the response to a create showed with other values."""
+    return {UNPROVEN_ID: f"{resource_id} {meta.uid}"}
 
 
 def mark_adopting(meta: ObjectMeta, resource_id: str) -> dict[str, str | None]:

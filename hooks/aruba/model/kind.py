@@ -425,6 +425,8 @@ class Kind:
     """By field: what to do instead of an edit that the API server refuses."""
     reported_contents: ReportedContents | None = None
     health: Health | None = None
+    may_be_absent: tuple[str, ...] = ()
+    """Fields that a response can lack although the cloud hides nothing, so that an ignored value goes unnoticed."""
 
     def __post_init__(self) -> None:
         if bool(self.output) != ("connectionSecret.name" in self.by_name and "connection" in self.status.model_fields):
@@ -483,6 +485,17 @@ class Kind:
     def attachments(self) -> tuple[FieldSpec, ...]:
         """The references that actions change."""
         return tuple(self.by_name[change.field] for change in self.changes if isinstance(change, Action))
+
+    @cached_property
+    def occupies(self) -> tuple[FieldSpec, ...]:
+        """The references to addresses and volumes, which are in use for as long as the resource has them."""
+        return tuple(f for f in self.references if f.exclusive and not f.overwrites)
+
+    @cached_property
+    def unconfirmable(self) -> tuple[str, ...]:
+        """The fields that the cloud could ignore in a request, without a response that shows it."""
+        unread = {f.name for f in self.fields if f.confidential or f.variables or (f.at and not f.compared)}
+        return tuple(f.name for f in self.fields if f.name in (*unread, *self.may_be_absent, "tags"))
 
     @cached_property
     def rebuild_fields(self) -> tuple[FieldSpec, ...]:

@@ -41,3 +41,9 @@ class Reason(StrEnum):
     VALIDATION_FAILED = "ValidationFailed"
     INTENTION_FAILED = "IntentionValidationFailed"
     POST_FAILED = "PostValidationFailed"
+
+
+ATTACHING = "WaitingForAttachment"
+"""The reason of the condition Ready while the cloud has time to attach an address or a volume of the spec."""
+NOT_ATTACHED = "NotAttached"
+"""The reason of the condition Ready when that time is over."""

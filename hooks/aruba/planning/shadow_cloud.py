@@ -4,7 +4,7 @@ It reads each collection or resource from the real cloud when the engine first n
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from copy import deepcopy
 from datetime import datetime
 from types import MappingProxyType
@@ -14,7 +14,7 @@ from hooks.aruba.model.asker import Requester
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import AFFECT_ALL_REQUESTS, Cause, Failure
 from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.live import Live, last_segment, users
+from hooks.aruba.model.live import Live, in_use, last_segment, users
 from hooks.aruba.model.states import States
 from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
 from hooks.common.deadline import Deadline
@@ -101,6 +101,14 @@ class ShadowCloud:
         for key in self._listed_in.get(resource_id, ()):
             if live := self._rows[key].get(resource_id):
                 self._rows[key].put(_as_unused(live))
+
+    def occupy(self, call: Call) -> None:
+        """Gives the unused volumes and addresses that a request names the state of a planned resource."""
+        for resource_id in map(last_segment, _texts_in(call.body)):
+            for key in self._listed_in.get(resource_id, ()):
+                live = self._rows[key].get(resource_id)
+                if live is not None and in_use(live) is False:
+                    self._rows[key].put(live.with_state("Active"))
 
     def begin_pass(self, requester: Requester) -> None:
         """Does nothing: passes do not compete here."""
@@ -260,6 +268,14 @@ class ShadowCloud:
 def _as_unused(live: Live) -> Live:
     properties = {**(live.body.get("properties") or {}), "linkedResources": []}
     return Live({**live.body, "status": {"state": "NotUsed"}, "properties": properties})
+
+
+def _texts_in(value: Any) -> Iterator[str]:
+    if isinstance(value, str):
+        yield value
+    elif isinstance(value, list | dict):
+        for item in value.values() if isinstance(value, dict) else value:
+            yield from _texts_in(item)
 
 
 def _is_planned(text: str) -> bool:

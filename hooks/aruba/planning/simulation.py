@@ -288,7 +288,7 @@ class PlanSimulation:
 
     def _release_used(self, kind: Kind, status: Raw) -> None:
         """Frees the volumes and the addresses of a deleted resource for others."""
-        for field in (field for field in kind.references if field.exclusive and not field.overwrites):
+        for field in kind.occupies:
             for used_id in ids_in(status, field.id_field):
                 self._resources.release(used_id)
 
@@ -314,6 +314,8 @@ class PlanSimulation:
         kind, item = self._kinds[key[0]], self._objects.get(key) or {}
         action = partial(PlannedAction, kind.names.kind, f"{key[1]}/{key[2]}")
         for call in calls:
+            if kind.occupies:
+                self._resources.occupy(call)
             if call.method == "DELETE" and kind.resize is not None and RESIZING_REASON in events:
                 self._record_resize(key, call, kind.resize.field, item)
             elif call.method == "DELETE" and "Replaced" in events:

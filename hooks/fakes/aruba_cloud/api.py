@@ -33,6 +33,7 @@ class ApiRequest:
     body: Any
     origin: str
     """The scheme, host and port at which the client has reached the simulator."""
+    method: str
 
 
 Handler = Callable[[ApiRequest], Response]
@@ -49,7 +50,8 @@ def endpoint(world: World, path: str, handlers: Mapping[str, Handler]) -> Route:
             raise ApiError(401, "Unauthorized")
         handler = handlers["GET" if request.method == "HEAD" else request.method]
         original, origin = request.scope[ORIGINAL_PATH], str(request.base_url).rstrip("/")
-        return handler(ApiRequest(account, original, request.path_params, dict(request.query_params), body, origin))
+        query = dict(request.query_params)
+        return handler(ApiRequest(account, original, request.path_params, query, body, origin, request.method))
 
     return Route(path, handle, methods=list(handlers))
 

@@ -14,6 +14,7 @@ from starlette.routing import Route
 from hooks.fakes.aruba_cloud import bodies, lifecycle, listing
 from hooks.fakes.aruba_cloud.api import ApiRequest, Handler, can_see_project, endpoint, locate
 from hooks.fakes.aruba_cloud.errors import forbidden, invalid, not_found, not_settled, wrong_state
+from hooks.fakes.aruba_cloud.ignored_members import ignoring_change, ignoring_create, with_own_values
 from hooks.fakes.aruba_cloud.omissions import with_omissions
 from hooks.fakes.aruba_cloud.resource import TRANSITORY_STATES, Json, Kind, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
@@ -32,11 +33,16 @@ class Collection:
     def routes(self) -> list[Route]:
         omitting = partial(with_omissions, self.world, self.kind.name)
         item_handlers = {"GET": omitting("read", self.handle_get), "DELETE": self.handle_delete}
-        item_handlers |= self.update_handlers()
+        item_handlers |= {method: self.as_change(handler) for method, handler in self.update_handlers().items()}
         pattern = self.kind.pattern
-        handlers = {"GET": omitting("list", self.handle_list), "POST": omitting("create", self.handle_create)}
+        create = ignoring_create(self.world, self.kind, self.handle_create)
+        handlers = {"GET": omitting("list", self.handle_list), "POST": omitting("create", create)}
         collection = endpoint(self.world, pattern, handlers)
         return [collection, endpoint(self.world, f"{pattern}/{{{self.kind.name.lower()}}}", item_handlers)]
+
+    def as_change(self, handler: Handler) -> Handler:
+        """Applies the quirk `ignored` to a handler that changes a resource."""
+        return ignoring_change(self.world, self.kind.name, self.find, handler)
 
     def update_handlers(self) -> dict[str, Handler]:
         """Returns the handlers that change a resource, by HTTP method."""
@@ -128,6 +134,7 @@ class Collection:
         root.check()
         resource = Resource(self.kind, self.world.ids.resource(), name, parent, owner, self.world.now(), properties)
         resource.tags, resource.region = tags, request.region
+        resource.last_request = body
         self.world.store.add(resource)
         self.rules.on_stored(self.world, resource, request)
         self._begin_creation(resource)
@@ -152,7 +159,7 @@ class Collection:
         }
         if not resource.alive and (state := self.rules.deleted_state(self.world)):
             body["status"]["state"] = state
-        return self.rules.adjust_body(body)
+        return with_own_values(resource, self.rules.adjust_body(body))
 
     def _list_entry(self, resource: Resource) -> Json:
         """Returns the resource as a list shows it."""

@@ -23,6 +23,7 @@ from pydantic.alias_generators import to_camel
 
 Seconds = float
 ResponseType = Literal["create", "read", "list"]
+RequestType = Literal["create", "change"]
 TagLoss = Literal["always", "onCreate", "afterCreate", "untilUpdate"]
 
 
@@ -35,6 +36,18 @@ class Omission(BaseModel):
     member: str = Field(min_length=1)
     """The dotted path in the body of one resource, such as `metadata.tags` or `properties.nodePools.name`."""
     responses: list[ResponseType] = ["create", "read", "list"]
+
+
+class IgnoredMember(BaseModel):
+    """A member of some requests of a kind that the cloud accepts, but does not apply."""
+
+    model_config = ConfigDict(extra="forbid", frozen=True, strict=True)
+
+    kind: str
+    member: str = Field(min_length=1)
+    """The dotted path in the body, such as `properties.nodePools.nodes` or `volumesToAttach`, or an action without a
+    body, such as `poweroff`."""
+    requests: list[RequestType] = ["create", "change"]
 
 
 class Quirks(BaseModel):
@@ -103,6 +116,8 @@ class Quirks(BaseModel):
 
     omitted: list[Omission] = []
     """Members that responses lack, although the cloud stores them."""
+    ignored: list[IgnoredMember] = []
+    """Members of requests that have no effect. Of each request, only the first such member is ignored."""
     drops_tags: dict[str, TagLoss] = {"SecurityRule": "untilUpdate"}
     """By CR kind: the tags of a request are not stored. With `onCreate`, an update stores them. With `afterCreate`,
     only the response to the create repeats them. `untilUpdate` has both exceptions, so it assumes no more than the

@@ -83,6 +83,8 @@ class Resource:
     overrides: Json = field(default_factory=dict)
     hidden: Json = field(default_factory=dict)
     masks: Json = field(default_factory=dict)  # what responses show in place of these properties
+    last_request: Json = field(default_factory=dict)  # the members of the create and of all later updates
+    disowned: dict[str, dict[Any, Any]] = field(default_factory=dict)  # see `ignored_members`, rule 3
 
     @property
     def project(self) -> Resource:

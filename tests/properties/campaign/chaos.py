@@ -18,6 +18,7 @@ from hooks.aruba.model.annotations import CREATED_ID
 from hooks.common.http import Request
 from hooks.fakes.aruba_cloud import token_path
 from tests.properties.campaign.harness import ArubaHarness
+from tests.properties.campaign.plan import CORRECTABLE_MEMBERS
 from tests.properties.driver.traffic import WRITE_MOMENTS
 from tests.support.system import CLOUD, KUBE
 from tests.support.types import Object
@@ -97,6 +98,7 @@ class Chaos:
         self._delivery.max_delay = 0.0
         await self._system.admin("DELETE", "faults")
         await self._system.set_quirks(listLag=0.0, readLag=0.0, thinCreate=None, errorShape=None, secondDelete=None)
+        await self._system.set_quirks(ignored=[])
         self._system.net.hosts[CLOUD] = self._system.simulator.app
         self._system.net.hosts[KUBE] = self._system.kubernetes.app
         self._replicas.ensure_running()
@@ -112,6 +114,9 @@ class Chaos:
             "networkFilter": self._rng.random() < 0.5,  # lists of the network service apply `filter`
             "secondDelete": self._rng.choice((None, 202, 400, 404)),  # the status of a repeated DELETE
         }
+        if "ignored_member" in self._plan.extras:
+            members = CORRECTABLE_MEMBERS.items()
+            quirks["ignored"] = [{"kind": kind, "member": self._rng.choice(names)} for kind, names in members]
         self._lag = max(quirks["listLag"], quirks["readLag"])
         self._log(f"quirks {quirks}")
         await self._system.set_quirks(**quirks)

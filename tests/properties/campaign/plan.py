@@ -57,6 +57,7 @@ EXTRAS = {
     "late_protection": 0.05,  # the Project is protected just after its deletion
     "edit_rule": 0.8,  # a rule gets another port, which replaces its resource
     "edit_server": 0.8,  # the server gets another subnet or security group
+    "ignored_member": 0.3,  # the cloud ignores a member that the operator can correct, until the faults end
 }
 """What else a seed may contain, with its probability."""
 LASTING_QUIRKS: dict[str, tuple[object, ...]] = {
@@ -71,6 +72,13 @@ LASTING_QUIRKS: dict[str, tuple[object, ...]] = {
     "uniqueNames": (True,),
 }
 """Quirks of hooks/fakes/aruba_cloud/quirks.py that a seed may have from start to end. `Chaos` sets temporary ones."""
+
+CORRECTABLE_MEMBERS = {
+    "BlockStorage": ("properties.sizeGb",),
+    "CloudServer": ("properties.elasticIp", "volumesToAttach"),
+}
+"""By kind: the members for the extra `ignored_member`. The server's subnets and groups may be hidden, and then nothing
+would show that the cloud has ignored them."""
 
 
 def draw_lasting_quirks(seed: int) -> dict[str, object]:

@@ -12,7 +12,7 @@ from tests.properties.campaign.plan import Plan, draw_plan
 from tests.properties.campaign.user import SWAPPED_FIELDS, USED_BY_SERVER, User
 from tests.properties.driver.result import Result, run_concurrently
 from tests.support.checks import owner_tags
-from tests.support.edits import objects_for_edits
+from tests.support.edits import as_list, objects_for_edits
 from tests.support.stacks import stack_of
 from tests.support.system import System
 from tests.support.types import Object
@@ -43,6 +43,7 @@ async def _scenario(harness: ArubaHarness) -> None:
     await harness.expect(lambda: _all_have_resources(system, user, copies), "not all Active")
     problems += await _duplicates_and_untagged(system, chaos, copies)
     problems += [] if problems else await _wrong_ports(system, user, copies) or _wrong_networks(system, user, copies)
+    problems += [] if problems else await _unconfirmed_values(system, user)
     if not problems:
         if "second_cluster" in extras:
             await harness.check_restored_cluster()
@@ -132,4 +133,19 @@ def _wrong_networks(system: System, user: User, copies: set[str]) -> list[str]:
         wanted = [item["name"] for item in user.wanted[-1]["spec"][field]]
         if server.id not in copies and actual != wanted:
             problems.append(f"the server has {actual} for {field} {wanted}")
+    return problems
+
+
+async def _unconfirmed_values(system: System, user: User) -> list[str]:
+    """Checks the values that the cloud may have ignored at first: sizes, and the addresses and volumes of a server."""
+    problems = []
+    for item in user.wanted:
+        kind, name, spec = item["kind"], item["metadata"]["name"], item["spec"]
+        resource = system.simulator.world.store.find((await system.status(kind, name))["resourceID"])
+        if kind == "BlockStorage" and resource.properties["sizeGb"] != spec["sizeGB"]:
+            problems.append(f"the volume {name} has {resource.properties['sizeGb']} GB instead of {spec['sizeGB']}")
+        named = [*as_list(spec.get("elasticIPReference")), *as_list(spec.get("dataVolumeReferences"))]
+        attached = [*resource.linked("ElasticIP"), *resource.linked("BlockStorage")]
+        if kind == "CloudServer" and len(attached) != len(named) + 1:  # and the boot volume
+            problems.append(f"the server has {[other.name for other in attached]} for {named}")
     return problems

@@ -38,10 +38,12 @@ from hooks.aruba.model.annotations import (
     mark_created,
     mark_intent,
     mark_refused,
+    mark_unproven,
     restore_mark,
 )
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
+from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.replaced import Replaced, mark_replaced
 from hooks.aruba.model.sent import AttachmentRecord, mark_attachments
@@ -123,6 +125,8 @@ async def create(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
         return await _handle_failure(assessment, ports, deadline, fence, response)
     created = _identify_created(assessment, response)
     if created is None:
+        if is_id(response.id):  # without a tag or its name, no lookup would find it, and each window would add another
+            await patch_self(assessment, ports, deadline, mark_unproven(meta, response.id), _resource_version(fence))
         return Done(Live({}))  # later lookups search for the resource
     # If this patch fails, the status has the ID, and a later pass writes the annotation.
     await patch_self(assessment, ports, deadline, mark_created(meta, created.id), version=_resource_version(fence))

@@ -75,7 +75,8 @@ def plain_values(assessment: Assessment, output: Output) -> dict[str, bytes] | s
         other = next(iter(assessment.references.for_field(key.reference)), None)
         if other is None or not _matches_resource(assessment, other):
             return f"{other or key.reference} has the resource that this {assessment.kind} was created with"
-        value = key.convert(str(raw_at(other.raw, key.path) or ""))
+        is_contradicted = key.path.removeprefix("spec.") in (other.status.get("differingFields") or ())
+        value = "" if is_contradicted else key.convert(str(raw_at(other.raw, key.path) or ""))
         if value:
             values[key.key] = value.encode()
         elif key.required:

@@ -4,6 +4,7 @@
 create protocol, and a test runs the model's exhaustive search with this very function (protocol §15.1).
 """
 
+from datetime import timedelta
 from enum import Enum, auto
 from typing import NamedTuple
 
@@ -293,6 +294,8 @@ MAX_RESEND_BACKOFF = 300.0
 """Maximum seconds before an accepted DELETE that had no effect is sent again."""
 MAX_CHANGE_BACKOFF = failures.HOUR
 """The same for a change. Each attempt can keep the resource busy for minutes, which blocks its backups."""
+RESEND_PERIOD = timedelta(hours=6)
+"""How long the operator repeats a change that the cloud accepts without applying it."""
 
 
 def _is_request_due(ctx: Context, observation: Observation, changes: tuple[PendingChange, ...]) -> bool:
@@ -308,9 +311,11 @@ def _is_request_due(ctx: Context, observation: Observation, changes: tuple[Pendi
     if ctx.edited and not ctx.previous.change_accepted:
         return True
     first = changes[0]
+    if is_change_given_up(ctx, observation, first):
+        return False
     if first.digest != ctx.previous.last_change:
         return ctx.backoff_over or not _may_be_ready_too_early(ctx, first)
-    return not is_change_given_up(ctx, observation, first) and (ctx.backoff_over or not _is_backoff_current(ctx))
+    return ctx.backoff_over or not _is_backoff_current(ctx)
 
 
 def _may_be_ready_too_early(ctx: Context, change: PendingChange) -> bool:
@@ -320,10 +325,13 @@ def _may_be_ready_too_early(ctx: Context, change: PendingChange) -> bool:
 
 
 def is_change_given_up(ctx: Context, observation: Observation, change: PendingChange) -> bool:
-    """Whether an accepted change is not sent again: the cloud may ignore it, or has said why it failed.
+    """Whether an accepted change is not sent again: the cloud ignores it, or has said why it failed.
 
     Each request would make the resource busy again, and so block its backups and other changes.
     """
+    has_had_time = ctx.now - (ctx.previous.phase_start or ctx.now) > RESEND_PERIOD
+    if has_had_time and ctx.previous.accepted_change(change.digest) is not None:
+        return True
     may_be_ignored = isinstance(change.change, Put) and set(change.fields) <= set(change.change.may_be_ignored)
     has_failed = observation.ready is not None and bool(observation.ready.failure_reason())
     return ctx.previous.change_accepted and change.digest == ctx.previous.last_change and (may_be_ignored or has_failed)

@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from datetime import datetime, timedelta
 from enum import Enum, auto
+from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.aruba.engine.read.context import Context
@@ -72,6 +73,21 @@ class HealthReading(NamedTuple):
     """When a reading that has failed is repeated."""
 
 
+class Use(Enum):
+    """What the cloud shows of an address or a volume that the spec names."""
+
+    ATTACHED = auto()
+    FREE = auto()
+    TAKEN = auto()
+    """Another resource uses it."""
+    UNKNOWN = auto()
+    """It is changing, or cannot be read."""
+
+    @property
+    def contradicts(self) -> bool:
+        return self in (Use.FREE, Use.TAKEN)
+
+
 class Observation(NamedTuple):
     """The result of a lookup."""
 
@@ -91,6 +107,8 @@ class Observation(NamedTuple):
     contents: tuple[str, ...] | None = None
     """The reported contents that have no object; None if this pass has not listed them."""
     health: HealthReading = HealthReading({})
+    use: Mapping[str, Use] = MappingProxyType({})
+    """By ID in lower case: the addresses and volumes of the spec. Empty unless the resource is ready."""
 
     @property
     def ready(self) -> Live | None:

@@ -42,6 +42,7 @@ from hooks.aruba.model.annotations import (
     ON_EXTERNAL_DELETE,
     REQUESTED,
     RESOURCE_NAME,
+    UNPROVEN_ID,
     CreateAttempt,
     CreateMark,
     create_attempt,
@@ -236,6 +237,11 @@ class Context:
         """The ID in the annotation resource-id. A manifest in Git may still name a resource that was replaced."""
         named = named_resource_id(self.parent.metadata)
         return "" if self.previous.is_replaced(named) else named
+
+    @property
+    def unproven_id(self) -> str:
+        """The ID in the response to a create that proved nothing, until the object has a resource."""
+        return "" if self.previous.resource_id else (recorded_value(self.parent.metadata, UNPROVEN_ID) or "").lower()
 
     @property
     def pending_replaced(self) -> tuple[Replaced, ...]:

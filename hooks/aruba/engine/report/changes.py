@@ -1,6 +1,7 @@
 """Reports on a resource that is ready: changes, drift, and what else a person should know about it."""
 
 from collections.abc import Iterable, Iterator
+from datetime import datetime, timedelta
 from typing import Any
 
 from hooks.aruba.engine.act.outcome import Done, Outcome
@@ -12,7 +13,7 @@ from hooks.aruba.engine.observe.differences.edits import EditState
 from hooks.aruba.engine.observe.differences.hidden_fields import find_uneditable_fields
 from hooks.aruba.engine.observe.differences.rotation import secret_error
 from hooks.aruba.engine.observe.differences.values import digest, value_pairs
-from hooks.aruba.engine.observe.observation import ResourceState
+from hooks.aruba.engine.observe.observation import ResourceState, Use
 from hooks.aruba.engine.observe.ownership.owners import fits_attempt_time
 from hooks.aruba.engine.observe.replacement.rebuild import built_values, has_consent
 from hooks.aruba.engine.read.bindings import lost_references
@@ -27,7 +28,7 @@ from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import DRIFT_POLICY, MOVED_FROM, RESOURCE_ID, RESOURCE_NAME, CreateMark, reconcile_at
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.long_form import named_references
-from hooks.aruba.model.phases import Phase, Reason
+from hooks.aruba.model.phases import ATTACHING, NOT_ATTACHED, Phase, Reason
 from hooks.aruba.model.remedies import advise_step
 from hooks.aruba.model.sent import read_attachments
 from hooks.aruba.needs import missing_members
@@ -39,6 +40,9 @@ from hooks.common.times import parse_time
 CHANGE_BACK = advise_step("To keep the value of the spec, undo the change in the console if that is possible")
 FOLLOW_CLOUD = advise_step("Set the spec to the cloud's value (this changes nothing in the cloud)")
 GIVE_UP = advise_step("To give up, revert the edit")
+ATTACH_IN_CONSOLE = advise_step("Attach it in the cloud's console, or ask Aruba's support to do so")
+ATTACHED_AFTER = timedelta(minutes=2)
+"""How long an address or a volume may look unused although its user is ready."""
 
 
 def report_updating(assessment: Assessment, outcome: Outcome) -> PassReport:
@@ -144,6 +148,8 @@ def report_up_to_date(assessment: Assessment, outcome: Outcome) -> PassReport:
         if assessment.previous.was_active:
             return _active_report(assessment, message, "WaitingForReferences", "False")
         return PassReport(Phase.WAITING, Reason.SYNCHRONIZING, "", "WaitingForReferences").with_message(message)
+    if report := _report_not_attached(assessment):
+        return report
     notes = [
         *_health_notes(assessment),
         *_kind_notes(assessment),
@@ -160,6 +166,33 @@ def report_up_to_date(assessment: Assessment, outcome: Outcome) -> PassReport:
     with_advice = (*user_data_notes(assessment), *_content_notes(assessment), *_annotation_notes(assessment))
     message = Message.join((*map(Message, notes), *with_advice))
     return _active_report(assessment, message.with_cause(capitalize(message.cause)), "Available", "True")
+
+
+def _report_not_attached(assessment: Assessment) -> PassReport | None:
+    """Reports addresses and volumes that contradict the spec. The cloud first gets time to attach them."""
+    use = assessment.observation.use
+    missing = [other for other in assessment.references.objects if use.get(other.id.lower(), Use.UNKNOWN).contradicts]
+    if not missing:
+        return None
+    names = " and ".join(f"{other} of spec.{other.field}" for other in missing)
+    if assessment.now - _not_attached_since(assessment) < ATTACHED_AFTER:
+        report = _active_report(
+            assessment, Message(f"Waiting until the cloud has attached {names}"), ATTACHING, "False"
+        )
+        return report._replace(requeue_after=requeue.POLL_INTERVAL)
+    is_taken = use[missing[0].id.lower()] is Use.TAKEN
+    finding = "another resource uses" if is_taken else "nothing uses"
+    cause = f"The cloud has not attached {names}: it reports that {finding} the {missing[0].kind}"
+    return _active_report(assessment, Message(cause, (ATTACH_IN_CONSOLE,)), NOT_ATTACHED, "False", stalled=True)
+
+
+def _not_attached_since(assessment: Assessment) -> datetime:
+    """Returns when the object became Active, or later ceased to be Ready."""
+    ready, active = (assessment.previous.condition(name) for name in ("Ready", Phase.ACTIVE))
+    if ready.get("reason") not in (ATTACHING, NOT_ATTACHED):
+        return assessment.now
+    times = (parse_time(condition.get("lastTransitionTime")) for condition in (ready, active))
+    return max(filter(None, times), default=assessment.now)
 
 
 def _describe_rebuild(assessment: Assessment) -> Message:

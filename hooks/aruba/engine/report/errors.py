@@ -256,6 +256,8 @@ def _report_record_lost(assessment: Assessment) -> PassReport:
 def _report_lost(assessment: Assessment) -> PassReport:
     never_seen = assessment.situation.history is History.CREATED
     event = "was created, but the cloud never showed it" if never_seen else "was deleted in the cloud"
+    if never_seen and (by_name := assessment.kind.collection.by_name):
+        event += f" with the name from spec.{by_name.field}"
     if never_seen:
         cause = "it may still appear"
     elif assessment.kind.source is not None:

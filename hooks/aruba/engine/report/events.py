@@ -11,7 +11,7 @@ from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.status import PreviousStatus
 from hooks.aruba.engine.report.messages import ORPHANED_PREFIX, describe_change, without_times
 from hooks.aruba.model.moves import MOVED
-from hooks.aruba.model.phases import Phase
+from hooks.aruba.model.phases import ATTACHING, NOT_ATTACHED, Phase
 from hooks.common.advice.responses import without_traces
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
@@ -182,6 +182,7 @@ WARNING_REASONS = frozenset(
         "DeletionBlocked",
         "DeletionPaused",
         "DetachBlocked",
+        NOT_ATTACHED,
         "ResizeBlocked",
         "CredentialsUnavailable",
         "Forbidden",
@@ -212,6 +213,7 @@ WAITING_REASONS = frozenset(
         "DependencyInUse",
         "ChildrenExist",
         "InUse",
+        ATTACHING,
     }
 )
 REPORTED_REASONS = WARNING_REASONS | WAITING_REASONS

@@ -19,7 +19,7 @@ from hooks.aruba.engine.observe.differences.owned_items import item_records
 from hooks.aruba.engine.observe.differences.rotation import secret_status
 from hooks.aruba.engine.observe.differences.shared_tags import managed_tags
 from hooks.aruba.engine.observe.differences.values import as_set, desired_values
-from hooks.aruba.engine.observe.observation import FOREIGN_STATES, ResourceState
+from hooks.aruba.engine.observe.observation import FOREIGN_STATES, ResourceState, Use
 from hooks.aruba.engine.observe.ownership.owners import conflict_record
 from hooks.aruba.engine.observe.preflight.seed_minimum import minimum_fields
 from hooks.aruba.engine.observe.replacement.rebuild import edited_fields
@@ -47,7 +47,7 @@ from hooks.aruba.model.annotations import NOTHING_PENDING, RESOURCE_TENANT, reco
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.fields import FieldSpec
-from hooks.aruba.model.live import Live
+from hooks.aruba.model.live import Live, in_use
 from hooks.aruba.model.long_form import omitted
 from hooks.aruba.model.marks import At, Of, OfSource, ReadBy, UsedBy
 from hooks.aruba.model.observers import OBSERVED
@@ -330,13 +330,13 @@ def _kind_fields(assessment: Assessment, live: Live) -> Raw:
         elif isinstance(marker, At):
             fields[name] = _scalar(live.get(marker.path))
         elif isinstance(marker, Of):
-            fields[name] = _scalar(_from_reference(assessment, live, marker))
+            fields[name] = _scalar(_from_attached(assessment, live, name, marker))
         elif isinstance(marker, OfSource):
             fields[name] = _scalar(_from_source(assessment, live, name, marker))
         elif isinstance(marker, UsedBy):
             attached = [user for user in assessment.users if is_attached(assessment.kind, user, live.id)]
             users = list_first([f"{user.namespace}/{user.name}" for user in attached])
-            fields[name] = _scalar(users or marker.read(live))
+            fields[name] = _scalar(users if users and in_use(live) is not False else marker.read(live))
         is_missing = isinstance(marker, (ReadBy, At)) and fields[name] in (None, "")
         if is_missing and live.id == assessment.previous.text_of("resourceID"):
             del fields[name]  # a list may show less than a GET did
@@ -356,6 +356,15 @@ def _scalar(value: Any) -> str | int | None:
     if isinstance(value, str):
         return one_line(value)
     return value if isinstance(value, int) and not isinstance(value, bool) else None
+
+
+def _from_attached(assessment: Assessment, live: Live, name: str, mark: Of) -> Any:
+    """Returns a status field of an address once it is attached. A pass that cannot tell adds no new value."""
+    value = _from_reference(assessment, live, mark)
+    references = assessment.references.for_field(mark.reference)
+    use = next((assessment.observation.use.get(other.id.lower(), Use.UNKNOWN) for other in references), Use.UNKNOWN)
+    was_shown = value == assessment.previous.raw.get(name) and live.id == assessment.previous.text_of("resourceID")
+    return value if use is Use.ATTACHED or (use is Use.UNKNOWN and was_shown) else None
 
 
 def _from_reference(assessment: Assessment, live: Live, mark: Of) -> Any:
@@ -411,10 +420,21 @@ def _reference_id_fields(assessment: Assessment, live: Live) -> Raw:
             recorded |= as_set(actual)  # the POST attached them, whatever the spec says by now
         recorded |= assessment.previous.attaching & as_set(actual)
         fields[field.id_field] = _id_value(field.many, desired, actual, recorded)
+    for field in assessment.kind.occupies:
+        if field.id_field in fields:
+            fields[field.id_field] = _without_contradicted(assessment, fields[field.id_field])
     if "bootVolumeID" in fields:
         boot, data = fields.get("bootVolumeID"), fields.get("dataVolumeIDs") or []
         fields["volumeIDs"] = [*([boot] if boot else []), *data]
     return fields
+
+
+def _without_contradicted(assessment: Assessment, ids: str | list[str] | None) -> str | list[str] | None:
+    """Removes the addresses and volumes that the object reports as not attached."""
+    contradicted = {item for item, use in assessment.observation.use.items() if use.contradicts}
+    if isinstance(ids, list):
+        return [item for item in ids if item not in contradicted]
+    return None if ids in contradicted else ids
 
 
 def _source_id(assessment: Assessment, field: FieldSpec, live: Live) -> str | None:

@@ -40,7 +40,7 @@ class ServerCollection(Collection):
     """The collection of servers, with their actions."""
 
     def routes(self) -> list[Route]:
-        handlers = {name: self._action_handler(action) for name, action in ACTIONS.items()}
+        handlers = {name: self.as_change(self._action_handler(action)) for name, action in ACTIONS.items()}
         handlers["password"] = self.handle_password
         item = f"{self.kind.pattern}/{{cloudserver}}"
         routes = [endpoint(self.world, f"{item}/{name.lower()}", {"POST": handle}) for name, handle in handlers.items()]

@@ -22,6 +22,7 @@ from hooks.fakes.aruba_cloud.errors import (
     not_found,
     not_settled,
 )
+from hooks.fakes.aruba_cloud.ignored_members import ignoring_change, ignoring_create, with_own_values
 from hooks.fakes.aruba_cloud.omissions import with_omissions
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource, link
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
@@ -50,7 +51,8 @@ class NamedCollection:
 
     def routes(self) -> list[Route]:
         omitting = partial(with_omissions, self.world, self.kind.name)
-        handlers = {"GET": omitting("list", self.handle_list), "POST": omitting("create", self.handle_create)}
+        create = ignoring_create(self.world, self.kind, self.handle_create)
+        handlers = {"GET": omitting("list", self.handle_list), "POST": omitting("create", create)}
         item_handlers = {"GET": omitting("read", self.handle_get), "DELETE": self.handle_delete}
         return [
             endpoint(self.world, self.kind.pattern, handlers),
@@ -93,6 +95,7 @@ class NamedCollection:
             is_conflict = world.quirks.second_create == 409
             raise conflict(message) if is_conflict else invalid((self.name_field.capitalize(), message))
         resource = Resource(self.kind, world.ids.resource(), name, parent, parent.owner, world.now(), {}, hidden=hidden)
+        resource.last_request = body
         resource.enter("Active", world.now())
         world.store.add(resource)
         if "user" in hidden:
@@ -113,7 +116,7 @@ class NamedCollection:
         created = format_time(resource.created)
         forms = {None: created, "seconds": f"{created[:19]}Z", "noZone": created[:-1], "null": None}
         creation = {"creationDate": forms[self.world.quirks.flat_dates], "createdBy": bodies.ACCOUNT}
-        return self.body_fields(resource) | creation | resource.properties
+        return with_own_values(resource, self.body_fields(resource) | creation | resource.properties)
 
     def body_fields(self, resource: Resource) -> Json:
         return {self.name_field: resource.name}
@@ -142,7 +145,8 @@ class UserCollection(NamedCollection):
     name_field = "username"
 
     def routes(self) -> list[Route]:
-        password = endpoint(self.world, f"{self.kind.pattern}/{{name}}/password", {"PUT": self.handle_password_change})
+        change = ignoring_change(self.world, self.kind.name, self.find, self.handle_password_change)
+        password = endpoint(self.world, f"{self.kind.pattern}/{{name}}/password", {"PUT": change})
         return [*super().routes(), password]
 
     def handle_get(self, request: ApiRequest) -> Response:

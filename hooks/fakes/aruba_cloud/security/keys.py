@@ -9,6 +9,7 @@ from hooks.fakes.aruba_cloud.api import ApiRequest, endpoint
 from hooks.fakes.aruba_cloud.calls import format_time
 from hooks.fakes.aruba_cloud.collection import Collection
 from hooks.fakes.aruba_cloud.errors import ApiError, not_found, not_settled, wrong_state
+from hooks.fakes.aruba_cloud.ignored_members import with_own_values
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
 from hooks.fakes.aruba_cloud.security.kms import KMS
@@ -70,7 +71,7 @@ class FlatBodyCollection(Collection):
 
     def body(self, resource: Resource) -> Json:
         identity = {"name": resource.name, "status": resource.state}
-        return self.rules.extra_fields(resource) | identity | resource.properties
+        return with_own_values(resource, self.rules.extra_fields(resource) | identity | resource.properties)
 
     def _list_entry(self, resource: Resource) -> Json:
         return self.body(resource)

@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from hooks.aruba.engine.observe.differences.diff import managed_ids
 from hooks.aruba.engine.observe.differences.values import as_set
-from hooks.aruba.engine.observe.observation import Observation, ResourceState, state_of
+from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model.failure import Cause, Failure
@@ -91,8 +91,9 @@ async def _find_attached(
     settled = wanted == (recorded or _requested_ids(ctx, field, live)) and not unsure and not ctx.reconcile_requested
     settled = settled and (sent is None or sent.after <= wanted or not ctx.edited) and not previous.attaching - recorded
     infer = _infer_from_gets if field.exclusive else _infer_from_listing
+    age = ctx.settings.listing_age if previous.was_active else MaxAge.TO_CONFIRM  # an older one lacks a new server
     try:
-        found = await infer(ctx, field, live, ctx.now - ctx.settings.listing_age, cloud, deadline) if settled else None
+        found = await infer(ctx, field, live, ctx.now - age, cloud, deadline) if settled else None
         if found is None or (isinstance(found, AttachedIds) and found.ids & managed != wanted):
             found = await infer(ctx, field, live, ctx.now, cloud, deadline)
     except ValueError:  # no path is known, so no action can be sent either

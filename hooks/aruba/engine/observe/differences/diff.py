@@ -258,13 +258,25 @@ def _desired_digest(ctx: Context, desired: Values) -> str:
 
 
 def _find_differing(ctx: Context, desired: Values, actual: Values, desired_digest: str) -> list[FieldSpec]:
-    """Ignores the source of a copy, because a copy is valid whatever resource its source has now."""
-    compared = (f for f in ctx.kind.fields if f.compared and not f.source)
+    compared = (f for f in ctx.kind.fields if f.compared and (not f.source or _is_requested_source(ctx, f)))
     if ctx.kind.has_fixed_tags:
         compared = (f for f in compared if f.name != "tags")  # the status names missing ones
     differing = [f for f in compared if differs(ctx.kind, f, desired[f.name], actual[f.name])]
     differing += _unconfirmed_fields(ctx, desired, actual, desired_digest)
     return [f for f in differing if f.name in ctx.kind.ends or not ctx.expiry_violations]
+
+
+def _is_requested_source(ctx: Context, field: FieldSpec) -> bool:
+    """Whether the source of a copy still has the resource that the create request named.
+
+    Only then is another source a contradiction. Otherwise a copy is valid whatever resource its source has now.
+    """
+    source, requested_at = next(iter(ctx.references.for_field(field.name)), None), ctx.attempt.at
+    if source is None or not source.id or requested_at is None or ctx.origin is not Origin.CREATED:
+        return False
+    if ctx.previous.applied_spec or ctx.parent.metadata.generation > 1:
+        return field.name in ctx.previous.texts_of("differingFields")
+    return source.active_since is not None and source.active_since <= requested_at
 
 
 def compared_values(ctx: Context, live: Live) -> tuple[Values, Values]:

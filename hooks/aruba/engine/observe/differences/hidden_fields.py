@@ -1,8 +1,10 @@
 """Finds the fields that the cloud accepts but does not show, so that they count as unknown (protocol §14).
 
-Most members that a response lacks are read as None, and are never compared. Tags, a description and a list of ranges
-are read as empty instead, because a person may have removed them. `status.hiddenFields` records that such a field was
-empty even after the operator had sent a value: after the create, or a minute after a PUT.
+Most members that a response lacks are read as None, and are never compared. Tags and a description are read as empty
+instead, because a person may have removed them. `status.hiddenFields` records that such a field was empty even after
+the operator had sent a value: after the create, or a minute after a PUT.
+
+Any other list that a response shows as empty contradicts the spec. Only tags are known to be dropped by the live cloud.
 """
 
 from hooks.aruba.engine.observe.differences.values import Values, actual_values, desired_values
@@ -21,8 +23,9 @@ def find_hidden_fields(ctx: Context, live: Live, desired: Values, actual: Values
     for name in (field.name for field in ctx.kind.fields if field.compared and field.to is None):
         is_empty = not live.tags if name == "tags" else actual[name] in ("", frozenset())
         was_sent = bool(desired[name]) or (name == "tags" and just_created)  # every create has the owner tag
+        may_be_dropped = was_sent and (name == "tags" or actual[name] == "")
         is_known = ctx.tags_hidden if name == "tags" else name in previous.hidden_fields
-        if is_empty and (is_known or (was_sent and (just_created or just_changed))):
+        if is_empty and (is_known or (may_be_dropped and (just_created or just_changed))):
             hidden.append(name)
     return tuple(hidden)
 

@@ -16,7 +16,7 @@ from hooks.aruba.engine.read.failed_reads import not_before_failure
 from hooks.aruba.engine.read.relatives import is_attached
 from hooks.aruba.model.annotations import CreateMark
 from hooks.aruba.model.live import in_use
-from hooks.aruba.model.phases import TIMED, Phase, Reason
+from hooks.aruba.model.phases import ATTACHING, TIMED, Phase, Reason
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.aruba.model.wire import Reading
 from hooks.common.reconcile import requeue
@@ -66,7 +66,8 @@ def _since_for_phase(ctx: Context) -> datetime | None:
             return ctx.now
         return _relax_for_sharing(start, poll_times(ctx, start)[0])
     wrong_parent = ctx.previous.condition(Phase.FAILED).get("reason") == Reason.POST_FAILED
-    if not _was_ready(ctx) or (wrong_parent and ctx.previous.phase == Phase.FAILED):
+    awaits_attachment = ctx.previous.condition("Ready").get("reason") == ATTACHING
+    if not _was_ready(ctx) or awaits_attachment or (wrong_parent and ctx.previous.phase == Phase.FAILED):
         return ctx.now - timedelta(seconds=requeue.POLL_INTERVAL)
     age = ctx.settings.listing_age
     due = requeue.resync_times(age, ctx.path or "", ctx.parent.metadata.uid, ctx.now)[0]

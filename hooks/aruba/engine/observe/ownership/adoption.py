@@ -95,6 +95,7 @@ async def find_adoptable_by_name(ctx: Context, path: str, cloud: CloudPort, dead
 def candidate_rows(ctx: Context, listing: Listing) -> Sequence[Live]:
     """Returns the rows that `ownership_of` may attribute to this object."""
     keys = ctx.previous.resource_id.lower(), *ctx.names, ctx.owner_tag
+    keys += (ctx.unproven_id,) if ctx.unproven_id else ()
     return listing.rows if ctx.kind.collection.cloud_names else listing.matching(*keys)
 
 

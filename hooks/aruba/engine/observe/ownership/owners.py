@@ -70,7 +70,8 @@ def ownership_of(ctx: Context, live: Live) -> Ownership:
     same_name = has_matching_name(ctx, live)
     if ctx.owner_tag not in tags:
         lost_tags = not tags and same_name and _may_have_lost_its_tags(ctx, live)
-        return Ownership.UNPROVEN if lost_tags else Ownership.OTHERS
+        was_returned = not tags and live.id.lower() == ctx.unproven_id and fits_attempt_time(ctx, live)
+        return Ownership.UNPROVEN if lost_tags or was_returned else Ownership.OTHERS
     if _fits_last_request(ctx, live):
         return Ownership.OURS if same_name else Ownership.UNPROVEN
     return Ownership.UNPROVEN if same_name else Ownership.OTHERS
