@@ -145,7 +145,8 @@ def _check_references(
                 return f"it refers to {by_key[key]}, which is left out"
             if key not in present:
                 return f"it refers to {key[0]} {key[1]}, which was not found in this project"
-        if len(keys) > 1 and not draft.resource.kind.by_name[name].many:
+        field = draft.resource.kind.by_name[name]
+        if len(keys) > 1 and not (field.many or field.in_list):  # the spec names one item, and the others are kept
             names = ", ".join(str(by_key[key]) for key in keys)
             return f"spec.{name} can refer to one resource only, but the cloud shows {names}"
     return ""

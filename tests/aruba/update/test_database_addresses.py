@@ -108,6 +108,7 @@ async def test_changes_of_an_adopted_server_keep_all_that_the_spec_does_not_name
         assert len(await system.calls(method="PUT")) == 4
 
 
+@pytest.mark.quick
 async def test_import_writes_high_availability_and_one_address_and_its_adoption_changes_nothing():
     async with running_system() as system:
         ids = await create_orphaned_resources(system, *stack("first", "second"))

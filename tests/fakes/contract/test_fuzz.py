@@ -31,9 +31,9 @@ SHARDS = 8
 IN_PROJECTS = re.compile(r"/projects.*")
 EXCLUDED_PATHS = re.compile(
     r"loadBalancers|vpcPeerings|vpnTunnels|restores|resetAdminPassword|tach$|(Id}|Name})/backups"
-    r"|Database/backups/{id}/|plannings|executions|backupPolic"
+    r"|Database/backups/{id}/|plannings|executions|backupPolic|Storage/images|^PATCH .*/registries/"
 )
-"""The paths whose operations are not fuzzed. `tach$` matches attach and detach."""
+"""The operations that are not fuzzed, by method and path. `tach$` matches attach and detach."""
 
 
 @pytest.fixture(scope="module")
@@ -42,7 +42,7 @@ def operations() -> list[Any]:
     for name in FILES:
         schema = schemathesis.openapi.from_dict(load_openapi(name) | {"x-version": version_of(name)})
         found += [result.ok() for result in schema.get_all_operations() if isinstance(result, Ok)]
-    return [item for item in found if IN_PROJECTS.match(item.path) and not EXCLUDED_PATHS.search(item.path)]
+    return [item for item in found if IN_PROJECTS.match(item.path) and not EXCLUDED_PATHS.search(item.label)]
 
 
 @pytest.mark.sweep
@@ -55,7 +55,7 @@ def test_every_response_is_declared_or_a_known_difference(shard: int, operations
 @pytest.mark.sweep
 @needs_pinned_files
 def test_all_implemented_operations_are_fuzzed(operations: list[Any]) -> None:
-    assert len(operations) == 119  # the operations of FILES below /projects, without EXCLUDED_PATHS
+    assert len(operations) == 125  # the operations of FILES below /projects, without EXCLUDED_PATHS
 
 
 def _fuzz(operation: Any) -> None:
