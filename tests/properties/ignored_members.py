@@ -317,7 +317,7 @@ def _classify(run: Run, reference: Run, member: str, field: str) -> Outcome:
     if len(run.writes) > len(reference.writes):
         return Outcome.CORRECTED
     requested = _members_of(reference.writes)[member]
-    is_shown = member in reference.shown or requested in reference.shown.values()
+    is_shown = reference.shown.get(member) is not None or requested in reference.shown.values()
     return Outcome.NO_EFFECT if is_shown else Outcome.UNKNOWN
 
 

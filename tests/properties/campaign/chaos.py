@@ -115,8 +115,8 @@ class Chaos:
             "secondDelete": self._rng.choice((None, 202, 400, 404)),  # the status of a repeated DELETE
         }
         if "ignored_member" in self._plan.extras:
-            members = CORRECTABLE_MEMBERS.items()
-            quirks["ignored"] = [{"kind": kind, "member": self._rng.choice(names)} for kind, names in members]
+            members = ((kind, names[self._system.seed % len(names)]) for kind, names in CORRECTABLE_MEMBERS.items())
+            quirks["ignored"] = [{"kind": kind, "member": member} for kind, member in members]
         self._lag = max(quirks["listLag"], quirks["readLag"])
         self._log(f"quirks {quirks}")
         await self._system.set_quirks(**quirks)

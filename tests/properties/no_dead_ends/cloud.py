@@ -134,7 +134,14 @@ class FakeCloud(Port, CloudWithoutLimits):
     def _resources_at(self, path: str) -> list[Object]:
         if path.endswith("/resources"):
             return [row for row in self._state.resources if row["path"].startswith(path.removesuffix("resources"))]
-        return [row for row in self._state.resources if row["path"] == path and self._state.is_visible(row)]
+        rows = (row for row in self._state.resources if row["path"] == path and self._state.is_visible(row))
+        return [row | {"state": "Reserved"} if self._is_attached(row) else row for row in rows]
+
+    def _is_attached(self, row: Object) -> bool:
+        """Whether a server links to this address or volume."""
+        servers = (other for other in self._state.resources if other["kind"] == "CloudServer")
+        links = (link for server in servers for link in server["properties"].get("linkedResources", ()))
+        return row["state"] == "NotUsed" and any(last_segment(link["uri"]) == row["id"] for link in links)
 
     def _create(self, call: Call, result: str) -> Object:
         state, metadata = self._state, call.body["metadata"]
