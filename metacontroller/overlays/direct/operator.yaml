@@ -769,7 +769,7 @@ spec:
         && !object.metadata.annotations['arubacloud.com/moved-from'].trim().startsWith(request.namespace + '/'))
     name: adoptingKeys
   - expression: |-
-      variables.changedAnnotations.filter(key, key in ['arubacloud.com/owner-references', 'arubacloud.com/create-pending', 'arubacloud.com/created-id', 'arubacloud.com/requested', 'arubacloud.com/replaced', 'arubacloud.com/resizing', 'arubacloud.com/owner-tag', 'arubacloud.com/resource-tenant', 'arubacloud.com/resource-path', 'arubacloud.com/resource-account', 'arubacloud.com/installation', 'arubacloud.com/adopting', 'arubacloud.com/used-by', 'arubacloud.com/attachments', 'arubacloud.com/items-requested', 'arubacloud.com/secret-replaced', 'arubacloud.com/overwritten-by', 'arubacloud.com/overwritten-at', 'arubacloud.com/handed-over', 'arubacloud.com/restored'])
+      variables.changedAnnotations.filter(key, key in ['arubacloud.com/owner-references', 'arubacloud.com/create-pending', 'arubacloud.com/created-id', 'arubacloud.com/unproven-id', 'arubacloud.com/requested', 'arubacloud.com/replaced', 'arubacloud.com/resizing', 'arubacloud.com/owner-tag', 'arubacloud.com/resource-tenant', 'arubacloud.com/resource-path', 'arubacloud.com/resource-account', 'arubacloud.com/installation', 'arubacloud.com/adopting', 'arubacloud.com/used-by', 'arubacloud.com/attachments', 'arubacloud.com/items-requested', 'arubacloud.com/secret-replaced', 'arubacloud.com/overwritten-by', 'arubacloud.com/overwritten-at', 'arubacloud.com/handed-over', 'arubacloud.com/restored'])
       + variables.changedLabels.filter(key, key == 'arubacloud.com/moved-from'
         || key.startsWith('arubacloud.com/uses-') || key.startsWith('arubacloud.com/owner-'))
     name: recordKeys
