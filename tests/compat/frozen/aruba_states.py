@@ -13,6 +13,7 @@ from tests.support.adoption import with_resource_id
 from tests.support.checks import condition
 from tests.support.component.user import User
 from tests.support.console import last_call_number
+from tests.support.fleet import fleet, node_names
 from tests.support.manifests import cloud_object, name_of, ref
 from tests.support.releases import RELEASES
 from tests.support.samples import sample_secrets
@@ -28,6 +29,7 @@ WITH_SNAPSHOTS = "166ccbf"
 WITH_DATABASES = "dc96a66"
 WITH_SCHEDULES = "1a334da"  # also adds the resizing of servers, and the annotation allow-delete
 WITH_DELETION_QUESTIONS = "0aaf1e3a"
+WITH_TURNS = "9e2089c4"
 
 IN_PROJECT = {"tenant": "ARU-000001", "region": "ITBG-Bergamo", "projectReference": ref("shop")}
 RESTORED_UID = "00000000-0000-4000-8000-000000000001"
@@ -232,6 +234,19 @@ async def resizing_server(cluster: UpgradeCluster) -> None:
     await stop_cloud_clock(cluster)
     await resizing.resize(cluster)
     await cluster.until(lambda: resizing.servers(cluster)[0].state == "Deleting")
+
+
+@STATES.add(since=WITH_TURNS)
+async def waiting_for_turn(cluster: UpgradeCluster) -> None:
+    """Two servers get another flavor. The cloud deletes the first, and the second waits for its turn."""
+    await cluster.apply_until_active(*fleet(2))
+    await stop_cloud_clock(cluster)
+    first, second = node_names(2)
+    edit = {"spec": {"flavorName": resizing.NEW_FLAVOR, "resizePolicy": "Replace"}}
+    await cluster.patch("CloudServer", first, edit)
+    await cluster.until(lambda: any(server.state == "Deleting" for server in resizing.servers(cluster)))
+    await cluster.patch("CloudServer", second, edit)
+    await cluster.until_reason("CloudServer", second, "WaitingForTurn")
 
 
 @STATES.add(since=WITH_SCHEDULES)

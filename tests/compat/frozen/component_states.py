@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import yaml
 
-from hooks.component.model.names import PRUNE, ROLLBACK
+from hooks.component.model.names import APPROVE, PRUNE, ROLLBACK
 from hooks.component.names import KEY_SECRET, NAMESPACE
 from hooks.component.render.sops import DECRYPT
 from tests.compat.frozen.component_steps import (
@@ -22,6 +22,7 @@ from tests.compat.frozen.component_steps import (
     image,
     install,
     install_chart,
+    set_source,
     until_asked,
     web,
 )
@@ -44,6 +45,7 @@ WITH_TAKEOVERS = "1a334da"
 WITH_PASSWORD_QUESTIONS = "caff5dd"
 WITH_STORED_SEEDS = "145470f"
 WITH_DELETION_QUESTIONS = "0aaf1e3a"
+WITH_GATE = "9e2089c4"
 
 HISTORY = {"history": 3, "automatic": False}
 SETTLING_SECONDS = 3
@@ -312,6 +314,33 @@ async def rolled_back_after_failure(cluster: UpgradeCluster) -> None:
         await install(user, chart(db=db("word"), web=web(version)), rollback={"history": 3}, timeout="15s")
     await deploy(user, chart(db=db("word"), web=web(3), hook=hook("post-upgrade", "failed")))
     await user.until_status("Error/RolledBack", "Rolled back")
+
+
+# At the gate
+
+
+async def hold_second_version(user: AppUser, **rules: object) -> str:
+    """Lets a version with a hook and a further password wait for an approval. Returns the token that approves it."""
+    await install(user, chart(db=db("word"), web=web(1)), rollback=HISTORY)
+    await user.patch("Component", "app", {"spec": {"release": {"approval": True, **rules}}})
+    await user.clock.sleep(SETTLING_SECONDS)
+    await set_source(user, chart(db=db("word", "added"), web=web(2), hook=hook("pre-upgrade", "0s")))
+    await user.until_status("Ready/WaitingForApproval")
+    await user.clock.sleep(SETTLING_SECONDS)
+    return (await user.status())["gate"]["waiting"]["token"]
+
+
+@STATES.add(since=WITH_GATE)
+async def waiting_for_approval(cluster: UpgradeCluster) -> None:
+    await hold_second_version(cluster.user)
+
+
+@STATES.add(since=WITH_GATE)
+async def approved_before_window(cluster: UpgradeCluster) -> None:
+    """The release is approved, and its window opens on the next leap day."""
+    token = await hold_second_version(cluster.user, windows=[{"schedule": "0 3 29 2 *", "duration": "4h"}])
+    await cluster.user.annotate("Component", "app", {APPROVE: token})
+    await cluster.user.until_status("Ready/WaitingForWindow")
 
 
 # Waiting for a confirmation

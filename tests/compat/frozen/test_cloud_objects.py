@@ -17,6 +17,7 @@ from tests.support.apply_and_delete import until_all_deleted
 from tests.support.checks import condition, is_active_and_ready, is_deleting
 from tests.support.component.user import User
 from tests.support.databases import dbaas_user, set_password, valid_password
+from tests.support.fleet import node_names, running_servers, watching_downtime
 from tests.support.manifests import cloud_object, name_of, ref
 from tests.support.releases import RELEASES
 from tests.support.schedules import KINDS as SCHEDULE_KINDS
@@ -211,6 +212,23 @@ async def test_a_resize_creates_one_server_with_the_same_volumes(frozen):
         resizing.assert_only_server(system, resizing.NEW_FLAVOR)
         assert await resizing.data_resource_ids(system) == data
         assert (await writes(system)).count("POST cloudServers") == 1
+
+
+@each_release(states.waiting_for_turn, quick=RELEASES)
+async def test_a_server_waits_for_its_turn_and_is_then_resized(frozen):
+    async with upgraded_cloud(frozen) as (system, upgrade), watching_downtime(system, node_names(2)) as downtime:
+        data = await resizing.data_resource_ids(system)
+        await reconcile_now(system, [await system.get("CloudServer", "node-2")], "upgraded")
+        assert await ready_reason(system, "CloudServer", "node-2") == "WaitingForTurn"
+        assert await writes(system) == []
+
+        finish_transitions(system, upgrade)
+        await resizing.until_server_has_reason(system, name="node-2")
+        assert [server.properties["flavorName"] for server in running_servers(system).values()] == [
+            resizing.NEW_FLAVOR
+        ] * 2
+        assert len(downtime.most_down) == 1
+        assert await resizing.data_resource_ids(system) == data
 
 
 @each_release(states.restore_unanswered)

@@ -5,11 +5,11 @@ from __future__ import annotations
 import asyncio
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
-from datetime import timedelta
+from datetime import datetime, timedelta
 from functools import partial
 
 from hooks.cli.commands.doctor.component_objects import check_components
-from hooks.component.model.names import RECONCILE_AT, ROLLBACK
+from hooks.component.model.names import APPROVE, RECONCILE_AT, ROLLBACK
 from hooks.fakes.kubernetes.kinds.readiness import READY_AFTER
 from tests.compat.frozen import component_states as states
 from tests.compat.frozen.component_steps import (
@@ -365,6 +365,35 @@ async def test_an_automatic_rollback_lasts_and_its_history_can_be_used(frozen):
         await roll_back(user, await oldest_revision(user))
         assert await image(user) == "example.org/app:1"
         assert "MODIFIED db" not in upgrade.writes
+
+
+# At the gate
+
+
+async def expect_second_version(user: AppUser, upgrade: Upgrade, passwords: dict[str, str]) -> None:
+    await user.until_status("Ready/Ready")
+    assert await image(user) == "example.org/app:2"
+    assert passwords.items() < (await read_passwords(user)).items()
+    assert upgrade.writes.count("ADDED hook") == 1
+
+
+@each_release(states.waiting_for_approval, quick=RELEASES)
+async def test_a_waiting_release_accepts_the_token_that_was_shown_for_it(frozen):
+    async with opened(frozen, "Ready/WaitingForApproval") as (user, upgrade):
+        passwords = await read_passwords(user)
+        token = upgrade.stored("Component", "app")["status"]["gate"]["waiting"]["token"]
+        await user.annotate("Component", "app", {APPROVE: token})
+        await expect_second_version(user, upgrade, passwords)
+
+
+@each_release(states.approved_before_window, quick=RELEASES)
+async def test_an_approval_stays_valid_until_the_window_opens(frozen):
+    async with opened(frozen, "Ready/WaitingForWindow") as (user, upgrade):
+        passwords = await read_passwords(user)
+        opens_at = upgrade.stored("Component", "app")["status"]["gate"]["waiting"]["opensAt"]
+        user.clock.skipped += datetime.fromisoformat(opens_at) - user.clock.now()
+        await let_hours_pass(user)
+        await expect_second_version(user, upgrade, passwords)
 
 
 # Waiting for a confirmation
