@@ -24,7 +24,7 @@ async def test_an_upgrade_attaches_the_address_and_keeps_the_server(checkout, ho
     server = kinds.subject("DBaaS", elasticIPReference=ref("public"), highAvailability=None)
     grant = kinds.subject("DBaaSGrant", connectionSecret={"name": "login"})
     async with upgrade_cluster("aruba", tmp_path) as cluster:
-        await cluster.set_quirks(oldAddressWorks=False)
+        await cluster.set_quirks(oldAddressIgnored=True)
         async with cluster.running(release):
             await databases.set_password(cluster, databases.valid_password(1))
             await cluster.apply_until_active(*kinds.prerequisites("DBaaS"), address, server)

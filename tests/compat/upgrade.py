@@ -41,8 +41,7 @@ class UpgradeCluster(RealTimeSystem):
 
     def __init__(self, operator: str, folder: Path) -> None:
         self.simulator = Simulator(SystemClock())
-        # Unique names would hide a second create. Releases that use version 1.0 for databases get their addresses.
-        self.simulator.world.set_quirks(Quirks(unique_names=False, old_address_works=True))
+        self.simulator.world.set_quirks(Quirks(unique_names=False))  # unique names would hide a second create
         self.kubernetes = KubernetesApi(SystemClock(), system_random())
         self.net = Loopback({CLOUD: self.simulator.app, KUBE: self.kubernetes.app})
         super().__init__(self._client(CLOUD), self._client(KUBE), io.StringIO())

@@ -217,8 +217,8 @@ class Quirks(BaseModel):
     """What a PUT of a DBaaS does with another flavor. null means `refused`."""
     address_change: Literal["works", "ignored", "refused"] = "works"
     """What a PUT of a DBaaS in version 1.1 does with other elastic IPs."""
-    old_address_works: bool = False
-    """Version 1.0 of the API applies the `elasticIpUri` of a DBaaS, as published. Off: it is ignored (api §14)."""
+    old_address_ignored: bool = False
+    """Version 1.0 of the API ignores the `elasticIpUri` of a DBaaS, as reported (api §14). Off: as published."""
     billing_change: Literal["works", "ignored", "refused"] = "works"
     """What a PUT of a DBaaS does with another billing period."""
     put_resets_omitted: bool = False

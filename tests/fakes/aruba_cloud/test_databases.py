@@ -50,8 +50,8 @@ async def test_a_dbaas_blocks_the_deletion_of_its_network_and_is_deleted_with_it
     assert not [row for row in await cloud.resources() if "DBaaS" in row["kind"]]
 
 
-@pytest.mark.parametrize(("quirks", "state"), [({}, "NotUsed"), ({"oldAddressWorks": True}, "Used")])
-async def test_version_1_0_accepts_an_address_and_ignores_it(quirks: dict[str, Any], state: str) -> None:
+@pytest.mark.parametrize(("quirks", "state"), [({"oldAddressIgnored": True}, "NotUsed"), ({}, "Used")])
+async def test_version_1_0_can_accept_an_address_and_ignore_it(quirks: dict[str, Any], state: str) -> None:
     cloud, project = await project_with_prerequisites(**quirks)
     properties = dbaas_properties(project.uris)
     properties["networking"]["elasticIpUri"] = project["ip"]

@@ -45,7 +45,7 @@ class DBaaSCollection(Collection):
             return request
         stored = service.properties if service else {}
         uris = [address.uri for address in service.linked(ELASTIC_IP.name)] if service else []
-        if self.world.quirks.old_address_works:
+        if not self.world.quirks.old_address_ignored:
             requested = dig(properties, "networking.elasticIpUri")
             uris = [requested] if requested else []
         converted = {**properties, "highAvailability": stored.get("highAvailability")}
