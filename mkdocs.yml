@@ -114,6 +114,7 @@ nav:
       - Reference:
           - reference/notifications.md
           - reference/security.md
+          - reference/versions.md
           - Aruba Cloud operator:
               - Settings: reference/settings.md
               - Helm values: repository/helm/aruba-cloud-operator/README.md

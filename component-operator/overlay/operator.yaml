@@ -76,13 +76,27 @@ rules:
   - apiGroups:
     - metacontroller.k8s.io
     resources:
-    - compositecontrollers
     - decoratorcontrollers
     - controllerrevisions
     verbs:
     - get
     - list
     - watch
+  - apiGroups:
+    - metacontroller.k8s.io
+    resources:
+    - compositecontrollers
+    verbs:
+    - get
+    - list
+    - watch
+    - patch
+  - apiGroups:
+    - apiregistration.k8s.io
+    resources:
+    - apiservices
+    verbs:
+    - get
   - apiGroups:
     - apiextensions.k8s.io
     resources:
@@ -729,8 +743,9 @@ kind: CompositeController
 metadata:
   annotations:
     component-operator.cs.sap.com/decorated: components,blueprints,deployments,statefulsets,daemonsets,jobs
+    helm.sh/resource-policy: keep
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: component-operator
     app.kubernetes.io/name: component-operator
     app.kubernetes.io/part-of: component-operator
@@ -784,8 +799,9 @@ kind: CompositeController
 metadata:
   annotations:
     component-operator.cs.sap.com/decorated: components,blueprints,deployments,statefulsets,daemonsets,jobs
+    helm.sh/resource-policy: keep
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: component-operator
     app.kubernetes.io/name: component-operator
     app.kubernetes.io/part-of: component-operator

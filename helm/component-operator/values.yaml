@@ -137,7 +137,7 @@ metacontroller:
     # repository of Metacontroller's image
     repository: "metacontroller/metacontroller"
     # tag of Metacontroller's image; `@sha256:…` may follow
-    tag: "v4.17.2"
+    tag: "v4.22.8"
   # Metacontroller's arguments. With this default, the chart takes `--client-go-qps` and `--client-go-burst`
   # from `requestLimit`
   args: ["--discovery-interval=20s", "--client-go-qps=100", "--client-go-burst=200", "--workers=20"]

@@ -9,7 +9,10 @@ from hooks.manifests.chart_values import NAME, STRING, flag_value, name_value, p
 from hooks.manifests.chart_values_files import ChartValue
 from hooks.manifests.yaml_writer import banner, render_manifest
 
-VERSION = "4.17.2"
+MIN_VERSION = "4.17.2"
+"""The oldest supported version."""
+VERSION = "4.22.8"
+"""The version that the charts install."""
 _GROUP = "metacontroller.k8s.io"
 _MEMORY = {"type": "string", "pattern": r"^[0-9]+(\.[0-9]+)?[MG]i?$"}
 _SCOPES = (("CompositeController", "Cluster"), ("DecoratorController", "Cluster"), ("ControllerRevision", "Namespaced"))

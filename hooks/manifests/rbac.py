@@ -20,7 +20,11 @@ def metacontroller_rbac(names: OperatorNames, watched: Iterable[tuple[str, list[
     rules = [
         rule(group, plurals, [*_READ, "update"]),
         rule(group, [f"{plural}/status" for plural in plurals], ["update"]),
-        rule("metacontroller.k8s.io", ["compositecontrollers", "decoratorcontrollers", "controllerrevisions"], _READ),
+        rule("metacontroller.k8s.io", ["decoratorcontrollers", "controllerrevisions"], _READ),
+        # Metacontroller starts a controller only after it has added a finalizer to it (mc §3.7). To remove that
+        # finalizer after the CRD, it checks that no APIService serves the kind.
+        rule("metacontroller.k8s.io", ["compositecontrollers"], [*_READ, "patch"]),
+        rule("apiregistration.k8s.io", ["apiservices"], ["get"]),
         rule("apiextensions.k8s.io", ["customresourcedefinitions"], _READ),
         rule("", ["namespaces"], _READ),
         rule("", ["events"], ["create", "patch"]),

@@ -34,13 +34,27 @@ rules:
   - apiGroups:
       - metacontroller.k8s.io
     resources:
-      - compositecontrollers
       - decoratorcontrollers
       - controllerrevisions
     verbs:
       - get
       - list
       - watch
+  - apiGroups:
+      - metacontroller.k8s.io
+    resources:
+      - compositecontrollers
+    verbs:
+      - get
+      - list
+      - watch
+      - patch
+  - apiGroups:
+      - apiregistration.k8s.io
+    resources:
+      - apiservices
+    verbs:
+      - get
   - apiGroups:
       - apiextensions.k8s.io
     resources:

@@ -20,6 +20,7 @@ import yaml
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient
 from hooks.fakes.aruba_cloud import ADMIN_PATH, FAST, Simulator
+from hooks.manifests.metacontroller import VERSION
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.controlplane.processes import run_program
 from tests.e2e.machine.node import Node, running_node
@@ -70,7 +71,7 @@ spec:
       securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
       containers:
         - name: metacontroller
-          image: ghcr.io/metacontroller/metacontroller:v4.17.2
+          image: ghcr.io/metacontroller/metacontroller:vVERSION
           args: FLAGS
           readinessProbe: {httpGet: {path: /readyz, port: 8081}}
           securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
@@ -183,10 +184,14 @@ async def install_environment(folder: Path) -> AsyncIterator[InstallEnvironment]
                 yield env
 
 
-async def install_metacontroller(env: InstallEnvironment, flags: list[str] = FAST_METACONTROLLER_FLAGS) -> None:
+async def install_metacontroller(
+    env: InstallEnvironment, flags: list[str] = FAST_METACONTROLLER_FLAGS, version: str = VERSION
+) -> None:
     """Installs what Metacontroller's own chart does: CRDs, an account with all permissions, and a StatefulSet."""
     await env.sh(f"kubectl apply --server-side -f {METACONTROLLER_CRDS}")
-    env.write("metacontroller.yaml", METACONTROLLER_MANIFESTS.replace("FLAGS", json.dumps(flags)))
+    env.write(
+        "metacontroller.yaml", METACONTROLLER_MANIFESTS.replace("FLAGS", json.dumps(flags)).replace("VERSION", version)
+    )
     await env.sh("kubectl apply -f metacontroller.yaml && kubectl -n metacontroller rollout status sts/metacontroller")
 
 

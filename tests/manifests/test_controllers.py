@@ -63,4 +63,5 @@ def test_the_rbac_permissions_of_metacontroller(catalog):
     assert allowed[("arubacloud.com", "vpcs/status")] == {"update"}
     assert allowed[("", "namespaces")] == read
     assert allowed[("", "events")] == {"create", "patch"}
-    assert allowed[("metacontroller.k8s.io", "compositecontrollers")] == read
+    assert allowed[("metacontroller.k8s.io", "compositecontrollers")] == read | {"patch"}
+    assert allowed[("apiregistration.k8s.io", "apiservices")] == {"get"}

@@ -9,7 +9,7 @@ import trustme
 import yaml
 
 from hooks.__main__ import main
-from hooks.cli.commands.doctor.controllers import webhook_url
+from hooks.cli.installation.webhooks import webhook_url
 from tests.support import kinds
 
 BASE_URL = "https://hooks.test:8443"

@@ -264,7 +264,7 @@ items:
       - metacontroller
       - image
     name: tag
-    default: v4.17.2
+    default: v4.22.8
     always: true
   - section:
       - metacontroller

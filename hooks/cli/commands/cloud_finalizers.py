@@ -15,9 +15,12 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.connection.cluster import ARUBA_API, ApiClient, meta, with_cluster
 from hooks.cli.connection.cluster_flags import for_cluster
-from hooks.cli.objects.releasing.active_operators import ActiveOperator, explain_stop, find_active_operators
+from hooks.cli.installation.controllers import CONTROLLERS, delete_controllers, is_in_group
+from hooks.cli.installation.operators import ARUBA
+from hooks.cli.objects.releasing.active_operators import explain_stop, find_active_operators
 from hooks.cli.objects.releasing.metadata import ReleaseResult, ReleaseTarget, release_object
 from hooks.cli.output.formatting import print_message, report_failure
+from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.kube.transport import path_of
 
@@ -38,10 +41,21 @@ def run(args: Namespace) -> int:
 async def release_all(cluster: ApiClient, kinds: list[Kind], paths: list[tuple[str, str]], args: Namespace) -> int:
     selected = kinds if args.kind else list(await cluster.served_kinds(discover()))
     print(PREAMBLE)
-    names = list(dict.fromkeys((namespace or cluster.namespace, name) for namespace, name in paths))
-    results: dict[str, ReleaseResult] = {}
-    for kind in selected:
-        results |= await _release_kind(cluster, kind, names, args)
+    operators = {kind.names.kind: await find_active_operators(cluster, kind) for kind in selected}
+    if args.all:
+        targets, results = await _list_targets(cluster, selected, args.namespace)
+    else:
+        targets, results = _name_targets(selected[0], paths, cluster.namespace), {}
+    controllers = await _read_controllers(cluster, selected[0] if args.kind else None)
+    # Deleting a controller releases all objects of its kind, so it needs that request, and a list of them.
+    deletes_controllers = args.all and not args.namespace and not results and not any(operators.values())
+    if deletes_controllers:
+        await _delete_controllers(cluster, controllers, is_applied=args.remove)
+    kept = set() if deletes_controllers else {meta(item)["name"] for item in controllers}
+    for name, target in targets.items():
+        active = () if args.force else tuple(operators[target.kind.names.kind])
+        request = target._replace(operators=active, keeps_controller=_controller_name(target.kind) in kept)
+        results[name] = await _release_and_print(cluster, name, request, is_applied=args.remove)
     refused = [name for name, result in results.items() if not result.succeeded]
     print(_format_summary(len(results), refused, args.remove))
     if stop := explain_stop(operator for result in results.values() for operator in result.obstacles):
@@ -81,31 +95,56 @@ def _parse_names(kinds: list[Kind], args: Namespace) -> list[tuple[str, str]]:
     return found
 
 
-async def _release_kind(
-    cluster: ApiClient, kind: Kind, paths: list[tuple[str, str]], args: Namespace
-) -> dict[str, ReleaseResult]:
-    """Prints and returns the result for each object, by its name."""
-    if args.all:
-        listed = await cluster.list_items(path_of(ARUBA_API, kind.names.plural, args.namespace))
+def _name_targets(kind: Kind, paths: list[tuple[str, str]], default_namespace: str) -> dict[str, ReleaseTarget]:
+    return dict(_target(kind, namespace or default_namespace, name) for namespace, name in paths)
+
+
+async def _list_targets(
+    cluster: ApiClient, kinds: list[Kind], namespace: str
+) -> tuple[dict[str, ReleaseTarget], dict[str, ReleaseResult]]:
+    """Returns all objects by their titles, and prints and returns a result for each kind that cannot be listed."""
+    targets: dict[str, ReleaseTarget] = {}
+    failures = {}
+    listings = await cluster.list_kinds(kinds, namespace)
+    for kind, listed in zip(kinds, listings.values(), strict=True):
         if isinstance(listed, KubeFailure):
             print(f"{kind}: {listed.text}")
-            return {f"every {kind}": ReleaseResult(False, listed.text)}
-        paths = [(str(meta(item)["namespace"]), str(meta(item)["name"])) for item in listed or ()]
-    if not paths:
-        return {}
-    operators = await find_active_operators(cluster, kind)
-    return {
-        f"{kind} {'/'.join(path)}": await _release_and_print(cluster, kind, path, operators, args) for path in paths
-    }
+            failures[f"every {kind}"] = ReleaseResult(False, listed.text)
+        else:
+            items = map(meta, listed or ())
+            targets |= dict(_target(kind, item["namespace"], item["name"], item["uid"]) for item in items)
+    return targets, failures
+
+
+def _target(kind: Kind, namespace: str, name: str, uid: str = "") -> tuple[str, ReleaseTarget]:
+    path = path_of(ARUBA_API, kind.names.plural, namespace, name)
+    return f"{kind} {namespace}/{name}", ReleaseTarget(kind, path, (), uid)
+
+
+def _controller_name(kind: Kind) -> str:
+    return f"{kind.names.plural}.{GROUP}"
+
+
+async def _read_controllers(cluster: ApiClient, kind: Kind | None) -> list[Raw]:
+    """Returns the controllers of one kind or of all. `find_active_operators` reports if they cannot be listed."""
+    listed = await cluster.list_items(CONTROLLERS, slim=True)
+    own = [item for item in listed if is_in_group(item, ARUBA)] if isinstance(listed, list) else []
+    return [item for item in own if kind is None or meta(item)["name"] == _controller_name(kind)]
+
+
+async def _delete_controllers(cluster: ApiClient, controllers: list[Raw], *, is_applied: bool) -> None:
+    if is_applied:
+        await delete_controllers(cluster, controllers)
+        return
+    for controller in controllers:
+        print(f"CompositeController {meta(controller)['name']}: would be deleted")
 
 
 async def _release_and_print(
-    cluster: ApiClient, kind: Kind, namespaced_name: tuple[str, str], operators: list[ActiveOperator], args: Namespace
+    cluster: ApiClient, title: str, target: ReleaseTarget, *, is_applied: bool
 ) -> ReleaseResult:
-    path = path_of(ARUBA_API, kind.names.plural, *namespaced_name)
-    target = ReleaseTarget(kind, path, () if args.force else tuple(operators))
-    report = await release_object(cluster, target, apply=args.remove)
-    print(f"{kind} {'/'.join(namespaced_name)}: {report.text}")
+    report = await release_object(cluster, target, apply=is_applied)
+    print(f"{title}: {report.text}")
     for line in report.lines:
         print(f"  {line}")
     return report

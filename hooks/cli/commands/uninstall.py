@@ -8,21 +8,26 @@ from typing import TYPE_CHECKING
 
 from hooks.aruba.model.phases import GROUP as ARUBA_GROUP
 from hooks.cli.commands.install import requested_charts, run_with_helm
-from hooks.cli.connection.cluster import METACONTROLLER_API, ApiClient, cluster_access, meta, with_cluster
+from hooks.cli.connection.cluster import ApiClient, cluster_access, meta, with_cluster
+from hooks.cli.installation.controllers import CLEANUP_FINALIZER, is_kept_by_helm, read_controllers
 from hooks.cli.installation.operators import CHARTS
 from hooks.cli.installation.releases import api
 from hooks.cli.installation.releases.values import has_metacontroller
+from hooks.cli.installation.setup.detection import find_controllers_in_use
 from hooks.cli.installation.setup.remedies import KEEP_EXTRA_OBJECTS
+from hooks.cli.installation.webhooks import belongs_to_webhooks
 from hooks.cli.objects.object_client import CommandError
 from hooks.cli.output.formatting import print_message
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 from hooks.component.model.names import GROUP as COMPONENT_GROUP
 
 if TYPE_CHECKING:
     from hooks.cli.installation.releases.installations import ChartInstallation
 
-_CONTROLLER_KINDS = ("CompositeController", "DecoratorController")
+STOP_TIMEOUT = 60.0
+"""Seconds for which the command waits for the webhooks' Pods to stop."""
+POLL_INTERVAL = 0.25
 
 
 def run(args: Namespace) -> int:
@@ -77,7 +82,7 @@ async def _uninstall(cluster: ApiClient, args: Namespace) -> int:
     installed = await _find_installed(cluster, args)
     for item in installed:
         await save_values(cluster, item, item.values, "uninstall")
-        await _stop_controllers(cluster, item)
+        await _stop_webhooks(cluster, item)
         await Helm(cluster_access(args)).uninstall(item.name, item.namespace)
         _describe(item, "Uninstalled the {what}. These are kept:")
     if installed:
@@ -95,48 +100,55 @@ def _describe(item: ChartInstallation, heading: str) -> None:
     print_message(f"  - the chart's values, in the Secret {item.namespace}/{item.values_secret}")
 
 
-async def _stop_controllers(cluster: ApiClient, installation: ChartInstallation) -> None:
-    """Deletes the release's controllers first. Helm would begin with the webhooks' permissions.
+async def _stop_webhooks(cluster: ApiClient, installation: ChartInstallation) -> None:
+    """Deletes the webhooks' Deployment and waits for its Pods. Helm would remove their permissions while they run.
 
-    A pass without them would leave an error in the status of a healthy object. If this step fails, Helm deletes them.
+    A pass without permissions would leave an error in the status of a healthy object. If this step fails, Helm deletes
+    the Deployment.
     """
-    for item in installation.release.objects if installation.release else ():
-        if item["kind"] in _CONTROLLER_KINDS:
-            await cluster.request("DELETE", f"{METACONTROLLER_API}/{item['kind'].lower()}s/{meta(item)['name']}")
+    objects = installation.release.objects if installation.release else []
+    for deployment in (item for item in objects if item["kind"] == "Deployment" and belongs_to_webhooks(item)):
+        path = api.object_path(deployment)
+        await cluster.request("DELETE", path, query={"propagationPolicy": "Foreground"})
+        end = cluster.clock.monotonic() + STOP_TIMEOUT
+        while isinstance(await cluster.get(path), dict) and cluster.clock.monotonic() < end:
+            await cluster.clock.sleep(POLL_INTERVAL)
 
 
 async def _check_safe(cluster: ApiClient, installed: list[ChartInstallation]) -> None:
     """Raises `CommandError` if Helm would delete data, or a Metacontroller that something else needs."""
-    objects: list[Raw] = []
     for installation in installed:
         items = installation.release.objects if installation.release else []
-        if risky := [f"{item['kind']} {meta(item).get('name')}" for item in items if _would_delete_data(item)]:
+        deleted = [item for item in items if not is_kept_by_helm(item)]
+        if risky := [f"{item['kind']} {meta(item).get('name')}" for item in deleted if _stands_for_data(item)]:
             advice = KEEP_EXTRA_OBJECTS.advise(operator=installation.chart.operator)
             raise CommandError(f"Helm would also delete {list_first(risky)}, which can delete data", advice)
-        objects += items
+        await _check_finalizers_are_kept(cluster, installation, deleted)
     if not any(map(_has_metacontroller, installed)):
         return
-    own = {meta(item).get("name") for item in objects if item["kind"] in _CONTROLLER_KINDS}
-    others = [
-        name
-        for plural in ("compositecontrollers", "decoratorcontrollers")
-        for item in await api.read_all(cluster, f"{METACONTROLLER_API}/{plural}")
-        if (name := meta(item)["name"]) not in own
-    ]
-    if others:
+    if others := await find_controllers_in_use(cluster, leaving=[item.chart for item in installed]):
         raise CommandError(
             f"this would also remove Metacontroller, which {list_first(others)} still need. If they belong to the "
             "other operator, uninstall both, and then install that operator again: it keeps its settings"
         )
 
 
+async def _check_finalizers_are_kept(cluster: ApiClient, installation: ChartInstallation, deleted: list[Raw]) -> None:
+    """Raises `CommandError` if Helm would delete a controller whose objects Metacontroller would then release."""
+    names = {meta(item).get("name") for item in deleted if item["kind"] == "CompositeController"}
+    for controller in map(meta, await read_controllers(cluster, installation.chart)):
+        if controller["name"] in names and CLEANUP_FINALIZER in controller.get("finalizers", ()):
+            raise CommandError(
+                f"Helm would delete the CompositeController {controller['name']}, whose objects would lose their "
+                f"finalizer. Upgrade the {installation.chart.title} first (docs/operate/upgrade.md)"
+            )
+
+
 def _has_metacontroller(installation: ChartInstallation) -> bool:
     return has_metacontroller(installation.values)
 
 
-def _would_delete_data(item: Raw) -> bool:
-    """Whether Helm deletes an object that stands for data. The value `extraObjects` can put any object in a release."""
-    if dig(item, "metadata", "annotations", "helm.sh/resource-policy") == "keep":
-        return False
+def _stands_for_data(item: Raw) -> bool:
+    """Whether deleting an object can delete data. The value `extraObjects` can put any object in a release."""
     managed = item["apiVersion"].partition("/")[0] in (ARUBA_GROUP, COMPONENT_GROUP)
     return managed or item["kind"] in ("CustomResourceDefinition", "Namespace", "PersistentVolumeClaim")

@@ -13,8 +13,8 @@ from hooks.cli.installation.workloads import Workload
 from hooks.common.advice import Advice
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
+from hooks.manifests.metacontroller import MIN_VERSION, VERSION
 
-MIN_VERSION = "4.17.2"
 GUIDE = "docs/operate/install.md#use-your-own-metacontroller"
 _VERSION = re.compile(r":(v?\d+\.\d+\.\d+)")
 
@@ -50,7 +50,7 @@ async def check_metacontroller(
 
 def apply_crds() -> Advice:
     """Returns the step that installs Metacontroller's CRDs, which no upgrade of a chart does."""
-    return remedies.APPLY_METACONTROLLER_CRDS.advise(version=MIN_VERSION)
+    return remedies.APPLY_METACONTROLLER_CRDS.advise(version=VERSION)
 
 
 def is_metacontroller(workload: Workload) -> bool:
@@ -67,8 +67,8 @@ def check_running(workload: Workload, setup: OperatorSetup) -> Finding:
         return fail(f"Metacontroller ({workload}, {image}) is not running: {reason}", fix)
     version = _VERSION.search(image)
     if version and parse_version(version[1]) < parse_version(MIN_VERSION):
-        edit = f"give the image of {workload} the tag v{MIN_VERSION}"
-        fix = setup.change("To upgrade it", {"metacontroller.image.tag": f"v{MIN_VERSION}"}, edit)
+        edit = f"give the image of {workload} the tag v{VERSION}"
+        fix = setup.change("To upgrade it", {"metacontroller.image.tag": f"v{VERSION}"}, edit)
         return fail(f"Metacontroller ({workload}) is too old: {image}", fix)
     return ok(f"Metacontroller is running: {workload}, {image}, {workload.ready_replicas} of {workload.replicas} ready")
 

@@ -48,6 +48,11 @@ class OperatorChart(NamedTuple):
     """Its settings are in a ConfigMap. Otherwise they are environment variables, and flags of `serve`."""
 
     @property
+    def group(self) -> str:
+        """The API group of the operator's kinds."""
+        return self.main_kind.partition(".")[2]
+
+    @property
     def folder(self) -> Path:
         return data_root() / "helm" / self.name
 
@@ -81,7 +86,7 @@ ARUBA = OperatorChart(
     migration_guide="docs/cloud/from-go-operator.md",
     predecessor_image="arubacloud-resource-operator",
     predecessor_label=("control-plane", "controller-manager"),
-    kept_objects="all cloud resources, which are still billed, and their objects and CRDs",
+    kept_objects="all cloud resources, which are still billed, and their objects, CRDs and CompositeControllers",
     kept_secrets="the API key and the token",
     has_api_key=True,
     has_kind_groups=True,
@@ -98,7 +103,7 @@ COMPONENT = OperatorChart(
     crd_switch="install",
     migration_guide="docs/apps/from-sap.md",
     predecessor_image=r"(^|/)sap/component-operator($|[:@])",
-    kept_objects="all applications, and their Components, Blueprints and CRDs",
+    kept_objects="all applications, and their Components, Blueprints, CRDs and CompositeControllers",
     kept_secrets="the token and the key of the generated passwords",
     has_team_accounts=True,
 )

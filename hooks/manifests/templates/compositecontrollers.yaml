@@ -27,6 +27,11 @@
 {{- end }}
 ---
 {{- $labels := include "@operator@.labels" $ | fromYaml }}
+{{- /* Metacontroller takes its finalizer off all objects when their CompositeController is deleted. */}}
+{{- if eq $controller.kind "CompositeController" }}
+{{- $_ := set $labels "app.kubernetes.io/component" "controller" }}
+{{- $_ := set $controller.metadata "annotations" (merge (dict "helm.sh/resource-policy" "keep") ($controller.metadata.annotations | default dict)) }}
+{{- end }}
 {{- $_ := set $controller.metadata "labels" $labels }}
 {{ toYaml $controller }}
 {{- end }}

@@ -2,15 +2,15 @@
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    kind-group: connectivity
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: aruba
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
     app.kubernetes.io/version: 0.1.0
   name: vpcpeeringroutes.arubacloud.com
-  annotations:
-    kind-group: connectivity
 spec:
   generateSelector: true
   hooks:
@@ -55,15 +55,15 @@ spec:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    kind-group: connectivity
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: aruba
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
     app.kubernetes.io/version: 0.1.0
   name: vpcpeerings.arubacloud.com
-  annotations:
-    kind-group: connectivity
 spec:
   generateSelector: true
   hooks:
@@ -108,15 +108,15 @@ spec:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    kind-group: connectivity
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: aruba
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
     app.kubernetes.io/version: 0.1.0
   name: vpnroutes.arubacloud.com
-  annotations:
-    kind-group: connectivity
 spec:
   generateSelector: true
   hooks:
@@ -161,15 +161,15 @@ spec:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    kind-group: connectivity
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: aruba
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
     app.kubernetes.io/version: 0.1.0
   name: vpntunnels.arubacloud.com
-  annotations:
-    kind-group: connectivity
 spec:
   generateSelector: true
   hooks:

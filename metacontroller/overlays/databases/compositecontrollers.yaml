@@ -2,15 +2,15 @@
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    kind-group: databases
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: aruba
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
     app.kubernetes.io/version: 0.1.0
   name: dbaasbackups.arubacloud.com
-  annotations:
-    kind-group: databases
 spec:
   generateSelector: true
   hooks:
@@ -55,15 +55,15 @@ spec:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    kind-group: databases
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: aruba
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
     app.kubernetes.io/version: 0.1.0
   name: dbaasdatabases.arubacloud.com
-  annotations:
-    kind-group: databases
 spec:
   generateSelector: true
   hooks:
@@ -108,15 +108,15 @@ spec:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    kind-group: databases
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: aruba
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
     app.kubernetes.io/version: 0.1.0
   name: dbaases.arubacloud.com
-  annotations:
-    kind-group: databases
 spec:
   generateSelector: true
   hooks:
@@ -161,15 +161,15 @@ spec:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    kind-group: databases
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: aruba
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
     app.kubernetes.io/version: 0.1.0
   name: dbaasgrants.arubacloud.com
-  annotations:
-    kind-group: databases
 spec:
   generateSelector: true
   hooks:
@@ -214,15 +214,15 @@ spec:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    kind-group: databases
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: aruba
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
     app.kubernetes.io/version: 0.1.0
   name: dbaasrestores.arubacloud.com
-  annotations:
-    kind-group: databases
 spec:
   generateSelector: true
   hooks:
@@ -267,15 +267,15 @@ spec:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    kind-group: databases
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: aruba
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
     app.kubernetes.io/version: 0.1.0
   name: dbaasusers.arubacloud.com
-  annotations:
-    kind-group: databases
 spec:
   generateSelector: true
   hooks:

@@ -145,13 +145,27 @@ rules:
   - apiGroups:
     - metacontroller.k8s.io
     resources:
-    - compositecontrollers
     - decoratorcontrollers
     - controllerrevisions
     verbs:
     - get
     - list
     - watch
+  - apiGroups:
+    - metacontroller.k8s.io
+    resources:
+    - compositecontrollers
+    verbs:
+    - get
+    - list
+    - watch
+    - patch
+  - apiGroups:
+    - apiregistration.k8s.io
+    resources:
+    - apiservices
+    verbs:
+    - get
   - apiGroups:
     - apiextensions.k8s.io
     resources:
@@ -2204,8 +2218,10 @@ data:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    helm.sh/resource-policy: keep
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: aruba
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
@@ -2255,8 +2271,10 @@ spec:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    helm.sh/resource-policy: keep
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: aruba
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
@@ -2306,8 +2324,10 @@ spec:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    helm.sh/resource-policy: keep
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: aruba
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
@@ -2357,8 +2377,10 @@ spec:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    helm.sh/resource-policy: keep
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: aruba
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
@@ -2408,8 +2430,10 @@ spec:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    helm.sh/resource-policy: keep
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: aruba
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
@@ -2459,8 +2483,10 @@ spec:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    helm.sh/resource-policy: keep
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: aruba
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
@@ -2510,8 +2536,10 @@ spec:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    helm.sh/resource-policy: keep
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: aruba
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
@@ -2561,8 +2589,10 @@ spec:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    helm.sh/resource-policy: keep
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: aruba
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
@@ -2612,8 +2642,10 @@ spec:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    helm.sh/resource-policy: keep
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: aruba
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
@@ -2663,8 +2695,10 @@ spec:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    helm.sh/resource-policy: keep
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: aruba
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
@@ -2714,8 +2748,10 @@ spec:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    helm.sh/resource-policy: keep
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: aruba
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator

@@ -2,15 +2,15 @@
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    kind-group: keys
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: aruba
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
     app.kubernetes.io/version: 0.1.0
   name: kmips.arubacloud.com
-  annotations:
-    kind-group: keys
 spec:
   generateSelector: true
   hooks:
@@ -55,15 +55,15 @@ spec:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    kind-group: keys
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: aruba
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
     app.kubernetes.io/version: 0.1.0
   name: kmses.arubacloud.com
-  annotations:
-    kind-group: keys
 spec:
   generateSelector: true
   hooks:
@@ -108,15 +108,15 @@ spec:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    kind-group: keys
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: aruba
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
     app.kubernetes.io/version: 0.1.0
   name: kmskeys.arubacloud.com
-  annotations:
-    kind-group: keys
 spec:
   generateSelector: true
   hooks:

@@ -2,15 +2,15 @@
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    kind-group: operations
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: aruba
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
     app.kubernetes.io/version: 0.1.0
   name: backupschedules.arubacloud.com
-  annotations:
-    kind-group: operations
 spec:
   generateSelector: true
   hooks:
@@ -44,15 +44,15 @@ spec:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    kind-group: operations
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: aruba
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
     app.kubernetes.io/version: 0.1.0
   name: scheduledjobs.arubacloud.com
-  annotations:
-    kind-group: operations
 spec:
   generateSelector: true
   hooks:
@@ -97,15 +97,15 @@ spec:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  annotations:
+    kind-group: operations
   labels:
-    app.kubernetes.io/component: hooks
+    app.kubernetes.io/component: controller
     app.kubernetes.io/instance: aruba
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
     app.kubernetes.io/version: 0.1.0
   name: volumerestores.arubacloud.com
-  annotations:
-    kind-group: operations
 spec:
   generateSelector: true
   hooks:

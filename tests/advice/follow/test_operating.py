@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import shlex
-from argparse import ArgumentParser
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from pathlib import Path
@@ -11,54 +10,21 @@ from tempfile import TemporaryDirectory
 
 import pytest
 
-from hooks.aruba.kinds import discover
-from hooks.aruba.names import operator_names
-from hooks.cli.commands import cloud_finalizers
 from hooks.cli.commands.doctor.component_objects import check_components
 from hooks.cli.commands.probe.remedies import CLEAN_UP
 from hooks.cli.connection.cluster import ApiClient
-from hooks.cli.installation.operators import ARUBA  # describes the Aruba operator's chart
-from hooks.cli.installation.releases.helm import metacontroller_crds
-from hooks.cli.objects.releasing.remedies import STOP_CONTROLLERS
 from hooks.cli.remedies import EXPLAIN  # the advice to run `why`
-from hooks.cli.usage import usage_of
 from hooks.common.advice import Message, Tool
 from hooks.common.advice.remedies import SHOW_OPTIONS
-from hooks.manifests import composite_controllers
 from tests.advice.follow.command_output import output_of
 from tests.advice.harness import Case, follow, parameters
 from tests.advice.scripted import ScriptedProblem, parse_advice
 from tests.advice.shell import run_line
-from tests.advice.sources import ManifestSource, apply_as_tool
 from tests.support.component.runs import running_operator_and_job_recorder
 from tests.support.component.user import config_map
 from tests.support.probing import ProbedCloud
-from tests.unit.cli.released_objects import system_without_operator, vpc_with_operator_metadata
 
 CHART = {"Chart.yaml": "name: a\nversion: 1.0.0\n", "templates/a.yaml": config_map("a")}
-
-
-@asynccontextmanager
-async def release_with_active_controllers(tool: Tool) -> AsyncIterator[ScriptedProblem]:
-    async with system_without_operator() as system:
-        source = ManifestSource(system.kube, tool, "aruba")
-        source.extra = composite_controllers(operator_names(discover(())))  # more manifests in that repository
-        await apply_as_tool(system.kube, *metacontroller_crds(ARUBA))
-        await source.apply_again()
-        await system.apply(vpc_with_operator_metadata())
-        usage_of("finalizers").add_arguments(parser := ArgumentParser())
-        args, catalog = parser.parse_args(["vpc", "net-a", "--remove"]), discover()
-
-        async def message() -> Message:
-            cluster, names = ApiClient(system.kube, system.clock), [("default", "net-a")]
-            printed = await output_of(cloud_finalizers.release_all(cluster, [catalog["VPC"]], names, args))
-            assert ("the Flux Kustomization flux/ops" in printed) == (tool is Tool.FLUX and "refused" in printed)
-            return parse_advice(printed, [STOP_CONTROLLERS])
-
-        async def is_released() -> bool:
-            return not (await system.get("VPC", "net-a"))["metadata"].get("finalizers")
-
-        yield ScriptedProblem(message, lambda line: run_line(line, system.kube), check=is_released)
 
 
 @asynccontextmanager
@@ -119,7 +85,6 @@ async def status_with_further_advice(_tool: Tool) -> AsyncIterator[ScriptedProbl
 
 CASES = [
     Case(SHOW_OPTIONS, "an object exists already", status_with_further_advice),
-    Case(STOP_CONTROLLERS, "controllers still active", release_with_active_controllers, (Tool.HAND, Tool.FLUX)),
     Case(CLEAN_UP, "probe timed out", unfinished_probe),
     Case(EXPLAIN, "unknown kind", stuck_component),
 ]

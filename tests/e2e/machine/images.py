@@ -9,8 +9,12 @@ from pathlib import Path
 from types import MappingProxyType
 from typing import NamedTuple
 
+from hooks.manifests.metacontroller import MIN_VERSION
+
 REAL = os.environ.get("METACONTROLLER", "")
 """The binary of a real Metacontroller. Without it, the simulated one runs."""
+REAL_OLDEST = os.environ.get("OLDEST_METACONTROLLER", "")
+"""The binary for an image with the oldest supported version, if that is another one."""
 
 
 class Container(NamedTuple):
@@ -20,6 +24,7 @@ class Container(NamedTuple):
     address: str
     kubeconfig: Path
     proxy: str
+    tag: str = ""
 
 
 class Process(NamedTuple):
@@ -47,13 +52,15 @@ def metacontroller(container: Container) -> Process:
     """Returns the process of Metacontroller, which reaches Services by name through the proxy."""
     proxy_variables = {"HTTP_PROXY": container.proxy, "HTTPS_PROXY": container.proxy, "NO_PROXY": "127.0.0.1"}
     health = f"--health-probe-bind-address={container.address}:8081"
-    if REAL:
+    if program := (container.tag == f"v{MIN_VERSION}" and REAL_OLDEST) or REAL:
         metrics = f"--metrics-address={container.address}:9999"
         return Process(
-            [REAL, *container.args, f"--kubeconfig={container.kubeconfig}", health, metrics], proxy_variables
+            [program, *container.args, f"--kubeconfig={container.kubeconfig}", health, metrics], proxy_variables
         )
     simulated = [sys.executable, "-m", "tests.e2e.machine.metacontroller"]
-    return Process([*simulated, f"--kubeconfig={container.kubeconfig}", health], proxy_variables)
+    return Process(
+        [*simulated, f"--kubeconfig={container.kubeconfig}", f"--version={container.tag}", health], proxy_variables
+    )
 
 
 def idle(_container: Container) -> Process:
@@ -75,5 +82,6 @@ IMAGES: Mapping[str, Callable[[Container], Process]] = MappingProxyType(
 
 def process(image: str, container: Container) -> Process | None:
     """Returns the process for this image, or None if it is unknown."""
-    build = IMAGES.get(image.partition("@")[0].rpartition("/")[2].partition(":")[0])
-    return build(container) if build else None
+    name, _, tag = image.partition("@")[0].rpartition("/")[2].partition(":")
+    build = IMAGES.get(name)
+    return build(container._replace(tag=tag)) if build else None

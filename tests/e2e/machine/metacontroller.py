@@ -1,6 +1,7 @@
 """Runs the simulated Metacontroller as the process of a Pod, with the controllers from the API server.
 
-It uses the token, CA and client certificate that they name, and restarts when they change.
+It uses the token, CA and client certificate that they name, and restarts when they change. It treats a deleted
+controller as the version in the image's tag does.
 """
 
 from __future__ import annotations
@@ -14,16 +15,22 @@ import os
 import ssl
 import sys
 import tempfile
+from contextlib import suppress
 from pathlib import Path
 
+from hooks.cli.installation.operators import parse_version
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient
 from hooks.fakes.metacontroller import Metacontroller
+from hooks.fakes.metacontroller.api import KubeApi
+from hooks.fakes.metacontroller.cleanup import clean_up, prepare_controller
+from hooks.fakes.metacontroller.errors import ApiError
 from hooks.kube import connect
 from hooks.server import HealthChecks, Server, build_not_ready_app
 from tests.support.types import Object
 
 CONTROLLERS = [f"/apis/metacontroller.k8s.io/v1alpha1/{kind}controllers" for kind in ("composite", "decorator")]
+FIRST_WITH_CLEANUP = (4, 17, 6)
 CREDENTIAL_FIELDS = ("authorization", "caBundle", "clientTLS")
 
 
@@ -31,6 +38,7 @@ async def main(arguments: list[str]) -> None:
     parser = argparse.ArgumentParser()
     parser.add_argument("--kubeconfig", type=Path, required=True)
     parser.add_argument("--health-probe-bind-address", required=True)
+    parser.add_argument("--version", type=parse_version, required=True)
     args = parser.parse_args(arguments)
     host, _, port = args.health_probe_bind_address.rpartition(":")
     async with connect(args.kubeconfig, "metacontroller") as kube:
@@ -39,14 +47,20 @@ async def main(arguments: list[str]) -> None:
         await server.start()
         before: object = None
         engine: asyncio.Task[None] | None = None
+        api = KubeApi(kube, SystemClock())
+        has_cleanup = args.version >= FIRST_WITH_CLEANUP
         while True:
-            found = await list_controllers(kube)
+            listed = await list_controllers(kube)
+            found = [item for item in listed if not has_cleanup or await prepare_controller(api, item)]
             specs = json.dumps([[item["metadata"]["name"], item["spec"]] for item in found], sort_keys=True)
             if specs != before or (engine is not None and engine.done()):
                 if engine is not None:
                     engine.cancel()
                     await asyncio.gather(engine, return_exceptions=True)
                 before, engine = specs, asyncio.ensure_future(run(kube, found)) if found else None
+            for item in listed if has_cleanup else ():
+                with suppress(ApiError):  # the next round tries again
+                    await clean_up(api, item)
             await asyncio.sleep(0.5)
 
 

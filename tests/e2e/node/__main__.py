@@ -71,7 +71,7 @@ def check_prerequisites() -> Path:
     """Returns the Metacontroller program, or exits with what is missing."""
     metacontroller = Path(os.environ.get("METACONTROLLER", ""))
     if not metacontroller.is_file():
-        sys.exit("Name the program of a real Metacontroller v4.17.2: make e2e-node METACONTROLLER=FILE")
+        sys.exit("Name the program of a real Metacontroller: make e2e-node METACONTROLLER=FILE")
     if missing := [package for tool, package in TOOLS.items() if not shutil.which(tool)]:
         sys.exit(f"Programs are missing. On Debian, run: apt-get install {' '.join(missing)}")
     if os.geteuid() != 0:

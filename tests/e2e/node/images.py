@@ -12,6 +12,7 @@ from pathlib import Path
 
 from hooks import __version__
 from hooks.cli.installation.operators import CHARTS
+from hooks.manifests.metacontroller import VERSION
 from tests.e2e import debian
 from tests.e2e.controlplane.processes import die_with_parent
 from tests.e2e.node.disks import cached, write_disk
@@ -20,7 +21,7 @@ from tools.release.image import build_command
 
 REGISTRY = "registry.test/team"
 """No such registry exists: the node has all images already."""
-METACONTROLLER = "ghcr.io/metacontroller/metacontroller:v4.17.2"
+METACONTROLLER = f"ghcr.io/metacontroller/metacontroller:v{VERSION}"
 BUSYBOX = f"{REGISTRY}/busybox:1"
 PAUSE = f"{REGISTRY}/pause:1"
 UNPACKER = """

@@ -13,7 +13,7 @@ from tools.charts import NAMESPACE
 
 
 @pytest.mark.parametrize(
-    ("kind", "image"), [("Deployment", "aruba:1"), ("StatefulSet", "metacontroller/metacontroller:v4.17.2")]
+    ("kind", "image"), [("Deployment", "aruba:1"), ("StatefulSet", "metacontroller/metacontroller:v4.22.8")]
 )
 def test_both_workloads_get_registry_pull_secrets_and_pod_values(kind, image):
     item = only(kind, render(ALL_OPTIONS))

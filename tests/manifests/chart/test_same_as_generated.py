@@ -47,6 +47,7 @@ def test_the_controllers_are_the_generated_ones(catalog, installation_name, base
     expected = composite_controllers(operator_names(catalog, base_url), auth=auth)
     for item in found:
         assert item["metadata"].pop("labels")["app.kubernetes.io/managed-by"] == "Helm"
+        assert item["metadata"].pop("annotations") == {"helm.sh/resource-policy": "keep"}
     assert found == expected
 
 

@@ -41,7 +41,8 @@ def test_metacontroller_writes_only_our_kinds_and_watches_workloads():
     (role,) = metacontroller_watch_rbac(operator_names())
     allowed = {(r["apiGroups"][0], name): set(r["verbs"]) for r in role["rules"] for name in r["resources"]}
     writable = {name for (_, name), verbs in allowed.items() if verbs - {"get", "list", "watch"}}
-    assert writable == {"components", "components/status", "blueprints", "blueprints/status", "events"}
+    own_kinds = {"components", "components/status", "blueprints", "blueprints/status"}
+    assert writable == own_kinds | {"events", "compositecontrollers"}
     for workload in (("apps", "deployments"), ("apps", "statefulsets"), ("apps", "daemonsets"), ("batch", "jobs")):
         assert allowed[workload] == {"get", "list", "watch"}
     for source in ("gitrepositories", "ocirepositories", "buckets", "helmcharts", "externalartifacts"):

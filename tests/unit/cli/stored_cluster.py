@@ -40,6 +40,8 @@ _RESOURCES = (
     ApiResource("", "v1", "ConfigMap", "configmaps", True),
     ApiResource("", "v1", "Secret", "secrets", True),
     ApiResource("", "v1", "Pod", "pods", True),
+    ApiResource("", "v1", "Service", "services", True),
+    ApiResource("apps", "v1", "Deployment", "deployments", True),
     ApiResource("", "v1", PVC, "persistentvolumeclaims", True),
     ApiResource("apps", "v1", "StatefulSet", "statefulsets", True),
     ApiResource("batch", "v1", "Job", "jobs", True),
@@ -67,6 +69,14 @@ def new_object(kind, name, metadata=None, **fields):
     resource = _BY_KIND[kind]
     defaults = {"name": name, "namespace": "default"} if resource.namespaced else {"name": name}
     return {"apiVersion": resource.api_version, "kind": kind, "metadata": defaults | (metadata or {}), **fields}
+
+
+def add_controller(cluster, name, metadata=None):
+    """Adds a CompositeController that calls the Service `hooks` in the Namespace default."""
+    plural, _, group = name.partition(".")
+    hooks = {"sync": {"webhook": {"url": f"http://hooks.default.svc:8080/v2/{plural}/sync"}}}
+    spec = {"parentResource": {"apiVersion": f"{group}/v1alpha1", "resource": plural}, "hooks": hooks}
+    return cluster.add("CompositeController", name, metadata, spec=spec | {"resyncPeriodSeconds": 300})
 
 
 def owned_by(name, namespace="default"):

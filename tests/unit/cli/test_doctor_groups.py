@@ -8,6 +8,7 @@ from hooks.cli.commands.doctor.kind_groups import (
 )
 from tests.unit.cli.installed import (
     ARUBA_API,
+    COMPOSITE_CONTROLLERS,
     CRDS,
     DEPLOYMENTS,
     InstalledCluster,
@@ -59,3 +60,16 @@ async def test_the_admission_policy_must_be_bound() -> None:
     _, collection, binding = SECRET_ACCESS_OBJECTS[-1]  # the binding of the admission policy
     del installation.paths[f"/apis/{collection}/{binding}"]
     assert "binding" in (await only_problem(installation)).what
+
+
+async def test_the_controllers_that_helm_keeps_for_a_disabled_group_are_no_problem() -> None:
+    installation = installation_with(controllers="containers", setting="")
+    for controller in installation.paths[COMPOSITE_CONTROLLERS]["items"]:
+        controller["metadata"]["annotations"] = {"helm.sh/resource-policy": "keep"}
+    assert problems(await installation.run_doctor()) == []
+
+
+async def test_a_controller_that_is_being_deleted_is_reported() -> None:
+    installation = installation_with(controllers="", setting="")
+    installation.paths[COMPOSITE_CONTROLLERS]["items"][0]["metadata"]["deletionTimestamp"] = "2026-01-01T00:00:00Z"
+    assert "is being deleted" in (await only_problem(installation)).what

@@ -18,7 +18,6 @@ from tests.unit.cli.installed import COMPOSITE_CONTROLLERS, CRDS, api_error
 OUR_FINALIZER = "metacontroller.io/compositecontroller-components.core.cs.sap.com"
 COMPONENTS = f"/apis/{API_VERSION}/components"
 SHOP = f"/apis/{API_VERSION}/namespaces/a/components/shop"
-CONTROLLER = f"{COMPOSITE_CONTROLLERS}/blueprints.core.cs.sap.com"  # if it exists, the operator is still installed
 OWN_CRD = f"{CRDS}/menus.example.org"  # a CRD that the Component a/shop has applied
 KUBE_SYSTEM = "/api/v1/namespaces/kube-system"  # its UID identifies the cluster
 PRECONDITIONS = {"uid": "u", "resourceVersion": "7"}  # every listed object has them, and a patch must repeat them
@@ -47,8 +46,8 @@ class ScriptedApi(AsyncBaseTransport):
                 {"name": "foreign.example.org", "finalizers": [SAP_OPERATOR_NAME], "labels": owner_labels("elsewhere")},
             ),
             KUBE_SYSTEM: (200, {"metadata": {"uid": "here"}}),
-            SHOP: (200, {}),
-            OWN_CRD: (200, {}),
+            SHOP: (200, {"metadata": PRECONDITIONS | {"finalizers": ["example.org/other", OUR_FINALIZER]}}),
+            OWN_CRD: (200, {"metadata": PRECONDITIONS | {"finalizers": [SAP_OPERATOR_NAME]}}),
         } | overrides
 
     async def handle_async_request(self, request: Request) -> Response:
@@ -85,8 +84,8 @@ async def test_other_finalizers_and_the_crds_of_others_are_kept():
 @pytest.mark.parametrize(
     "overrides",
     [
-        {CONTROLLER: (200, {})},
-        {CONTROLLER: api_error(403)},
+        {COMPOSITE_CONTROLLERS: list_response({"name": "blueprints.core.cs.sap.com"})},
+        {COMPOSITE_CONTROLLERS: api_error(403)},
         {CRDS: api_error(403)},
         {KUBE_SYSTEM: api_error(403)},
         {OWN_CRD: api_error(409)},

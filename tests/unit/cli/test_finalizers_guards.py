@@ -89,8 +89,9 @@ async def test_nothing_is_handed_back_while_a_controller_of_the_operator_exists(
 async def test_a_deleted_component_is_handed_back_only_if_it_has_the_finalizer_of_sap(cluster):
     cluster.edit("Component", "app", metadata={"deletionTimestamp": DELETED_AT})
     cluster.add("Component", "both", {"deletionTimestamp": DELETED_AT, "finalizers": [SAP_OPERATOR_NAME, OURS]})
-    assert "default/app is being deleted" in await hand_back(cluster)
-    assert cluster.writes == ["PATCH Component/both"]
+    assert "cannot get another finalizer: component default/app." in await hand_back(cluster)
+    cluster.drop("Component", "app")
+    assert await hand_back(cluster) == ""
     assert finalizers_of(cluster, name="both") == [SAP_OPERATOR_NAME]
 
 
@@ -121,8 +122,8 @@ def test_an_installed_operator_fails_a_release_even_if_no_object_has_its_finaliz
 
 
 async def test_nothing_is_handed_back_while_it_is_unknown_whether_the_operator_is_installed(cluster):
-    cluster.respond("/compositecontrollers/", 503)
-    assert "Cannot read the CompositeController" in await hand_back(cluster)
+    cluster.respond("/compositecontrollers$", 503)
+    assert "cannot list" in await hand_back(cluster)
     assert cluster.writes == []
 
 

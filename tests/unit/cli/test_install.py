@@ -96,7 +96,7 @@ def test_install_adds_no_operator_to_an_existing_installation_by_default(aruba, 
     [
         (None, HELM_RELEASE._replace(chart="arubacloud-resource-operator"), "from-go-operator.md"),
         (None, HELM_RELEASE._replace(objects=[]), "of another chart"),
-        ({"metadata": {}}, None, "without a Helm release"),
+        ({"metadata": {"name": ARUBA.main_kind}}, None, "without a Helm release"),
         (
             {"metadata": OWNED_BY_HELM["metadata"] | {"labels": {"helm.toolkit.fluxcd.io/name": "a"}}},
             HELM_RELEASE,
@@ -108,6 +108,7 @@ def test_install_adds_no_operator_to_an_existing_installation_by_default(aruba, 
 async def test_an_installation_of_another_tool_is_left_alone(controller, release, cause):
     cluster = FakeCluster(  # `main_kind` names a CRD and a CompositeController that every installation has
         {f"compositecontrollers/{ARUBA.main_kind}": controller, f"definitions/{ARUBA.main_kind}": OWNED_BY_HELM}
+        | {"compositecontrollers": [controller] if controller else []}
     )
     found = await find_installation(cluster, FakeHelm(release), ARUBA, namespace="")
     assert (found.name, found.namespace) == ("cloud", "ops")

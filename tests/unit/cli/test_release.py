@@ -31,7 +31,7 @@ REFERENCE_PAGE = Path(__file__).parents[3] / "docs" / "reference" / "annotations
 KINDS = discover()
 VPC = KINDS["VPC"]
 VPC_PATH = f"{ARUBA_API}/namespaces/default/vpcs/net-a"
-RUNNING_OPERATOR = ActiveOperator("CompositeController vpcs.arubacloud.com")
+RUNNING_OPERATOR = ActiveOperator("the operator", "stop it")
 
 
 def api_client(system: System) -> ApiClient:
@@ -201,7 +201,9 @@ async def active_operator_names(installation: InstalledCluster) -> list[str]:
 
 async def test_active_operators_are_found() -> None:
     installation = InstalledCluster()  # scripted responses of a cluster that has the operator, by path
-    assert await active_operator_names(installation) == ["CompositeController vpcs.arubacloud.com"]
+    assert await active_operator_names(installation) == [
+        "the operator (Deployment aruba-system/aruba-cloud-operator-hooks)"
+    ]
     installation.paths["/apis/metacontroller.k8s.io/v1alpha1/compositecontrollers"] = {"items": []}
     assert await active_operator_names(installation) == []
     installation.paths[DEPLOYMENTS]["items"].append(go_operator(replicas=0))

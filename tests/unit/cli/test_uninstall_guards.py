@@ -9,14 +9,16 @@ from base64 import b64decode
 import pytest
 
 from hooks.cli.commands import uninstall
+from hooks.cli.installation.controllers import CLEANUP_FINALIZER
 from hooks.cli.installation.operators import CHARTS
 from hooks.cli.installation.releases import helm
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.tool_keys import FLUX_RELEASE, HELM_RELEASE
-from tests.unit.cli.stored_cluster import CRD, PVC, SERVER, StoredCluster, new_object
+from tests.unit.cli.stored_cluster import CRD, PVC, SERVER, StoredCluster, add_controller, new_object
 
 ARUBA = CHARTS["aruba"]
 COMPONENT = CHARTS["component"]
+KEEP = {"helm.sh/resource-policy": "keep"}
 WITH_METACONTROLLER = {"metacontroller": {"enabled": True}}
 
 
@@ -33,8 +35,8 @@ class HelmCluster(StoredCluster):
 
     def add_release(self, chart, *extra_objects, values=None):
         annotations = dict(zip(HELM_RELEASE, (chart.namespace, chart.release), strict=True))
-        controller = self.add("CompositeController", chart.main_kind, {"annotations": annotations})
-        webhooks = new_object("Pod", "hooks", {"labels": {"app.kubernetes.io/component": "hooks"}})
+        controller = self.add("CompositeController", chart.main_kind, {"annotations": annotations | KEEP})
+        webhooks = self.add("Deployment", chart.name, {"labels": {"app.kubernetes.io/component": "hooks"}})
         objects = [controller, webhooks, *extra_objects]
         release = helm.Release(chart.name, "1.0.0", 1, "deployed", values or {}, objects)
         self.releases[chart.release, chart.namespace] = release
@@ -105,17 +107,31 @@ def test_only_the_operator_without_metacontroller_can_be_uninstalled_alone(clust
     assert list(cluster.releases) == [(ARUBA.release, ARUBA.namespace)]
 
 
+def test_the_kept_controllers_of_an_operator_or_a_group_need_no_metacontroller(cluster):
+    cluster.add_release(ARUBA, values=WITH_METACONTROLLER)
+    for name in (COMPONENT.main_kind, "dbaases.arubacloud.com"):
+        add_controller(cluster, name)
+    assert cluster.run_uninstall(operator="aruba") == 0
+
+
+def test_helm_deletes_no_controller_whose_objects_metacontroller_would_release(cluster, assert_refused):
+    cluster.add_release(ARUBA, add_controller(cluster, "vpcs.arubacloud.com", {"finalizers": [CLEANUP_FINALIZER]}))
+    assert_refused("would lose their finalizer")
+    cluster.edit("CompositeController", "vpcs.arubacloud.com", metadata={"finalizers": None})
+    cluster.edit("CompositeController", ARUBA.main_kind, metadata={"finalizers": [CLEANUP_FINALIZER]})
+    assert cluster.run_uninstall() == 0
+
+
 def test_values_are_saved_first_and_metacontroller_is_removed_last(cluster):
     cluster.add_release(ARUBA, values=WITH_METACONTROLLER)
-    cluster.add_release(COMPONENT, cluster.add("DecoratorController", "own"))
+    cluster.add_release(COMPONENT, cluster.add("DecoratorController", f"own.{COMPONENT.group}"))
     assert cluster.run_uninstall() == 0
     assert cluster.writes == [
         f"POST Secret/{COMPONENT.release}-saved-values",
-        f"DELETE CompositeController/{COMPONENT.main_kind}",
-        "DELETE DecoratorController/own",
+        f"DELETE Deployment/{COMPONENT.name}",
         f"uninstall {COMPONENT.release}",
         "POST Secret/aruba-saved-values",
-        f"DELETE CompositeController/{ARUBA.main_kind}",
+        f"DELETE Deployment/{ARUBA.name}",
         "uninstall aruba",
     ]
     saved = cluster.get("Secret", "aruba-saved-values", ARUBA.namespace)
@@ -191,7 +207,7 @@ def test_nobody_is_asked_if_nothing_is_installed(cluster, monkeypatch):
     assert cluster.run_uninstall(yes=False) == 0
 
 
-def test_only_the_controllers_are_deleted_before_helm_runs(cluster):
+def test_only_the_webhooks_are_deleted_before_helm_runs(cluster):
     cluster.add_release(ARUBA, new_object("ConfigMap", "settings"))
     assert cluster.run_uninstall() == 0
     assert len(cluster.delete_options) == 1

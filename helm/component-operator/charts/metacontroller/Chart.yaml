@@ -2,4 +2,4 @@
 apiVersion: v2
 name: metacontroller
 description: CRDs of Metacontroller
-version: 4.17.2
+version: 4.22.8

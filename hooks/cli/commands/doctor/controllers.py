@@ -10,6 +10,7 @@ from hooks.cli.inspection import remedies
 from hooks.cli.inspection.finding import Finding, fail, merge_by_fix, not_checked, ok, skip, warn
 from hooks.cli.inspection.metacontroller import apply_crds
 from hooks.cli.installation.setup import InstallMethod, OperatorSetup, Step
+from hooks.cli.installation.webhooks import webhook_url
 from hooks.common.advice import Subject, Tool
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
@@ -111,6 +112,8 @@ def _check_controller(
     live = next((item for item in controllers if meta(item).get("name") == name), None)
     if live is None:
         return "", fail(f"CompositeController {name} is missing: {kind} objects are not reconciled", fix)
+    if meta(live).get("deletionTimestamp"):
+        return "", fail(f"CompositeController {name} is being deleted: {kind} objects lose their finalizer", fix)
     hooks = {hook: dig(live, "spec", "hooks", hook) for hook in WEBHOOKS}
     base, ending, _ = webhook_url(hooks["sync"]).rpartition(f"/v2/{plural}/sync")
     if not ending:
@@ -121,17 +124,6 @@ def _check_controller(
     if difference:
         return base, fail(f"CompositeController {name} differs from the generated one at {difference}", fix)
     return base, _check_timeouts(name, hooks, setup)
-
-
-def webhook_url(hook: Any) -> str:
-    """Returns the URL of a webhook, given as `url` or as `service` and `path`, without its query."""
-    webhook = dig(hook, "webhook")
-    service = dig(webhook, "service")
-    if not isinstance(service, dict):
-        return str(dig(webhook, "url") or "").partition("?")[0]
-    scheme, port = service.get("protocol") or "http", service.get("port") or 80
-    path = str(dig(webhook, "path") or "")
-    return f"{scheme}://{service.get('name')}.{service.get('namespace')}.svc:{port}/{path.removeprefix('/')}"
 
 
 def _comparable_spec(spec: Any) -> Raw:

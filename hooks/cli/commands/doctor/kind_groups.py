@@ -8,10 +8,14 @@ from hooks.aruba.model.groups import parse_groups
 from hooks.aruba.model.marks import SECRETS_ROLE
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.commands.doctor.installation import InstalledOperator
-from hooks.cli.connection.cluster import METACONTROLLER_API, ApiClient
+from hooks.cli.connection.cluster import ApiClient, meta
 from hooks.cli.inspection.finding import Finding, fail, merge_by_fix, not_checked, ok, warn
 from hooks.cli.inspection.settings_sources import read_sources
-from hooks.cli.installation.setup import OperatorSetup
+from hooks.cli.installation.controllers import CONTROLLERS, is_kept_by_helm
+from hooks.cli.installation.operators import ARUBA
+from hooks.cli.installation.setup import OperatorSetup, find_setup
+from hooks.cli.installation.setup.detection import find_webhooks_workload
+from hooks.cli.installation.workloads import Workload, list_workloads
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
 
@@ -23,19 +27,32 @@ SECRET_ACCESS_OBJECTS = (
 
 
 async def find_enabled_kinds(cluster: ApiClient, catalog: Catalog) -> Catalog:
-    """Returns the kinds of the groups that have a CompositeController or, if none can be listed, a CRD."""
-    found = await cluster.list_items(f"{METACONTROLLER_API}/compositecontrollers")
+    """Returns the kinds of the groups that have a CompositeController or, if none can be listed, a CRD.
+
+    Helm keeps the controllers of a group that is disabled, so they count only if the operator's setting has the group.
+    """
+    found = await cluster.list_items(CONTROLLERS)
     if not isinstance(found, list):
         return await cluster.served_kinds(catalog)
-    controller_names = {dig(item, "metadata", "name") for item in found}
-    return catalog.only({kind.group for kind in catalog if f"{kind.names.plural}.{GROUP}" in controller_names})
+    group_of = {f"{kind.names.plural}.{GROUP}": kind.group for kind in catalog if kind.group}
+    controllers = [(group_of[name], item) for item in found if (name := meta(item).get("name")) in group_of]
+    groups = {group for group, _ in controllers}
+    if kept := {group for group, item in controllers if is_kept_by_helm(item)}:
+        setting = await _read_groups_setting(cluster, await _find_webhooks(cluster))
+        groups -= set() if setting is None else kept - set(setting)
+    return catalog.only(groups)
+
+
+async def _find_webhooks(cluster: ApiClient) -> Workload | None:
+    workloads = await list_workloads(cluster)
+    return find_webhooks_workload(workloads, await find_setup(cluster, ARUBA)) if isinstance(workloads, list) else None
 
 
 async def check_kind_groups(
     cluster: ApiClient, catalog: Catalog, enabled_groups: tuple[str, ...], installed: InstalledOperator
 ) -> AsyncIterator[Finding]:
     """Reports groups that are enabled in only some places. `enabled_groups` are those with CompositeControllers."""
-    setting = await _read_groups_setting(cluster, installed)
+    setting = await _read_groups_setting(cluster, installed.workload)
     disabled = [kind for kind in await cluster.served_kinds(catalog) if kind.group and kind.group not in enabled_groups]
     in_use = {catalog[kind].group for kind, items in (await cluster.list_kinds(disabled)).items() if dig(items, 0)}
     setup = installed.setup
@@ -70,11 +87,11 @@ async def _check_secret_access(cluster: ApiClient, setup: OperatorSetup) -> Iter
     return merge_by_fix(problems)
 
 
-async def _read_groups_setting(cluster: ApiClient, installed: InstalledOperator) -> tuple[str, ...] | None:
+async def _read_groups_setting(cluster: ApiClient, workload: Workload | None) -> tuple[str, ...] | None:
     """Returns the setting `kind-groups`, or None if it is unknown. The check of the settings reports why."""
-    if installed.workload is None:
+    if workload is None:
         return None
-    sources, problems = await read_sources(cluster, installed.namespace, installed.workload)
+    sources, problems = await read_sources(cluster, workload.namespace, workload)
     if sources is None or "kind-groups" in sources.unreadable or (problems and not sources.value("kind-groups")):
         return None
     try:

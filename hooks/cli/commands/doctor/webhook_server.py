@@ -4,7 +4,6 @@ Services are called through the API server's proxy, so that the check works outs
 directly.
 """
 
-import re
 from collections.abc import Iterator, Mapping
 from types import MappingProxyType
 from typing import NamedTuple
@@ -14,32 +13,12 @@ from hooks.cli.connection.cluster import ApiClient
 from hooks.cli.inspection.finding import Finding, Level, fail, not_checked, ok, skip, warn
 from hooks.cli.installation.setup import OperatorSetup
 from hooks.cli.installation.setup.steps import describe_pods, read_log
+from hooks.cli.installation.webhooks import ServiceAddress, find_selected_workload, parse_service_url
 from hooks.cli.installation.workloads import Workload
-from hooks.common.http import URL, AsyncClient, InvalidURL
+from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.kube.responses import json_body
-
-_SERVICE_HOST = re.compile(r"([a-z0-9][-a-z0-9]*)\.([a-z0-9][-a-z0-9]*)\.svc(\.[-a-z0-9.]+)?")
-
-
-class ServiceAddress(NamedTuple):
-    """The Service in a webhook's URL."""
-
-    namespace: str
-    name: str
-    port: int
-    scheme: str
-
-    @property
-    def path(self) -> str:
-        return f"{self.namespace}/{self.name}"
-
-    @property
-    def proxy_path(self) -> str:
-        """Path of the Service in the API server's proxy."""
-        scheme = "https:" if self.scheme == "https" else ""
-        return f"/api/v1/namespaces/{self.namespace}/services/{scheme}{self.name}:{self.port}/proxy"
 
 
 class ServerReport(NamedTuple):
@@ -49,18 +28,6 @@ class ServerReport(NamedTuple):
     workload: Workload | None = None
     service: ServiceAddress | None = None
     peers: Mapping[str, str] = MappingProxyType({})
-
-
-def parse_service_url(base_url: str) -> ServiceAddress | None:
-    """Returns the Service that a base URL names, or None for any other host."""
-    try:
-        url = URL(base_url)
-    except InvalidURL:
-        return None
-    match = _SERVICE_HOST.fullmatch(url.host)
-    if match is None:
-        return None
-    return ServiceAddress(match[2], match[1], url.port or (443 if url.scheme == "https" else 80), url.scheme)
 
 
 async def check_server(
@@ -73,10 +40,10 @@ async def check_server(
         hint = "check that the URL in the CompositeControllers points to the webhooks"
         findings, peers = check_readyz(url, response, hint, setup)
         return ServerReport(findings, peers=peers)
-    raw = await cluster.get(f"/api/v1/namespaces/{service.namespace}/services/{service.name}")
+    raw = await cluster.get(service.api_path)
     if not isinstance(raw, dict):
         return ServerReport([_report_missing_service(service, raw, setup)], service=service)
-    workload = _find_workload(raw, service, workloads)
+    workload = find_selected_workload(raw, service, workloads)
     setup = setup._replace(workload=workload or setup.workload)
     findings = [*_check_port(raw, service, setup), _check_replicas(setup, service)]
     if setup.workload and not setup.workload.is_running:  # that explains the endpoints and /readyz
@@ -109,15 +76,6 @@ def _report_missing_service(service: ServiceAddress, failure: KubeFailure | None
         return not_checked(f"Service {service.path}", failure)
     fix = setup.reinstall("To restore it")
     return fail(f"Service {service.path}, which the CompositeControllers call, does not exist", fix)
-
-
-def _find_workload(raw: Raw, service: ServiceAddress, workloads: list[Workload]) -> Workload | None:
-    """Returns the workload whose pods the Service selects."""
-    selector = dig(raw, "spec", "selector")
-    if not isinstance(selector, dict) or not selector:
-        return None
-    candidates = (workload for workload in workloads if workload.namespace == service.namespace)
-    return next((workload for workload in candidates if selector.items() <= workload.labels.items()), None)
 
 
 def _check_port(raw: Raw, service: ServiceAddress, setup: OperatorSetup) -> Iterator[Finding]:

@@ -28,6 +28,7 @@ from hooks.cli.commands.install.rollout import wait_for_rollout
 from hooks.cli.connection.cluster import ApiClient, path_name
 from hooks.cli.inspection.component_settings import read_installed_settings
 from hooks.cli.inspection.memory import estimate_memory
+from hooks.cli.installation.controllers import adopt_controllers, finish_deletions, read_controllers
 from hooks.cli.installation.operators import ARUBA, CHARTS, COMPONENT, OperatorChart
 from hooks.cli.installation.releases import api
 from hooks.cli.installation.releases.helm import Helm, chart_metadata, effective_values, render_chart
@@ -330,12 +331,17 @@ class Installer:
         choices = self._request.choices
         if note := describe_kept_image(installation.values, values, choices, is_same_version=is_same_version):
             self._report(f"  {note}")
+        controllers = await read_controllers(self._cluster, chart)
+        await finish_deletions(self._cluster, controllers)
         if release:
             await unlock_release(self._cluster, installation, release)
             await self._helm.upgrade(chart, name, namespace, values, force_conflicts=self._request.force_conflicts)
         else:
             await forget_changed_restrictions(self._cluster, chart, values)
-            await self._helm.install(chart, name, namespace, values)
+            has_controllers = effective_values(chart, values)["compositeControllers"]["enabled"]
+            adopted = controllers if has_controllers else []
+            await adopt_controllers(self._cluster, adopted, name, namespace)
+            await self._helm.install(chart, name, namespace, values, force_conflicts=bool(adopted))
         await api.delete_secret(self._cluster, namespace, installation.values_secret)
 
 

@@ -117,8 +117,8 @@ def _describe_teams(objects: list[Raw]) -> list[Finding]:
 
 
 def _for_gitops(item: Raw) -> Raw:
-    """Protects Namespaces and CRDs from pruning. Deleting them would delete objects, and possibly their data."""
-    if item["kind"] not in ("Namespace", "CustomResourceDefinition"):
+    """Protects the kinds from pruning whose deletion would delete objects, or take their finalizers away."""
+    if item["kind"] not in ("Namespace", "CustomResourceDefinition", "CompositeController"):
         return item
     annotations = {
         "kustomize.toolkit.fluxcd.io/prune": "disabled",

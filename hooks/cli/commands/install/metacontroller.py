@@ -1,14 +1,16 @@
 """Finds the Metacontroller of a cluster, and checks that it can serve the operators."""
 
-from hooks.cli.connection.cluster import CRD_API, METACONTROLLER_API, ApiClient, meta
+from hooks.cli.connection.cluster import CRD_API, ApiClient, meta
 from hooks.cli.inspection.finding import Level
-from hooks.cli.inspection.metacontroller import GUIDE, MIN_VERSION, apply_crds, check_running, is_metacontroller
+from hooks.cli.inspection.metacontroller import GUIDE, apply_crds, check_running, is_metacontroller
 from hooks.cli.installation.releases import api
 from hooks.cli.installation.setup import OperatorSetup
+from hooks.cli.installation.setup.detection import find_controllers_in_use
 from hooks.cli.installation.workloads import Workload
 from hooks.cli.objects.object_client import CommandError
 from hooks.common.kube_types.objects import dig
 from hooks.common.text import list_first
+from hooks.manifests.metacontroller import MIN_VERSION
 
 _CONTROLLERS = "compositecontrollers.metacontroller.k8s.io"
 
@@ -56,12 +58,7 @@ async def check_crd(cluster: ApiClient) -> None:
 
 async def check_none_is_hidden(cluster: ApiClient) -> None:
     """Raises `CommandError` if controllers exist without a known Metacontroller. A second one would repeat calls."""
-    names = [
-        meta(item)["name"]
-        for plural in ("compositecontrollers", "decoratorcontrollers")
-        for item in await api.read_all(cluster, f"{METACONTROLLER_API}/{plural}")
-    ]
-    if names:
+    if names := await find_controllers_in_use(cluster):
         raise CommandError(
             f"the cluster has controllers for Metacontroller ({list_first(names)}), but Metacontroller was not found. "
             f"If it runs under another name, set the value metacontroller.namespace ({GUIDE}). "

@@ -2,9 +2,9 @@
 
 import json
 from base64 import b64decode, b64encode
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import ApiClient, meta
 from hooks.cli.objects.object_client import CommandError, require
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Patched
@@ -12,6 +12,7 @@ from hooks.kube.transport import path_of
 
 CORE_API = "/api/v1"
 MANAGER = "aruba-hooks"
+_PATCH_ATTEMPTS = 3
 
 
 async def read(cluster: ApiClient, path: str) -> Raw | None:
@@ -65,6 +66,23 @@ async def delete(cluster: ApiClient, path: str, title: str) -> None:
     response = await cluster.request("DELETE", path)
     if isinstance(response, KubeFailure) or not (response.is_success or response.status_code == 404):
         raise CommandError(f"cannot delete the {title}: run the command again")
+
+
+async def change_finalizers(cluster: ApiClient, path: str, item: Raw, change: Callable[[list[str]], list[str]]) -> None:
+    """Changes the finalizers of an object unless it is gone. Metacontroller may be changing them at the same time."""
+    uid = meta(item)["uid"]
+    cause = ""
+    for _ in range(_PATCH_ATTEMPTS):
+        live = meta(await read(cluster, path) or {})
+        finalizers = live.get("finalizers") or []
+        if live.get("uid") != uid or change(finalizers) == finalizers:
+            return
+        metadata = {"uid": uid, "resourceVersion": live["resourceVersion"], "finalizers": change(finalizers)}
+        result = await cluster.patch(path, {"metadata": metadata}, MANAGER)
+        if isinstance(result, Patched):
+            return
+        cause = result.text
+    raise CommandError(f"cannot change the finalizers of {path}: {cause}. Run the command again")
 
 
 async def is_allowed(cluster: ApiClient, verb: str, resource: str, user: Raw | None = None) -> bool:

@@ -16,9 +16,10 @@ from hooks.cli.connection.kubeconfigs import ClusterAccess
 from hooks.cli.installation.operators import INSTALL_LABELS, OperatorChart
 from hooks.cli.installation.releases.helm_access import lend_access
 from hooks.cli.installation.releases.helm_process import HelmAction
+from hooks.cli.installation.webhooks import belongs_to_webhooks
 from hooks.cli.machine.package import PACKAGE
 from hooks.cli.objects.object_client import CommandError
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.documents import merge_values, read_objects
 from hooks.common.text import one_line
 
@@ -88,9 +89,12 @@ class Helm:
         except HelmError as error:
             raise CommandError(f"cannot read the Helm release {namespace}/{name}: {error}") from None
 
-    async def install(self, chart: OperatorChart, name: str, namespace: str, values: Raw) -> None:
+    async def install(
+        self, chart: OperatorChart, name: str, namespace: str, values: Raw, *, force_conflicts: bool
+    ) -> None:
         """Installs a release. It may replace the history that `helm uninstall --keep-history` has left."""
-        options = {"namespace": namespace, "replace": True, "labels": dict(INSTALL_LABELS)}
+        options = {"namespace": namespace, "replace": True}
+        options |= {"labels": dict(INSTALL_LABELS), "force_conflicts": force_conflicts}
         await _run(self._access, HelmAction("install", name, namespace, options, str(chart.folder), values))
 
     async def upgrade(
@@ -137,7 +141,7 @@ async def _run(access: ClusterAccess, action: HelmAction) -> None:
 
 def has_webhooks(release: Release) -> bool:
     """Whether a release is one of this project. SAP's chart has the same name as that of the Component operator."""
-    return any(dig(item, "metadata", "labels", "app.kubernetes.io/component") == "hooks" for item in release.objects)
+    return any(map(belongs_to_webhooks, release.objects))
 
 
 def _parse(text: str) -> list[Raw]:

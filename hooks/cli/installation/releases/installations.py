@@ -11,13 +11,14 @@ from datetime import UTC, datetime, timedelta
 from typing import NamedTuple
 
 from hooks.aruba.kinds import discover
-from hooks.cli.connection.cluster import ARUBA_API, CRD_API, METACONTROLLER_API, ApiClient, meta
+from hooks.cli.connection.cluster import ARUBA_API, CRD_API, ApiClient, meta
+from hooks.cli.installation.controllers import CONTROLLERS
 from hooks.cli.installation.operators import OperatorChart
 from hooks.cli.installation.recorded_restrictions import RESTRICTIONS, recorded_restrictions
 from hooks.cli.installation.releases import api
 from hooks.cli.installation.releases.helm import Helm, Release, effective_values, has_webhooks
 from hooks.cli.installation.removed_values import find_removed, find_removed_restrictions
-from hooks.cli.installation.setup.detection import decode_release, release_of
+from hooks.cli.installation.setup.detection import decode_release, is_uninstalled, release_of
 from hooks.cli.objects.object_client import CommandError
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.tool_keys import FLUX_RELEASE
@@ -80,11 +81,17 @@ class ChartInstallation(NamedTuple):
 
 async def find_installation(cluster: ApiClient, helm: Helm, chart: OperatorChart, namespace: str) -> ChartInstallation:
     """Returns the state of an operator. `namespace` is the user's choice for a new installation, or empty."""
-    controller = await api.read(cluster, f"{METACONTROLLER_API}/compositecontrollers/{chart.main_kind}")
+    controller = await api.read(cluster, f"{CONTROLLERS}/{chart.main_kind}")
     crd = await api.read(cluster, f"{CRD_API}/customresourcedefinitions/{chart.main_kind}")
-    owner = release_of(controller) or release_of(crd) or (chart.release, namespace or chart.namespace)
-    found = ChartInstallation(chart, *owner, has_crds=crd is not None, owns_crds=release_of(crd) == owner)
+    new_owner = (chart.release, namespace or chart.namespace)
+    owner = release_of(controller) or release_of(crd) or new_owner
     release = await helm.read(*owner)
+    if controller and not release and await is_uninstalled(cluster, chart):
+        # A new installation adopts the controller, so only the CRDs tie it to a release.
+        controller = None
+        owner = release_of(crd) or (owner if namespace in ("", owner[1]) else new_owner)
+        release = await helm.read(*owner)
+    found = ChartInstallation(chart, *owner, has_crds=crd is not None, owns_crds=release_of(crd) == owner)
     found = found._replace(predates_policies=_predates_policies(found, controller, crd, release))
     if foreign := _find_other_manager(found, controller, release):
         values = release.values if release else _read_restrictions(chart, crd)
@@ -148,7 +155,7 @@ def _predates_policies(
 ) -> bool:
     """Asks the release or the record in the CRD. The live policy may be missing because somebody has deleted it."""
     if release:
-        policy = f"access.{found.chart.main_kind.partition('.')[2]}"
+        policy = f"access.{found.chart.group}"
         has_policy = any(meta(item).get("name") == policy for item in release.objects)
         has_failed_upgrade = bool(find_removed_restrictions(release.values))
         return has_webhooks(release) and (has_failed_upgrade or not has_policy)

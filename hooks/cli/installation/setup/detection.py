@@ -8,11 +8,13 @@ import gzip
 import json
 import zlib
 from base64 import b64decode
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 
 from hooks.cli.connection.cluster import CRD_API, METACONTROLLER_API, ApiClient, meta
 from hooks.cli.connection.cluster_guard import SESSION_ANNOTATION
+from hooks.cli.installation.controllers import CONTROLLERS, has_lost_service, is_in_group
 from hooks.cli.installation.operators import CHARTS, INSTALL_LABELS, OperatorChart
+from hooks.cli.installation.releases import api
 from hooks.cli.installation.setup.steps import InstallMethod, OperatorSetup, ReleaseRecord
 from hooks.cli.installation.workloads import Workload
 from hooks.common.advice import Applier, Tool
@@ -56,6 +58,22 @@ async def find_setup(cluster: ApiClient, chart: OperatorChart) -> OperatorSetup:
     )
 
 
+async def is_uninstalled(cluster: ApiClient, chart: OperatorChart) -> bool:
+    """Whether the cluster certainly has no more of an operator than what an uninstallation keeps."""
+    return await _find_marked_object(cluster, chart) is None
+
+
+async def find_controllers_in_use(cluster: ApiClient, leaving: Collection[OperatorChart] = ()) -> list[str]:
+    """Returns the names of the controllers that need Metacontroller, once the operators in `leaving` are removed."""
+    absent = [chart for chart in CHARTS.values() if chart in leaving or await is_uninstalled(cluster, chart)]
+    return [
+        meta(item)["name"]
+        for plural in ("compositecontrollers", "decoratorcontrollers")
+        for item in await api.read_all(cluster, f"{METACONTROLLER_API}/{plural}")
+        if not any(is_in_group(item, chart) for chart in absent)
+    ]
+
+
 async def runs_local_mode(cluster: ApiClient) -> bool:
     """Whether local mode runs one of the operators in this cluster."""
     crds = await _list_crds(cluster)
@@ -89,9 +107,11 @@ def release_of(item: Raw | None) -> tuple[str, str] | None:
 async def _find_marked_object(cluster: ApiClient, chart: OperatorChart) -> Raw | KubeFailure | None:
     """Returns an object with the marks of the tool that has installed the operator, or None if there is none."""
     selector = f"{PART_OF}={chart.name}"
-    controllers = await cluster.list_items(f"{METACONTROLLER_API}/compositecontrollers", slim=True)
+    controllers = await cluster.list_items(CONTROLLERS, slim=True)
     roles = await cluster.list_items(_CLUSTER_ROLES, selector, slim=True)
     own = _in_group(controllers, chart)
+    if own and not roles and await has_lost_service(cluster, own[0]):
+        own = []  # an uninstallation has kept them
     # A chart can leave out its controllers, and those that `controllers` prints have no labels.
     found = [item for item in own if dig(item, "metadata", "labels", PART_OF)]
     found += [*(roles if isinstance(roles, list) else ()), *own]
@@ -100,8 +120,7 @@ async def _find_marked_object(cluster: ApiClient, chart: OperatorChart) -> Raw |
 
 def _in_group(listed: list[Raw] | KubeFailure | None, chart: OperatorChart) -> list[Raw]:
     """Returns the CRDs or controllers whose names end with the API group of the operator."""
-    suffix = chart.main_kind[chart.main_kind.index(".") :]
-    return [item for item in listed if str(meta(item).get("name")).endswith(suffix)] if isinstance(listed, list) else []
+    return [item for item in listed if is_in_group(item, chart)] if isinstance(listed, list) else []
 
 
 def _applier_of(item: Raw) -> Applier:

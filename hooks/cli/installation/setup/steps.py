@@ -30,7 +30,7 @@ _EXPORTED_VALUES = MappingProxyType(
 
 class InstallMethod(Enum):
     NONE = auto()
-    """The cluster has neither a controller nor a ClusterRole of the operator."""
+    """The cluster has no more of the operator than what an uninstallation keeps."""
     LOCAL = auto()
     INSTALL = auto()
     """A Helm release that `install` has made or upgraded."""

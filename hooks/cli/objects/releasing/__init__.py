@@ -1,1 +1,1 @@
-"""Removes the Aruba operator's finalizer and records from an object. Start with `metadata`."""
+"""Removes an operator's finalizers and records from objects: `metadata` for cloud objects, and `components`."""

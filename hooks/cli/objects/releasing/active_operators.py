@@ -5,55 +5,67 @@ from typing import Any, NamedTuple
 
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.connection.cluster import CRD_API, METACONTROLLER_API, ApiClient, meta
+from hooks.cli.connection.cluster import CRD_API, ApiClient, meta
 from hooks.cli.connection.cluster_guard import SESSION_ANNOTATION
+from hooks.cli.installation.controllers import CONTROLLERS
 from hooks.cli.installation.operators import ARUBA
 from hooks.cli.installation.setup import Step
 from hooks.cli.installation.setup.steps import scale
-from hooks.cli.installation.workloads import find_predecessors, list_workloads
-from hooks.cli.objects.releasing import remedies
-from hooks.common.advice import Message, Subject, Tool
-from hooks.common.kube_types.objects import dig
+from hooks.cli.installation.webhooks import called_service, find_selected_workload
+from hooks.cli.installation.workloads import Workload, find_predecessors, list_workloads
+from hooks.common.advice import Message
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import capitalize
 
 
 class ActiveOperator(NamedTuple):
-    """An active operator, and how to stop it."""
+    """An operator that is or may be active, and how to stop it."""
 
     name: str
-    stop: Step = ""
-    controller: Subject | None = None
-    """Instead of `stop`: one command deletes the CompositeControllers of all kinds."""
+    stop: Step
 
 
 def explain_stop(operators: Iterable[ActiveOperator]) -> Message:
     """Returns how to stop these operators."""
-    listed = list(operators)
-    steps = list(dict.fromkeys(operator.stop for operator in listed if operator.stop))
-    if controllers := {item.controller.key.name: item.controller.applier for item in listed if item.controller}:
-        # Helm applies them again only at an upgrade, but a HelmRelease of Flux may correct drift.
-        places = dict.fromkeys(item.manifests for item in controllers.values() if item.tool is not Tool.HAND)
-        source = f"make sure that nothing applies {' or '.join(places)} meanwhile" if places else ""
-        steps.append(remedies.STOP_CONTROLLERS.advise(names=tuple(controllers), source=source))
+    steps: list[Step] = []
+    for operator in operators:
+        if operator.stop not in steps:
+            steps.append(operator.stop)
     texts = (capitalize(step) for step in steps if isinstance(step, str))
     return Message(". ".join(texts), tuple(step for step in steps if not isinstance(step, str)))
 
 
 async def find_active_operators(cluster: ApiClient, kind: Kind) -> list[ActiveOperator]:
     """Returns the operators that act on objects of this kind. A lookup that fails counts as an active operator."""
-    controllers = await _find_controllers(cluster, kind)
-    return [*controllers, *await _find_local_mode(cluster, kind), *await _find_go_operators(cluster)]
+    workloads = await list_workloads(cluster)
+    webhooks = await _find_webhooks(cluster, kind, workloads if isinstance(workloads, list) else [])
+    return [*webhooks, *await _find_local_mode(cluster, kind), *_find_go_operators(workloads)]
 
 
-async def _find_controllers(cluster: ApiClient, kind: Kind) -> list[ActiveOperator]:
-    found = await cluster.list_items(f"{METACONTROLLER_API}/compositecontrollers")
+async def _find_webhooks(cluster: ApiClient, kind: Kind, workloads: list[Workload]) -> list[ActiveOperator]:
+    found = await cluster.list_items(CONTROLLERS)
     if isinstance(found, KubeFailure):
         unknown = f"a possible CompositeController (lookup failed: {found.text})"
-        return [ActiveOperator(unknown, "make sure that no CompositeController exists for the kind")]
-    matching = [item for item in found or () if _is_parent_kind(kind, dig(item, "spec", "parentResource"))]
-    subjects = [Subject.of("", "CompositeController", meta(item)) for item in matching]
-    return [ActiveOperator(str(subject.key), controller=subject) for subject in subjects]
+        return [ActiveOperator(unknown, "make sure that the operator is stopped")]
+    controllers = [item for item in found or () if _is_parent_kind(kind, dig(item, "spec", "parentResource"))]
+    operators = [await _follow_controller(cluster, controller, workloads) for controller in controllers]
+    return [operator for operator in operators if operator]
+
+
+async def _follow_controller(cluster: ApiClient, controller: Raw, workloads: list[Workload]) -> ActiveOperator | None:
+    """Returns the operator that a controller calls, or None if its Service is deleted or its workload has no Pods."""
+    address = called_service(controller)
+    service = await cluster.get(address.api_path) if address else None
+    if address and service is None:
+        return None
+    workload = find_selected_workload(service, address, workloads) if address and isinstance(service, dict) else None
+    if workload is None:
+        name = f"the CompositeController {meta(controller)['name']}"
+        return ActiveOperator(name, "uninstall the operator (docs/operate/uninstall.md)")
+    if workload.replicas or workload.ready_replicas:
+        return ActiveOperator(f"the operator ({workload})", scale(workload, 0, "To stop the operator"))
+    return None
 
 
 def _is_parent_kind(kind: Kind, parent: Any) -> bool:
@@ -69,8 +81,7 @@ async def _find_local_mode(cluster: ApiClient, kind: Kind) -> list[ActiveOperato
     return [ActiveOperator("local mode's Metacontroller", "in local mode, release only objects that are being deleted")]
 
 
-async def _find_go_operators(cluster: ApiClient) -> list[ActiveOperator]:
-    found = await list_workloads(cluster)
+def _find_go_operators(found: list[Workload] | KubeFailure | None) -> list[ActiveOperator]:
     if isinstance(found, KubeFailure):
         return [
             ActiveOperator(

@@ -23,6 +23,10 @@ class ReleaseTarget(NamedTuple):
     kind: Kind
     path: str
     operators: tuple[ActiveOperator, ...]
+    uid: str = ""
+    """The UID with which the object was listed. If it is gone by now, it counts as released."""
+    keeps_controller: bool = False
+    """Whether the CompositeController of the kind remains, because other objects need their finalizers."""
 
 
 class OperatorMetadata(NamedTuple):
@@ -72,7 +76,7 @@ def read_metadata(kind: Kind, item: Raw) -> OperatorMetadata:
 
 async def release_object(cluster: ApiClient, target: ReleaseTarget, apply: bool) -> ReleaseResult:
     """Releases an object, or reports what a release would change. After a conflict, it reads the object once more."""
-    previous_uid = ""
+    previous_uid = target.uid
     for _ in range(MAX_ATTEMPTS):
         item = await cluster.get(target.path)
         if item is None:
@@ -96,15 +100,15 @@ async def _try_release(cluster: ApiClient, target: ReleaseTarget, item: Raw, app
     metadata = read_metadata(target.kind, item)
     lines = tuple(metadata.format_lines())
     if not lines:
-        return ReleaseResult(True, f"nothing to remove; {_describe_effect(metadata)}")
+        return ReleaseResult(True, f"nothing to remove; {_describe_effect(target, metadata)}")
     if target.operators and not metadata.completes_deletion:
         return ReleaseResult(False, _refusal_message(target.operators[0]), lines, target.operators)
     if not apply:
-        message = f"would be released; {_describe_effect(metadata)}{_in_flight_warning(target)}"
+        message = f"would be released; {_describe_effect(target, metadata)}{_in_flight_warning(target)}"
         return ReleaseResult(True, message, lines)
     response = await cluster.patch(target.path, _build_patch(item, metadata), FIELD_MANAGER)
     if isinstance(response, Patched):
-        return ReleaseResult(True, f"released; {_describe_effect(metadata)}{_in_flight_warning(target)}", lines)
+        return ReleaseResult(True, f"released; {_describe_effect(target, metadata)}{_in_flight_warning(target)}", lines)
     return None if isinstance(response, Stale) else ReleaseResult(False, response.text)
 
 
@@ -117,11 +121,13 @@ def _in_flight_warning(target: ReleaseTarget) -> str:
     return "; a call that the operator has already started may still reach the cloud" if target.operators else ""
 
 
-def _describe_effect(metadata: OperatorMetadata) -> str:
+def _describe_effect(target: ReleaseTarget, metadata: OperatorMetadata) -> str:
     if metadata.completes_deletion:
         return "this completes its deletion"
     if metadata.deleting:
         return f"it is being deleted and waits for other finalizers: {', '.join(metadata.foreign_finalizers)}"
+    if target.keeps_controller:
+        return "the object is kept, but Metacontroller adds its finalizer again. If a deletion waits, run this again"
     return "the object is kept, and no operator manages it"
 
 
