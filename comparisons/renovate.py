@@ -37,10 +37,15 @@ class Version(NamedTuple):
     digest: str = ""
 
 
-def find_versions(repository: Path, configuration: str) -> set[Version]:
-    """Returns the versions that Renovate could update. It only extracts them, and looks none up."""
+def find_versions(repository: Path, configuration: str, managers: str = _MANAGERS) -> set[Version]:
+    """Returns the versions that Renovate could update. It only extracts them, and looks none up.
+
+    Without `managers`, the configuration chooses them.
+    """
     (repository / "renovate.json5").write_text(configuration)
-    options = ["--platform=local", "--dry-run=extract", "--onboarding=false", f"--enabled-managers={_MANAGERS}"]
+    options = ["--platform=local", "--dry-run=extract", "--onboarding=false"]
+    if managers:
+        options.append(f"--enabled-managers={managers}")
     with TemporaryDirectory() as home:
         environ = {"PATH": os.environ["PATH"], "HOME": home, "TMPDIR": home, "LOG_FORMAT": "json"}
         environ["RENOVATE_X_IGNORE_RE2"] = "true"  # that library needs an install script

@@ -1,13 +1,20 @@
-"""Runs the real Renovate with the configuration of examples/shop."""
+"""Runs the real Renovate with the configuration of examples/shop, and with that of this repository."""
 
 from __future__ import annotations
 
+import re
 import shutil
+import subprocess
 
 import yaml
 
 from comparisons.renovate import EXAMPLE_CONFIGURATION, Version, find_versions, switch_to_components
+from hooks.manifests.metacontroller import VERSION
+from tests.e2e.programs import NODE_PACKAGES, NODEJS, PACKAGES
+from tests.supply.test_tested_versions import TESTED
 from tests.support.component.flux_objects import flux_object
+from tests.support.pages import REPO_ROOT
+from tools.release.pins import read_pins
 
 DIGEST = f"sha256:{'a' * 64}"
 CHARTS = {
@@ -48,3 +55,31 @@ def test_renovate_finds_the_versions_of_the_example_and_of_imported_components(t
         Version("redis", "7.4", DIGEST),
         Version("postgres", "", DIGEST),
     }
+
+
+def test_renovate_finds_the_pins_of_this_repository(tmp_path) -> None:
+    subprocess.run([REPO_ROOT / ".ci/copy", tmp_path / "copy"], cwd=REPO_ROOT, check=True)
+    found = find_versions(tmp_path / "copy", (REPO_ROOT / "renovate.json5").read_text(), managers="")
+
+    def pins(pattern: str, *files: str) -> set[Version]:
+        text = "".join(path.read_text() for name in files for path in REPO_ROOT.glob(name))
+        versions = {Version(*match) for match in re.findall(pattern, text)}
+        assert versions, pattern
+        return versions
+
+    images = pins(r"(?:BASE=|image: )(\S+):(\S+)", "Containerfile", ".github/workflows/*")
+    actions = pins(r"uses: (\S+)@(\S+)", ".github/workflows/*")
+    modules = pins(r'"(\S+)": "([0-9.]+)"', "tests/e2e/npm/*/package.json")
+    programs = {
+        Version(*f"conda-forge/{pin}".split("==")) for pin in (*PACKAGES.values(), *NODE_PACKAGES.values(), NODEJS)
+    }
+    packages = {
+        Version(pin.name, f"=={pin.version}")
+        for file in REPO_ROOT.glob("requirements/*.txt")
+        for pin in read_pins(file).pins
+    }
+    assert {*images, *actions, *modules, *programs, *packages} - found == set()
+    assert Version("ghcr.io/metacontroller/metacontroller", VERSION) in found
+    assert {newest for _, newest in TESTED.values()} <= {item.version for item in found}
+    others = {"conda-forge/micromamba", "uv", "https://github.com/Arubacloud/api.git", "sigs.k8s.io/cli-utils"}
+    assert others <= {item.dependency for item in found}
