@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 import yaml
 
+from hooks.common.kube_types.tool_keys import FLUX_KUSTOMIZATION
 from hooks.component.model.names import PRUNE
 from hooks.manifests.metacontroller import MIN_VERSION, VERSION
 from tests.e2e.helm_installation import UNINSTALL_GUIDE
@@ -43,9 +44,10 @@ CONTROLLERS = "kubectl get compositecontrollers -o name"
 async def create_objects(env: InstallEnvironment, *cloud_objects) -> None:
     shop = component("shop")
     shop["metadata"]["annotations"] = {PRUNE: "confirm-deletion"}
-    objects = [*cloud_objects, blueprint("shop", APPLICATION), shop]
-    env.write("objects.yaml", yaml.safe_dump_all(objects))
-    await env.sh(f"kubectl wait --for=condition=Established crd --all && kubectl apply -f objects.yaml && {READY}")
+    env.write("source.yaml", blueprint("shop", APPLICATION))
+    env.write("objects.yaml", yaml.safe_dump_all([*cloud_objects, shop]))
+    await env.sh("kubectl wait --for=condition=Established crd --all")
+    await env.sh(f"kubectl apply -f source.yaml -f objects.yaml && {READY}")
 
 
 async def read_data(env: InstallEnvironment) -> tuple[object, ...]:
@@ -70,6 +72,7 @@ async def test_a_waiting_deletion_outlasts_an_upgrade_and_a_reinstallation(tmp_p
         await install_release(env, tmp_path / "old")
         spec = {"projectReference": {"name": "shop"}, "sizeGB": 20}
         volume = cloud_object("BlockStorage", "waiting", spec)
+        volume["metadata"]["labels"] = dict.fromkeys(FLUX_KUSTOMIZATION, "flux")  # so its deletion asks
         await create_objects(env, *stack_of("full"), volume)
         before, writes = await read_data(env), await env.cloud_writes()
 
@@ -79,7 +82,6 @@ async def test_a_waiting_deletion_outlasts_an_upgrade_and_a_reinstallation(tmp_p
         assert version in await env.sh("kubectl -n aruba-system get statefulset metacontroller -o wide")
         await env.sh(f"aruba-hooks reconcile blockstorage/waiting component/shop --timeout 5m && {READY}")
 
-        await env.sh("kubectl annotate namespace default arubacloud.com/deletion-protection=true")
         await env.sh("kubectl delete blockstorage/waiting component/shop --wait=false")
         await env.sh("aruba-hooks uninstall --operator component")  # Metacontroller continues to run
         await env.sh(f"aruba-hooks uninstall && {NO_WEBHOOKS}")
