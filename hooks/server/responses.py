@@ -42,7 +42,8 @@ async def handle_http_error(_request: Request, error: Exception) -> Response:
     if not isinstance(error, HTTPException):
         raise error
     hint = {
-        404: "the webhooks are POST /v2/<plural>/sync, /finalize and /customize",
+        404: "if the kind belongs to a disabled group, enable that group (docs/operate/install.md#enable-more-kinds). "
+        "Otherwise check the URL: the webhooks are POST /v2/<plural>/sync, /finalize and /customize",
         405: "use POST for webhooks, and GET for /healthz, /readyz and /metrics",
     }.get(error.status_code, "")
     return error_response(error.status_code, error.detail, hint, error.headers)

@@ -22,6 +22,7 @@ from tests.e2e.pages import follow_page
 from tests.e2e.released_code import prepare_released_code
 from tests.support.component.user import blueprint, component
 from tests.support.manifests import cloud_object
+from tests.support.pages import REPO_ROOT
 from tests.support.releases import LATEST_RELEASE, extract_release
 from tests.support.stacks import stack_of
 
@@ -38,6 +39,7 @@ spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 """
 READY = "kubectl wait --for=condition=Ready -f objects.yaml --timeout=90s"
 NO_WEBHOOKS = "kubectl wait pods -A -l app.kubernetes.io/component=hooks --for=delete --timeout=90s"
+CHART_CRDS = "helm/aruba-cloud-operator/charts/metacontroller/crds/kinds.yaml"
 CONTROLLERS = "kubectl get compositecontrollers -o name"
 
 
@@ -132,7 +134,10 @@ async def test_a_metacontroller_that_keeps_running_releases_nothing_until_it_is_
 
 async def test_an_installation_replaces_controllers_whose_deletion_nobody_has_finished(tmp_path: Path) -> None:
     async with install_environment(tmp_path) as env:
-        write_settings_file(env, metacontroller={"args": FAST_METACONTROLLER_FLAGS})
+        env.write("crds.yaml", (REPO_ROOT / CHART_CRDS).read_text().replace("unapproved, ", "unapproved; "))
+        await env.sh("kubectl apply --server-side -f crds.yaml")  # as another installer has left them
+        values = {"metacontroller": {"args": FAST_METACONTROLLER_FLAGS}, **ONE_REPLICA}
+        env.write("settings.yaml", env.with_simulator_url(yaml.safe_dump(values)))
         await env.sh(f"{INSTALL} --operator aruba")
         env.write("objects.yaml", yaml.safe_dump(cloud_object("Project", "front", {})))
         await env.sh(f"kubectl apply -f objects.yaml && {READY}")

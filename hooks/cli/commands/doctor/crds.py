@@ -7,7 +7,6 @@ from typing import Any
 from hooks.cli.commands.doctor.expected import ExpectedManifests
 from hooks.cli.connection.cluster import CRD_API, ApiClient, meta
 from hooks.cli.inspection.finding import Finding, fail, merge_by_fix, not_checked, ok, warn
-from hooks.cli.installation.operators import COMPONENT
 from hooks.cli.installation.setup import OperatorSetup, Step
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw, dig
@@ -25,7 +24,7 @@ async def check_crds(cluster: ApiClient, expected: ExpectedManifests, setup: Ope
     version = expected.names.version
     pairs = list(zip(desired.values(), found, strict=True))
     newer = _find_newer_crds(pairs, version)
-    if setup.chart is COMPONENT and any(_has_other_fields(crd, live, version) for crd, live in pairs):
+    if any(_has_other_fields(crd, live, version) for crd, live in pairs):
         fix = f"follow {setup.chart.migration_guide}, because the installed CRDs have fields that this version lacks"
     problems = {
         crd["metadata"]["name"]: finding

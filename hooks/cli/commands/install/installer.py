@@ -341,7 +341,9 @@ class Installer:
             has_controllers = effective_values(chart, values)["compositeControllers"]["enabled"]
             adopted = controllers if has_controllers else []
             await adopt_controllers(self._cluster, adopted, name, namespace)
-            await self._helm.install(chart, name, namespace, values, force_conflicts=bool(adopted))
+            force = self._request.force_conflicts or bool(adopted)
+            has_crds = await metacontroller.has_crds(self._cluster, chart)
+            await self._helm.install(chart, name, namespace, values, force_conflicts=force, skip_crds=has_crds)
         await api.delete_secret(self._cluster, namespace, installation.values_secret)
 
 

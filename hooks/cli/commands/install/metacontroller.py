@@ -3,7 +3,9 @@
 from hooks.cli.connection.cluster import CRD_API, ApiClient, meta
 from hooks.cli.inspection.finding import Level
 from hooks.cli.inspection.metacontroller import GUIDE, apply_crds, check_running, is_metacontroller
+from hooks.cli.installation.operators import OperatorChart
 from hooks.cli.installation.releases import api
+from hooks.cli.installation.releases.helm import metacontroller_crds
 from hooks.cli.installation.setup import OperatorSetup
 from hooks.cli.installation.setup.detection import find_controllers_in_use
 from hooks.cli.installation.workloads import Workload
@@ -54,6 +56,12 @@ async def check_crd(cluster: ApiClient) -> None:
         schema = dig(schema, "properties", field)
     if dig(schema, "properties") and not dig(schema, "properties", "authorization"):
         raise CommandError(f"the CRD {_CONTROLLERS} is older than Metacontroller {MIN_VERSION}", apply_crds())
+
+
+async def has_crds(cluster: ApiClient, chart: OperatorChart) -> bool:
+    """Whether the cluster has all of Metacontroller's CRDs. Those of another installer conflict with the chart's."""
+    found = [await api.read(cluster, api.object_path(crd)) for crd in metacontroller_crds(chart)]
+    return None not in found
 
 
 async def check_none_is_hidden(cluster: ApiClient) -> None:

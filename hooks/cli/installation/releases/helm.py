@@ -90,10 +90,13 @@ class Helm:
             raise CommandError(f"cannot read the Helm release {namespace}/{name}: {error}") from None
 
     async def install(
-        self, chart: OperatorChart, name: str, namespace: str, values: Raw, *, force_conflicts: bool
+        self, chart: OperatorChart, name: str, namespace: str, values: Raw, *, force_conflicts: bool, skip_crds: bool
     ) -> None:
-        """Installs a release. It may replace the history that `helm uninstall --keep-history` has left."""
-        options = {"namespace": namespace, "replace": True}
+        """Installs a release. It may replace the history that `helm uninstall --keep-history` has left.
+
+        `skip_crds` leaves out Metacontroller's CRDs. Those of the operator are templates.
+        """
+        options = {"namespace": namespace, "replace": True, "skip_crds": skip_crds}
         options |= {"labels": dict(INSTALL_LABELS), "force_conflicts": force_conflicts}
         await _run(self._access, HelmAction("install", name, namespace, options, str(chart.folder), values))
 
