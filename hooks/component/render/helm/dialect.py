@@ -32,6 +32,8 @@ _WHOLE_API_LIST = re.compile(
 """Matches uses of `.Capabilities.APIVersions` in which the operator cannot see which API is asked for."""
 _HAS_OF_VARIABLE = re.compile(r"\$\w+\.Has")
 _LINES = re.compile(r"((?:[.$][\w.]*)?)\.Lines")
+HELM_VERSION = "v4.3"
+"""The version of Helm whose results a chart gets. The library has an earlier one."""
 
 _CASTS = {"readFile": " | b64dec", "randInt": " | int"}
 """Converts results that JSON cannot carry."""
@@ -104,6 +106,7 @@ class Dialect:
         self._trace = job.trace
         self._context = context
         self._is_chart = files is None
+        self._has_newer_helm = self._is_chart and not job.as_older_helm
         self._random = seeded_random.RandomFunctions(job, context)
         if files is None:
             table = functions.chart_functions(context)
@@ -138,7 +141,7 @@ class Dialect:
                 self._replacements[name] = self._replacements[name]._replace(printed=' | dig "GitVersion" ""')
         names = "|".join((*self._replacements, *seeded_random.FUNCTIONS))
         # A name before a colon is a key of the manifest, such as a probe's `httpGet`.
-        calls = rf"[^\w.$](?:{names})[^\w:]|\.(?:Has|Lines)\b|APIVersions"
+        calls = rf"[^\w.$](?:{names})[^\w:]|\.(?:Has|Lines|HelmVersion)\b|APIVersions"
         self._call_pattern = calls if delimiters == DELIMITERS else ""
 
     @property
@@ -173,7 +176,7 @@ class Dialect:
                 return Replacement(f'print "{SERVED_PREFIX}"', f" | {word}")
             if word == "tpl" and check_values:
                 return self._replacements[word]._replace(head=f"list {_quote(origin)}")
-            return self._replacements.get(word) or self._replace_lines(word)
+            return self._replacements.get(word) or self._replace_lines(word) or self._replace_helm_version(word)
 
         def trace(line: int) -> str:
             return f'list "trace" {_quote(f"{origin}, line {line}")}{CALL}'
@@ -187,6 +190,10 @@ class Dialect:
         if not (checks or is_traced or re.search(self._call_pattern, text)):
             return text
         return rewrite(text, replacement_for, self._delimiters, trace if is_traced else None, checks)
+
+    def _replace_helm_version(self, word: str) -> Replacement | None:
+        is_version = self._has_newer_helm and word.endswith(".HelmVersion.Version")
+        return Replacement(_quote(HELM_VERSION), is_field=True) if is_version else None
 
     def _replace_lines(self, word: str) -> Replacement | None:
         found = _LINES.fullmatch(word)

@@ -26,6 +26,8 @@ class Replacement(NamedTuple):
     tail: str = ""
     printed: str = ""
     """Follows the tail if the name is the whole action: it replaces the method String of a Go type."""
+    is_field: bool = False
+    """The name is a field such as `.Capabilities.HelmVersion.Version`, which is also replaced as an argument."""
 
 
 FindReplacement = Callable[[str], Replacement | None]
@@ -82,6 +84,15 @@ def _escape_literal(text: str) -> str:
     return re.sub(r"\{(?=\{|\Z)", '{{"{"}}', text)
 
 
+def _rewrite_argument(word: str, find_replacement: FindReplacement) -> str:
+    if word[0].isalpha():  # a call without arguments, such as `printf "%s" name` or `component.Name`
+        name, dot, fields = word.partition(".")
+        new = find_replacement(name)
+        return f"({new.head}{new.tail}){dot}{fields}" if new else word
+    new = find_replacement(word) if word[0] in ".$" else None
+    return new.head if new and new.is_field else word
+
+
 def _rewrite_action(tokens: list[str], find_replacement: FindReplacement) -> str:
     """Rewrites what stands between two delimiters."""
     parts = []
@@ -97,10 +108,8 @@ def _rewrite_action(tokens: list[str], find_replacement: FindReplacement) -> str
                 tails.pop()
         elif is_first and (new := find_replacement(word)):
             output, tails[-1] = new.head, new.tail + new.printed * ("".join(tokens).strip() == word)
-        elif word[0].isalpha():  # a call without arguments, such as `printf "%s" name` or `component.Name`
-            name, dot, fields = word.partition(".")
-            if new := find_replacement(name):
-                output = f"({new.head}{new.tail}){dot}{fields}"
+        else:
+            output = _rewrite_argument(word, find_replacement)
         parts.append(output)
         if not word.isspace():
             is_first = word in ("(", "|", "=") or word in _KEYWORDS or previous in _NAMING_KEYWORDS

@@ -75,3 +75,9 @@ def test_a_last_line_of_4096_bytes_in_the_values_is_read(folder):
     }
     files = chart() | in_folder(folder, files) if folder else files
     assert (texts(files, as_older_helm=True), texts(files)) == (["1"], ["3"])
+
+
+def test_a_chart_sees_the_version_whose_functions_it_has():
+    pipelines = (".Capabilities.HelmVersion.Version", 'semverCompare ">=4.3.0" $.Capabilities.HelmVersion.Version')
+    files = chart(a="---\n".join(config_map_template(text, f"n{number}") for number, text in enumerate(pipelines)))
+    assert (texts(files, as_older_helm=True), texts(files)) == (["v4.2", "false"], ["v4.3", "true"])
