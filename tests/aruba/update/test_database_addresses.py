@@ -222,3 +222,34 @@ async def test_an_address_that_somebody_has_detached_is_not_attached_again():
         await system.annotate(DBAAS, "shop", reconcile_at="now")
         await asyncio.sleep(30)
         assert await system.calls(method="PUT") == []
+
+
+IGNORED_ADDRESSES = [{"kind": DBAAS, "member": "properties.networking.elasticIpUris"}]
+
+
+@pytest.mark.quick
+async def test_the_attached_address_stays_in_the_status_while_the_cloud_ignores_another_one():
+    async with running_system() as system:
+        await system.apply_until_active(*stack("first", "second", elasticIPReference=ref("first")))
+        first, second = [(await system.status("ElasticIP", name))["address"] for name in ("first", "second")]
+        await system.set_quirks(ignored=IGNORED_ADDRESSES)
+        await system.patch(DBAAS, "shop", {"spec": {"elasticIPReference": ref("second")}})
+        refused = await system.until_reason(DBAAS, "shop", "ChangeRefused", within=600)
+        assert refused["status"]["publicIP"] == first
+
+        await system.set_quirks(ignored=[])
+        await system.annotate(DBAAS, "shop", reconcile_at="again")
+        assert (await system.until_reason(DBAAS, "shop", "Available"))["status"]["publicIP"] == second
+
+
+async def test_an_address_that_the_create_has_ignored_is_attached_as_advised():
+    async with running_system() as system:
+        await system.set_quirks(ignored=IGNORED_ADDRESSES)
+        await system.apply(*stack("first", elasticIPReference=ref("first")))
+        stalled = await system.until_reason(DBAAS, "shop", "NotAttached", within=600)
+        assert "remove spec.elasticIPReference, and then set it again" in stalled["status"]["message"]
+
+        await system.set_quirks(ignored=[])
+        await edit(system, elasticIPReference=None)
+        await edit(system, elasticIPReference=ref("first"))
+        assert await used_addresses(system) == ["first"]

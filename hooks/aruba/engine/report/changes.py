@@ -32,13 +32,14 @@ from hooks.aruba.model.phases import ATTACHING, NOT_ATTACHED, Phase, Reason
 from hooks.aruba.model.remedies import advise_step
 from hooks.aruba.model.sent import read_attachments
 from hooks.aruba.needs import missing_members
-from hooks.common.advice import Message
+from hooks.common.advice import Advice, Message
 from hooks.common.reconcile import requeue
 from hooks.common.text import capitalize, list_first, one_line
 from hooks.common.times import parse_time
 
 CHANGE_BACK = advise_step("To keep the value of the spec, undo the change in the console if that is possible")
 FOLLOW_CLOUD = advise_step("Set the spec to the cloud's value (this changes nothing in the cloud)")
+SET_TWICE = advise_step("To have the spec's value applied instead, set the cloud's value first, and then yours again")
 GIVE_UP = advise_step("To give up, revert the edit")
 ATTACH_IN_CONSOLE = advise_step("Attach it in the cloud's console, or ask Aruba's support to do so")
 ATTACHED_AFTER = timedelta(minutes=2)
@@ -183,7 +184,10 @@ def _report_not_attached(assessment: Assessment) -> PassReport | None:
     is_taken = use[missing[0].id.lower()] is Use.TAKEN
     finding = "another resource uses" if is_taken else "nothing uses"
     cause = f"The cloud has not attached {names}: it reports that {finding} the {missing[0].kind}"
-    return _active_report(assessment, Message(cause, (ATTACH_IN_CONSOLE,)), NOT_ATTACHED, "False", stalled=True)
+    advice: tuple[Advice, ...] = (ATTACH_IN_CONSOLE,)
+    if not is_taken and assessment.kind.by_name[missing[0].field] in assessment.kind.edit_only:
+        advice = (advise_step(f"To request it again, remove spec.{missing[0].field}, and then set it again"), *advice)
+    return _active_report(assessment, Message(cause, advice), NOT_ATTACHED, "False", stalled=True)
 
 
 def _not_attached_since(assessment: Assessment) -> datetime:
@@ -225,7 +229,7 @@ def _describe_unresolved(assessment: Assessment) -> Iterator[Message]:
         yield Message(f"{cause}. The operator does not repeat the request", (GIVE_UP, resend))
     if unedited := [field for field in diff.immutable if field.field in unedited_names]:
         cause = f"The operator changes this only after an edit: {_format_fields(assessment, unedited)}"
-        yield Message(cause, (FOLLOW_CLOUD, advise_step("To apply the spec's present value, set it again after that")))
+        yield Message(cause, (FOLLOW_CLOUD, SET_TWICE))
     if fixed := [field for field in diff.immutable if field.field not in ignored_names | unedited_names]:
         yield _describe_immutable(assessment, fixed)
 

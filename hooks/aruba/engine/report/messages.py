@@ -43,6 +43,8 @@ def format_value(value: Any) -> str:
     """Returns a value of a spec or of the cloud for a message."""
     if isinstance(value, frozenset) and value:
         return one_line("[" + ", ".join(sorted(map(str, value))) + "]", 400)
+    if isinstance(value, bool):
+        return str(value).lower()
     return "none" if value in (None, frozenset()) else one_line(str(value), 200)
 
 

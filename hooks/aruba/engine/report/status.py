@@ -359,8 +359,15 @@ def _scalar(value: Any) -> str | int | None:
 
 
 def _from_attached(assessment: Assessment, live: Live, name: str, mark: Of) -> Any:
-    """Returns a status field of an address once it is attached. A pass that cannot tell adds no new value."""
+    """Returns a status field of an address once it is attached. A pass that cannot tell adds no new value.
+
+    An address that the spec has dropped is shown for as long as the cloud has it.
+    """
+    field = assessment.kind.by_name[mark.reference]
+    dropped = assessment.previous.ids_of(field.id_field) - as_set(assessment.references.ids(field))
     value = _from_reference(assessment, live, mark)
+    if value is None and dropped & as_set(field.read(assessment.kind.translated(live))):
+        return assessment.previous.raw.get(name)
     references = assessment.references.for_field(mark.reference)
     use = next((assessment.observation.use.get(other.id.lower(), Use.UNKNOWN) for other in references), Use.UNKNOWN)
     was_shown = value == assessment.previous.raw.get(name) and live.id == assessment.previous.text_of("resourceID")
