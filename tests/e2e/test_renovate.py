@@ -11,7 +11,7 @@ import yaml
 from comparisons.renovate import EXAMPLE_CONFIGURATION, Version, find_versions, switch_to_components
 from hooks.manifests.metacontroller import VERSION
 from tests.e2e.programs import NODE_PACKAGES, NODEJS, PACKAGES
-from tests.supply.test_tested_versions import TESTED
+from tests.supply.tested_versions import read_tested_versions
 from tests.support.component.flux_objects import flux_object
 from tests.support.pages import REPO_ROOT
 from tools.release.pins import read_pins
@@ -67,7 +67,7 @@ def test_renovate_finds_the_pins_of_this_repository(tmp_path) -> None:
         assert versions, pattern
         return versions
 
-    images = pins(r"(?:BASE=|image: )(\S+):(\S+)", "Containerfile", ".github/workflows/*")
+    images = pins(r"(?:ARG BASE=|image: )(\S+):(\S+)", "Containerfile", ".github/workflows/*")
     actions = pins(r"uses: (\S+)@(\S+)", ".github/workflows/*")
     modules = pins(r'"(\S+)": "([0-9.]+)"', "tests/e2e/npm/*/package.json")
     programs = {
@@ -80,6 +80,6 @@ def test_renovate_finds_the_pins_of_this_repository(tmp_path) -> None:
     }
     assert {*images, *actions, *modules, *programs, *packages} - found == set()
     assert Version("ghcr.io/metacontroller/metacontroller", VERSION) in found
-    assert {newest for _, newest in TESTED.values()} <= {item.version for item in found}
+    assert {newest for _, newest in read_tested_versions().values()} <= {item.version for item in found}
     others = {"conda-forge/micromamba", "uv", "https://github.com/Arubacloud/api.git", "sigs.k8s.io/cli-utils"}
     assert others <= {item.dependency for item in found}

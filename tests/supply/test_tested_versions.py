@@ -8,13 +8,11 @@ import pytest
 from hooks.cli.installation.operators import parse_version
 from hooks.manifests.metacontroller import MIN_VERSION, VERSION
 from tests.e2e.programs import NPM_PROJECTS, PACKAGES
+from tests.supply.tested_versions import read_tested_versions
 from tests.support.pages import REPO_ROOT
 from tools.release.pins import read_pins
 
-ROWS = re.findall(
-    r"(?m)^\| \[(.+?)\]\(\S+\) \| (\S+) \| (\S+) \|", (REPO_ROOT / "docs/reference/versions.md").read_text()
-)
-TESTED = {program: (oldest, newest) for program, oldest, newest in ROWS}
+TESTED = read_tested_versions()
 
 
 def pinned_versions():

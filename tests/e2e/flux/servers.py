@@ -8,6 +8,7 @@ import io
 import json
 import os
 import tarfile
+from itertools import takewhile
 from pathlib import Path
 from typing import Any
 
@@ -115,7 +116,9 @@ class RepositoryServers:
     def _add_to_chart_index(self, source: Repository, tag: str, archive: bytes) -> str:
         folder, version = f"charts/{_name(source)}", chart_version(tag)
         chart = {"apiVersion": "v2", "name": source.name, "version": version, "urls": [f"{version}.tgz"]}
-        self._charts.setdefault(source, []).append(chart)
+        # Flux takes the highest version, so a release that is published again must end the index.
+        earlier = self._charts.get(source, [])
+        self._charts[source] = [*takewhile(lambda other: other["version"] != version, earlier), chart]
         self._responses[f"{folder}/{version}.tgz"] = Response(archive)
         index = {"apiVersion": "v1", "entries": {source.name: self._charts[source]}}
         self._responses[f"{folder}/index.yaml"] = Response(json.dumps(index))
