@@ -82,7 +82,7 @@ async def test_a_database_works_until_its_group_is_disabled(tmp_path: Path) -> N
         await env.sh("kubectl wait --for=delete secret/renamed --timeout=60s")
         assert sorted(row["kind"] for row in await env.cloud_resources()) == ["Project", "Subnet", "VPC"]
         await env.sh(DISABLE_DATABASES)
-        assert "dbaas" not in await env.sh("kubectl get compositecontrollers -o name")
+        assert "dbaas" in await env.sh("kubectl get compositecontrollers -o name")  # kept, as the CRDs are
         await env.sh(f"{KUBECTL_AS_OPERATOR} get dbaases")  # still allowed
         assert "Forbidden" in await env.sh(f"{KUBECTL_AS_OPERATOR} get secret renamed", fails=True)
 

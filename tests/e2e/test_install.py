@@ -77,7 +77,7 @@ async def test_an_upgrade_a_credential_rotation_and_a_reinstallation_lose_nothin
         before, calls = await read_uids(env), await env.cloud_writes()
         await follow_page(env, UNINSTALL_GUIDE, ["Keep everything"])
         assert await read_uids(env) == before
-        assert await env.sh("kubectl get compositecontrollers -o name") == ""
+        assert "vpcs.arubacloud.com" in await env.sh("kubectl get compositecontrollers -o name")
         await env.until_prints("kubectl -n aruba-system get pods", "No resources found")  # a stopping Pod would respond
         await env.sh(f"kubectl delete -f tree.yaml --wait=false && kubectl get {TREE_KINDS}")
         assert await env.cloud_writes() == calls
@@ -87,7 +87,7 @@ async def test_an_upgrade_a_credential_rotation_and_a_reinstallation_lose_nothin
         await create_project_tree(env)
         await follow_page(env, UNINSTALL_GUIDE, ["Aruba operator: delete the cloud resources"])
         assert await env.cloud_resources() == []
-        assert "arubacloud.com" not in await env.sh("kubectl get crd -o name")
+        assert "arubacloud.com" not in await env.sh("kubectl get crd,compositecontrollers -o name")
 
 
 async def _rotate_credentials(env: InstallEnvironment) -> None:

@@ -93,8 +93,7 @@ def test_finalizers_takes_aliases_and_needs_remove(local: LocalModeProcess, caps
     local.kubectl("wait", "--for=create", f"{COMPOSITE_CONTROLLERS}/vpcs.arubacloud.com", "--timeout=90s")
     assert main(["finalizers", "--cloud", "--remove"]) == 1
     output = capsys.readouterr().out
-    assert "kubectl delete compositecontroller vpcs.arubacloud.com`" in output
-    assert "refused, because CompositeController vpcs.arubacloud.com" in output
+    assert "refused, because the CompositeController vpcs.arubacloud.com" in output
     assert finalizers(local)
     assert main(["doctor"]) == 0
     report = capsys.readouterr().out
