@@ -173,6 +173,7 @@ OBSERVING = Damage(f"kubectl set env {WEBHOOKS} COMPONENT_MODE=observe", "mode i
 STOPPED = Damage(f"kubectl scale {WEBHOOKS} --replicas=0", "scaled to 0")
 NO_ROLE = Damage("kubectl delete clusterrolebinding component-operator-hooks", "of the operator lacks")
 NO_IMAGE = Damage(f"kubectl set image {WEBHOOKS} hooks=missing && kubectl delete rs {SELECTOR}", "Pods are not ready")
+NO_CONTROLLERS = f"{HELM},compositeControllers.enabled=false\nkubectl delete compositecontrollers --all"
 ROTATE_TOKEN = f"""
 kubectl -n ops patch secret component-hook-token -p "stringData: {{token: t$(openssl rand -hex 32)}}"
 kubectl delete pods {SELECTOR} && kubectl rollout status {WEBHOOKS}
@@ -206,8 +207,7 @@ SEQUENCES = {  # each row: the advice to follow, a title, and the arguments of `
         finding(remedies.RUN_HELM, "stopped", *STOPPED),
         finding(remedies.RUN_HELM, "no replicas in the values", f"{HELM},controller.replicas=0", STOPPED.symptom),
         finding(remedies.RUN_HELM, "no ClusterRoleBinding", *NO_ROLE),
-        finding(remedies.RUN_HELM, "no CompositeControllers", f"{HELM},compositeControllers.enabled=false",
-                "Controller .* is missing"),
+        finding(remedies.RUN_HELM, "no CompositeControllers", NO_CONTROLLERS, "Controller .* is missing"),
         finding(remedies.RUN_HELM, "rate limit", f"{HELM},metacontroller.requestLimit=5", "requests per second to the"),
         finding(remedies.RUN_HELM, "memory", f"{HELM},{LITTLE_MEMORY}", "may not start"),
         finding(remedies.SCALE, "sap", START_SAP_OPERATOR, "SAP's operator is running"),  # advises `kubectl scale`
