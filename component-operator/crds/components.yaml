@@ -833,6 +833,9 @@ spec:
                           description: The release has texts that end with blanks or empty lines. Helm keeps these before
                             a separator since 4.2.4.
                           type: boolean
+                        keepsIntegers:
+                          description: Templates get the integer of a targetPath as an integer, as from Flux.
+                          type: boolean
                       required:
                         - offset
                     retries:
@@ -1090,6 +1093,9 @@ spec:
                                       description: The release has texts that end with blanks or empty lines. Helm keeps
                                         these before a separator since 4.2.4.
                                       type: boolean
+                                    keepsIntegers:
+                                      description: Templates get the integer of a targetPath as an integer, as from Flux.
+                                      type: boolean
                                   required:
                                     - offset
                                 retries:
@@ -1340,6 +1346,9 @@ spec:
                                 keepsBlanks:
                                   description: The release has texts that end with blanks or empty lines. Helm keeps these
                                     before a separator since 4.2.4.
+                                  type: boolean
+                                keepsIntegers:
+                                  description: Templates get the integer of a targetPath as an integer, as from Flux.
                                   type: boolean
                               required:
                                 - offset

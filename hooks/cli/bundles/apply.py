@@ -24,7 +24,7 @@ from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.parsing.documents import merge_values
 from hooks.common.times import format_precise
-from hooks.component.model.names import API_VERSION
+from hooks.component.model.names import API_VERSION, INTEGER_VALUES
 from hooks.component.model.profiles import expand_profile
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
 from hooks.component.sources import secret_files
@@ -73,11 +73,17 @@ async def apply_bundle(bundle: Bundle, live: LiveDeployment, cluster: ApiClient,
     namespace, source, component = live
     desired = _desired_component(bundle, namespace, component)
     write = build_write(collection_path(COMPONENT, namespace), desired, component, (*MANAGED_FIELDS, "rollback"))
+    write = _with_integer_keys(write, component, desired)
     if "rollback" in bundle.component:
         write = write.with_metadata(component, "labels", history.DEFAULT_LABEL, None)
     if bundle.git:
         return await _write_with_repository(bundle, namespace, cluster, source, write)
     return await _write_with_blueprint(bundle, namespace, cluster, source, component, write, notify)
+
+
+def _with_integer_keys(write: WriteRequest, live: Raw | None, desired: Raw) -> WriteRequest:
+    keys = dig(desired, "metadata", "annotations", INTEGER_VALUES)
+    return write.with_metadata(live, "annotations", INTEGER_VALUES, keys)
 
 
 async def create_namespace(namespace: str, cluster: ApiClient) -> None:
@@ -149,6 +155,7 @@ async def _write_with_blueprint(
         owner = await send_write(cluster, files_write)
     except DeployError as error:
         undo = build_write(collection_path(COMPONENT, namespace), component, stored, tuple(stored["spec"]))
+        undo = _with_integer_keys(undo, stored, component)
         label = dig(component, "metadata", "labels", history.DEFAULT_LABEL)
         try:
             await send_write(cluster, undo.with_metadata(stored, "labels", history.DEFAULT_LABEL, label))

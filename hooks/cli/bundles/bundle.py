@@ -12,7 +12,9 @@ from hooks.cli.bundles.variables import find_files_with_variables
 from hooks.cli.components.deployed import GIT_REPOSITORY, MANAGED_LABEL
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
+from hooks.common.parsing.assignments import KeyPath, join_paths
 from hooks.component.model.blueprint import BlueprintSpec
+from hooks.component.model.names import INTEGER_VALUES
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import as_text
@@ -55,6 +57,8 @@ class Bundle(NamedTuple):
     """The files that are in the Secret instead of the Blueprint."""
     git: Raw | None = None
     """The spec of a GitRepository, which replaces the Blueprint."""
+    integer_keys: Sequence[KeyPath] = ()
+    """The values that are integers for the templates. The spec cannot tell them from floats."""
 
     @property
     def source_kind(self) -> ApiResource:
@@ -68,8 +72,10 @@ class Bundle(NamedTuple):
         return {"apiVersion": "v1", "kind": "Secret", "metadata": meta, "type": secret_files.SECRET_TYPE, "data": data}
 
     def objects(self, namespace: str | None) -> list[Raw]:
-        meta = {"name": self.name} | ({"namespace": namespace} if namespace else {})
+        meta: Raw = {"name": self.name} | ({"namespace": namespace} if namespace else {})
         source = _build_object(self.source_kind, meta | {"labels": {MANAGED_LABEL: "true"}}, self.git or self.blueprint)
+        if self.integer_keys:
+            meta = meta | {"annotations": {INTEGER_VALUES: join_paths(self.integer_keys)}}
         return [source, _build_object(COMPONENT, meta, self.component)]
 
 

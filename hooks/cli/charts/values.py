@@ -11,7 +11,6 @@ from hooks.common.parsing import documents
 from hooks.common.parsing.assignments import (
     KeyPath,
     assign,
-    format_path,
     parse_assignments,
     parse_json_assignments,
     parse_literal_assignment,
@@ -21,7 +20,6 @@ from hooks.common.parsing.assignments import (
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.parsing.files import read_file, read_files
 from hooks.common.parsing.text import decode_text, find_bad_encoding
-from hooks.component.render.job import is_large_number
 
 
 def merge_values(
@@ -64,13 +62,13 @@ def _parse_json(values: Raw, line: str) -> Iterator[tuple[KeyPath, Any]]:
         yield [key], value
 
 
-def note_large_numbers(lines: Sequence[str]) -> Iterator[str]:
-    """Yields a note for each large integer. Unlike in Helm, such values reach templates as floats."""
-    for steps, value in (item for line in lines for item in parse_assignments(_decode_argument(line), parse_scalar)):
-        items = value if isinstance(value, list) else [value]
-        if any(map(is_large_number, items)):
-            key = format_path(steps)
-            yield f"a template may print the number in {key} in a form like 1e+06. For a tag or an ID, use --set-string"
+def find_integer_keys(set_args: Sequence[str]) -> Iterator[KeyPath]:
+    """Yields the keys to which `--set` gives an integer, or a list with one. Helm reads all other numbers as floats."""
+    for line in set_args:
+        for steps, value in parse_assignments(_decode_argument(line), parse_scalar):
+            items = value if isinstance(value, list) else [value]
+            if any(type(item) is int for item in items):
+                yield steps
 
 
 def _read_text_file(name: str) -> str:

@@ -2,7 +2,7 @@
 
 import json
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
 MAX_INDEX = 65536
@@ -34,21 +34,40 @@ def parse_assignments(line: str, convert: Callable[[str], Any]) -> Iterator[tupl
             position = match.end()
 
 
-def assign_one(values: dict[str, Any], path: str, text: str) -> None:
-    """Sets one value as Flux does for a `targetPath`: like `--set`, and as a string if it is in quotes.
+def parse_single_value(text: str) -> Any:
+    """Reads a value as Flux does for a `targetPath`: like `--set`, and as a string if it is in quotes.
 
-    If `--set` would refuse the text or read further keys from it, the whole text is the value. Raises ValueError.
+    If `--set` would refuse the text or read further keys from it, the whole text is the value.
     """
-    steps, end = _parse_key(f"{path}=", 0)
-    if end <= len(path):
-        raise ValueError("a key contains =. Escape it as \\=")
     is_quoted = text[:1] in ("'", '"') and text.endswith(text[0])
     text = text.strip("'\"") if is_quoted else text
     try:
         ((_, value),) = parse_assignments(f"value={text}", str if is_quoted else parse_scalar)
     except ValueError:
-        value = text
-    assign(values, steps, value)
+        return text
+    return value
+
+
+def parse_path(path: str) -> KeyPath:
+    """Reads one key, such as `a.b[0]`. Raises ValueError."""
+    steps, end = _parse_key(f"{path}=", 0)
+    if end <= len(path):
+        raise ValueError("a key contains =. Escape it as \\=")
+    return steps
+
+
+def parse_paths(line: str) -> list[KeyPath]:
+    """Reads keys that are separated by commas. Raises ValueError."""
+    return [parse_path(path.strip()) for path in re.findall(r"(?s)(?:\\.|[^\\,])+", line)]
+
+
+def join_paths(paths: Iterable[KeyPath]) -> str:
+    """Returns the text that `parse_paths` reads."""
+
+    def escape(step: str | int) -> str | int:
+        return step if isinstance(step, int) else re.sub(r"[\\=\[,.]", r"\\\g<0>", step)
+
+    return ",".join(dict.fromkeys(format_path(list(map(escape, steps))) for steps in paths))
 
 
 def _parse_key(line: str, offset: int) -> tuple[KeyPath, int]:

@@ -84,7 +84,6 @@ async def roll_out(
         result = not_started(error.fault)
     await offers.wake_givers()  # also after a failure, because objects may have been taken over before it
     outcome = checked(result).with_sentences(after=describe_warnings(desired.rendered.warnings))
-    outcome = outcome.with_sentences(after=desired.notice)
     if (inventory := outcome.changes.inventory) is None:
         return outcome
 

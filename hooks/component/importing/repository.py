@@ -140,7 +140,7 @@ class Repository:
 
     def _run_kustomize(self, build: _Build) -> _Built | BadInput:
         changes, load = json.loads(build.changes), partial(select_files, self._files)
-        used = UsedFiles({}, set())
+        used = UsedFiles({}, {})
         try:
             folder = entry_folder(self._files, build.path)
             tree = select_path(self._files, folder)

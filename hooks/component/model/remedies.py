@@ -293,10 +293,16 @@ CONFIRM_TAKEOVER = Remedy(
     annotations=_CONFIRMATION,
     once=True,
 )
+KEEP_DECRYPTING = Remedy(
+    "keep-decrypting",
+    "A file is no longer decrypted, so its ciphertext would replace plain text in a running object.",
+    "To keep the plain text, undo the change. A file is decrypted only with spec.decryption, without the annotation "
+    "kustomize.toolkit.fluxcd.io/decrypt, and with Flux's syntax only for a Secret",
+)
 CONFIRM_DECRYPTION = Remedy(
     "confirm-decryption",
-    "An earlier version of the operator has decrypted other files than Flux, and running objects would now change.",
-    "To apply these objects as Flux would, if your applications can use them",
+    "Ciphertext would replace plain text in a running object.",
+    "To write the ciphertext, if your application decrypts it itself",
     annotations=_CONFIRMATION,
     once=True,
 )

@@ -339,6 +339,8 @@ class Takeover(ApiModel):
     """The release's chart version, if Flux has appended a digest to it."""
     keepsBlanks: bool | None = None
     """The release has texts that end with blanks or empty lines. Helm keeps these before a separator since 4.2.4."""
+    keepsIntegers: bool | None = None
+    """Templates get the integer of a targetPath as an integer, as from Flux."""
 
 
 class Revision(ApiModel):

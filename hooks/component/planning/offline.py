@@ -16,7 +16,7 @@ from hooks.common.kube_types.results import or_failure
 from hooks.common.times import format_time
 from hooks.component.clusters.target import check_service_account
 from hooks.component.controllers.desired.completeness import refuse_unread_files
-from hooks.component.controllers.desired.damaged_text import refuse_damaged_text
+from hooks.component.controllers.desired.damaged_text import refuse_damaged_text, refuse_skipped_files
 from hooks.component.controllers.desired.rendering import build_job, wants_tests
 from hooks.component.engine.decide.order import is_within_waves
 from hooks.component.engine.decide.release.operation import next_operation
@@ -163,6 +163,8 @@ class OfflineComponent(NamedTuple):
     ) -> Fault | None:
         """Without a cluster, all objects count as new."""
         if fault := refuse_unread_files(self.spec.path, result):
+            return fault
+        if fault := refuse_skipped_files(result.warnings):
             return fault
         if fault := check_argo_hooks((), dependents, result.crds is not None, defaults):
             return fault

@@ -60,12 +60,22 @@ class Unset(NamedTuple):
     """The expression has `:?`, which fails in a shell. The library inserts the error message instead."""
 
 
+class Insertion(NamedTuple):
+    """An expression that is in no other expression."""
+
+    span: tuple[int, int]
+    result: str
+    names: tuple[str, ...]
+    """The variables whose values are in the result."""
+
+
 class Inspection(NamedTuple):
     unset: list[Unset]
     escapes: list[int]
     """The offsets of the escape characters that are removed outside of expressions."""
     alternatives: list[tuple[str, tuple[int, int]]]
     """The name and the beginning of each `${name:+text}`. The library reads it as a default, unlike a shell."""
+    insertions: list[Insertion]
 
 
 def expand(text: str, variables: Mapping[str, str]) -> str:
@@ -84,11 +94,11 @@ def expand_as_flux(text: str, variables: Mapping[str, str]) -> str:
 
 
 def inspect(text: str, variables: Mapping[str, str], *, flux: bool) -> Inspection:
-    """Returns what an expansion changes besides inserting values and defaults."""
+    """Returns what an expansion changes."""
     expander = _Expander(text, variables, flux=flux)
     with suppress(BadExpression):  # the real expansion reports it
         expander.expand()
-    return Inspection(expander.unset, expander.escapes, expander.alternatives)
+    return Inspection(expander.unset, expander.escapes, expander.alternatives, expander.insertions)
 
 
 class _Expander:
@@ -101,6 +111,8 @@ class _Expander:
         self.unset: list[Unset] = []
         self.escapes: list[int] = []
         self.alternatives: list[tuple[str, tuple[int, int]]] = []
+        self.insertions: list[Insertion] = []
+        self._used_names: list[str] = []
 
     def expand(self) -> str:
         parts = []
@@ -122,7 +134,10 @@ class _Expander:
         value = self._read_expression()
         if not self._skip("}"):
             raise self._fault("has no closing }")
-        self._open_positions.pop()
+        start = self._open_positions.pop() - len("${")
+        if not self._open_positions:
+            self.insertions.append(Insertion((start, self._position), value, tuple(self._used_names)))
+            self._used_names.clear()
         return value
 
     def _read_expression(self) -> str:
@@ -130,6 +145,8 @@ class _Expander:
         name = self._expect(_NAME, "has no variable name")
         span = self._open_positions[-1] - len("${"), self._position
         value = self._variables.get(name, "")
+        if value:
+            self._used_names.append(name)
         no_operator = wants_length or self._is_at_closing_brace()
         operator = "" if no_operator else self._expect(_OPERATOR, "has neither } nor a known operator after the name")
         self._check_variable(name, operator, span)
@@ -158,10 +175,12 @@ class _Expander:
 
     def _value_or_default(self, value: str) -> str:
         default, unset_count = [], len(self.unset)
+        used_count = len(self._used_names)
         while not self._is_at_closing_brace():
             default.append(self._read_part(_WORD))
         if value:
             del self.unset[unset_count:]  # the variables of an unused default do not matter
+            del self._used_names[used_count:]
         return value or "".join(default)
 
     def _substring(self, value: str) -> str:

@@ -1,62 +1,59 @@
-"""Recognizes the files whose `{{ }}` are probably meant for another program, such as Alertmanager or Grafana.
+"""Recognizes the files whose `{{ }}` are meant for another program, such as kubectl, Loki or Alertmanager.
 
-Many of them are valid Go templates that print no missing value: a block vanishes, or `{{namespace}}` is replaced.
+Many of them are valid Go templates that print no missing value: a block vanishes, or `{{namespace}}` is replaced. Their
+syntax is the same as ours, but they read the data of their own program. So a file that reads values is ours only if
+the Component has one of these values, or if its folder has a configuration.
 """
 
 import re
+from collections.abc import Collection
 
 from hooks.common.parsing.errors import ParseFault
 from hooks.common.parsing.splitting import split_documents
 from hooks.common.parsing.text import normalize_text
 from hooks.component.render.files import KUSTOMIZATION_FILES
-from hooks.component.render.helm import seeded_random
+from hooks.component.render.helm.engine import NO_VALUE
 from hooks.component.render.manifest_files import MANIFEST_SUFFIXES
 from hooks.component.render.parser import parse
+from hooks.component.render.template_reads import ACTION, ALL_VALUES, STRING, Action, read_actions
 
-_STRING = re.compile(r'"(?:[^"\\\n]|\\.)*+"|`[^`]*`')
-_ACTION = re.compile(rf"\{{\{{((?:/\*.*?\*/|{_STRING.pattern}|.)*?)(?:\}}\}}|\Z)", re.DOTALL)
 _KNOWN_PHRASE = re.compile(
     r"""legendFormat\\?["']?: *\\?["']?[^"\n]{0,200}?\{\{ *name(?:space)? *\}\}|\{\{-? *range +\.Alerts\b"""
 )
 """Grafana's legends with the names of our functions, and Alertmanager's loop."""
 _OTHER_PROGRAM = re.compile(r"\b(?:external-secrets\.io|helm\.toolkit\.fluxcd\.io|argoproj\.io)/v\d")
 """The controllers of these API groups render the templates in their objects."""
-_OWN_FUNCTIONS = (
-    *("name", "namespace", r"component\w*", "now", r"\w*[kK]ubernetesVersion", r"\w*[aA]piResources"),
-    *(r"\w*[lL]ookup\w*", "readFile", "listFiles", "existsFile", "include", "tpl", "default", "required", r"fail\w*"),
-    *seeded_random.FUNCTIONS,
-)
-_OWN_ACTION = re.compile(
-    rf"(?<![\w.$])(?:{'|'.join(_OWN_FUNCTIONS)})\b"
-    r"|\A-?\s*(?:if|with)\s+(?:not\s+)?\.[a-z]"  # most other programs have fields that begin in upper case
-    r'|\A-?\s*""\s*-?\Z'  # only a string, which is how braces are escaped
-)
-_FIELD = re.compile(r"\.(?!\d)")
-_FUNCTION = re.compile(r"(?<![\w$])(?!(?:define|template|block|end)\b)[a-z]\w+")
-_NO_VALUE = "<no value>"
-"""The engine removes this text, even if the file itself has it."""
+_FUNCTION = re.compile(r"(?!(?:define|template|block|end)\Z)[a-z][\w.]+")
 
 
-def find_foreign_actions(path: str, text: str, *, expects_templates: bool) -> list[int]:
-    """Returns the offsets at which a file that is rendered as a template has the templates of another program.
-
-    `expects_templates` says that the folder has values or a configuration. Otherwise the file itself must show that it
-    was written for the operator.
-    """
-    without_strings = _ACTION.sub(_blank_strings, text)
-    actions = list(_ACTION.finditer(without_strings))
+def find_foreign_actions(path: str, text: str, value_names: Collection[str], *, has_config: bool) -> list[int]:
+    """Returns the offsets at which a file that is rendered as a template has the templates of another program."""
+    without_strings = ACTION.sub(_blank_strings, text)
     phrases = [found.end() for found in _KNOWN_PHRASE.finditer(without_strings)]
     offsets = {without_strings.rindex("{{", 0, end) for end in phrases}
-    offsets.update(found.start() for found in re.finditer(_NO_VALUE, without_strings))
-    if not (expects_templates or _is_own_template(path, text, [action[1] for action in actions])):
-        offsets.update(action.start() for action in actions)
+    offsets.update(found.start() for found in re.finditer(NO_VALUE, without_strings))
+    actions = [] if has_config else list(read_actions(text))
+    if actions and not _is_own_template(path, text, actions, value_names):
+        offsets.update(action.offset for action in actions if not action.is_in_definition)
     return sorted(offsets)
 
 
-def _is_own_template(path: str, text: str, actions: list[str]) -> bool:
-    """A template that only computes is ours too, because that of another program reads the data of that program."""
-    only_computes = any(map(_FUNCTION.search, actions)) and not any(map(_FIELD.search, actions))
-    if not _OTHER_PROGRAM.search(text) and (only_computes or any(map(_OWN_ACTION.search, actions))):
+def _is_own_template(path: str, text: str, actions: list[Action], value_names: Collection[str]) -> bool:
+    given = {*value_names, ALL_VALUES} if value_names else set()
+    if any(action.reads & given for action in actions):
+        return True
+    # A definition that the file itself calls reads its argument, which need not be the values.
+    calls_templates = any(action.calls_template for action in actions if not action.is_in_definition)
+    if any(action.reads for action in actions if not (calls_templates and action.is_in_definition)):
+        return False
+    return bool(value_names) or _has_sign_of_ours(path, text, actions)
+
+
+def _has_sign_of_ours(path: str, text: str, actions: list[Action]) -> bool:
+    """Decides about a file that reads no value. A password such as `x9{{1}}Zq` has no sign."""
+    computes = any(_FUNCTION.fullmatch(word) for action in actions for word in action.words)
+    escapes_braces = any(len(action.words) == 1 and STRING.fullmatch(action.words[0]) for action in actions)
+    if (computes or escapes_braces) and not _OTHER_PROGRAM.search(text):
         return True
     documents = (document for _, document in split_documents(normalize_text(text)))
     is_yaml = path.endswith((*MANIFEST_SUFFIXES, *KUSTOMIZATION_FILES))
@@ -65,4 +62,4 @@ def _is_own_template(path: str, text: str, actions: list[str]) -> bool:
 
 def _blank_strings(action: re.Match[str]) -> str:
     """Overwrites the text of the strings in an action, so that escaped templates are not taken for real ones."""
-    return _STRING.sub(lambda string: '""'.ljust(len(string[0])), action[0])
+    return STRING.sub(lambda string: '""'.ljust(len(string[0])), action[0])

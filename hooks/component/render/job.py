@@ -22,6 +22,8 @@ Checks = tuple[list[tuple[dict[str, str], str]], list[tuple[int, str]]]
 """The expressions and the field of each health check; and for each object, the index of its check and its JSON."""
 SecretInputs = tuple[tuple[str, ...], tuple[str, ...], tuple[str, ...]]
 """What comes from Secrets: the origins of values, the names of variables, and the paths of files."""
+LastOperation = tuple[str, dict[str, Any]]
+"""The digest of an operation's values and files, and the fields of a job that belong to the operation."""
 LOCAL_CLUSTER = "home"
 """Means the Component's own cluster: in place of the kubeconfig of a lookup, or after `version` or `resources`."""
 RESOURCES: Query = ("resources",)
@@ -67,10 +69,9 @@ class RenderJob(NamedTuple):
     """The Component's Namespace, whose fair share of the workers the job uses. `namespace` is chosen by the user."""
     release: int = 1
     """`.Release.Revision`; 1 is the installation, unless there is a `takeover`."""
-    last_operation: tuple[str, int, float, int, bool, bool] | None = None
-    """The digest, `release`, `revised`, `renewal`, `argo_order` and `as_older_helm` of the last operation. It continues
-    if its digest is empty or matches the values and files. Otherwise the job's own fields describe the next operation.
-    """
+    last_operation: LastOperation | None = None
+    """It continues if its digest is empty or matches the values and files. Otherwise the job's own fields describe the
+    next operation."""
     skip_crds: bool = False
     skip_templates: bool = False
     rollback_hooks: bool = False
@@ -106,6 +107,12 @@ class RenderJob(NamedTuple):
     """Neither Flux's syntax nor an annotation keeps a file encrypted (`desired.earlier_decryption`)."""
     as_older_helm: bool = False
     """A chart gets the result of Helm 4.2.3, where a later version has another (`conversion.operation`)."""
+    secret_variables: tuple[tuple[str, str], ...] = ()
+    """The name of each variable that comes from a Secret, and that Secret."""
+    integer_keys: str = ""
+    """The annotation `integer-values`."""
+    has_only_floats: bool = False
+    """The number of a `targetPath` is a float too (`conversion.operation`)."""
     time_limit: float = 0.0
     """The seconds that the worker has. The pool sets them."""
     ends_at: float | None = None
@@ -125,12 +132,10 @@ def continue_operation(job: RenderJob, inputs: str | None) -> RenderJob:
     """Returns the job as a part of the last operation, unless that had other inputs."""
     if job.last_operation is None:
         return job
-    digest, release, revised, renewal, argo_order, as_older_helm = job.last_operation
+    digest, fields = job.last_operation
     if digest and inputs not in (None, digest):
         return job
-    return job._replace(
-        release=release, revised=revised, renewal=renewal, argo_order=argo_order, as_older_helm=as_older_helm
-    )
+    return job._replace(**fields)
 
 
 def health_check_job(
@@ -197,6 +202,8 @@ class RenderContext:
         self.warnings: set[TextWarning] = set()
         self.suspects: set[TextWarning] = set()
         """The warnings about templates, before it is known which objects they concern."""
+        self.generator_inputs: dict[str, set[str]] = {}
+        """See `UsedFiles.generator_inputs`."""
         self.retry_after: float | None = None
         """The seconds that a template has passed to `failRetriable`."""
         self.secrets: list[str] = []

@@ -105,7 +105,7 @@ def _collect_files(
     """Returns the path of the folder's kustomization, and the tree with all files that it needs."""
     file = kustomization_in(tree, folder)
     assert file is not None, "the caller has found or generated it"
-    collector = FileCollector(dict(tree), load, _run_kustomize, used or UsedFiles({}, set()), [], {})
+    collector = FileCollector(dict(tree), load, _run_kustomize, used or UsedFiles({}, {}), [], {})
     collector.collect(file)
     collector.collect_added(file, "spec.postBuild.components", components)
     if is_limited:

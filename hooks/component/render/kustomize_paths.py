@@ -68,8 +68,9 @@ class UsedFiles(NamedTuple):
     """Collects the files that a build reads."""
 
     contents: dict[str, bytes]
-    generator_inputs: set[str]
-    """The paths whose whole text, including comments, becomes part of a ConfigMap or a Secret."""
+    generator_inputs: dict[str, set[str]]
+    """The paths whose whole text, including comments, becomes part of a ConfigMap or a Secret, and the fields that
+    name them."""
 
 
 class FileCollector(NamedTuple):
@@ -180,7 +181,7 @@ class FileCollector(NamedTuple):
             if path in self.tree:
                 self.used.contents[path] = self.tree[path]
                 if is_data:
-                    self.used.generator_inputs.add(path)
+                    self.used.generator_inputs.setdefault(path, set()).add(field)
                 else:
                     check_aliases(path, self.tree[path])
             return path

@@ -46,6 +46,15 @@ def find_unread(files: Mapping[str, bytes], flux: bool = False) -> list[str]:
     return sorted(name for name in visible if not any(is_inside(resource, name) for resource in resources))
 
 
+def find_skipped_by_flux(files: Mapping[str, bytes]) -> list[str]:
+    """Returns the manifests of a folder that only the default syntax reads. A kustomization names its files itself."""
+    if any(name in files for name in KUSTOMIZATION_FILES):
+        return []
+    resources = find_resources(files, flux=True)
+    others = {name: content for name, content in files.items() if not name.endswith(YAML_SUFFIXES)}
+    return [name for name in find_manifests(others) if not any(is_inside(resource, name) for resource in resources)]
+
+
 def _flux_manifests(files: Mapping[str, bytes]) -> list[str]:
     """Flux reads no JSON files. It reads hidden files, except those of other tools, which its sources leave out."""
     names = (name for name in files if name.endswith(YAML_SUFFIXES))

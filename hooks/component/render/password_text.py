@@ -10,11 +10,10 @@ refused in the password of a URL, and in a field, an environment variable, an op
 """
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
 from hooks.common.kube_types.objects import Raw
-from hooks.common.parsing.assignments import assign_one
 from hooks.component.render.file_finder import FileFinder, Span
 from hooks.component.render.generated.calls import is_secret_function
 from hooks.component.render.generated.fields import field_texts
@@ -38,7 +37,6 @@ _ESCAPED_HASH = re.compile(r"\$\$(?:[156]|2[abxy]?|y|apr1|argon2\w+|scrypt|pbkdf
 _ESCAPED_EXPRESSION = re.compile(r"\$\$(?:\{|\([\w./-]+[ )])")
 _ESCAPED_WORD = re.compile(r"""(?<![^\s"'=:/(>])\$\$(?:\(|(\w+)(?![^\s"'@:/,;)<{\\]))""")
 _VARIABLE_NAME = re.compile(r"\d|[A-Z]+|[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)+|__\w+")
-_DELIBERATE_ESCAPE = re.compile(r"\\[\\,{}]")
 _RANDOM_FUNCTIONS = "|".join(filter(is_secret_function, seeded_random.FUNCTIONS))
 _RANDOM_CALL = re.compile(rf"\{{\{{[^{{}}\n]{{0,200}}?(?<![\w.$])({_RANDOM_FUNCTIONS})\b")
 
@@ -105,20 +103,6 @@ def _is_escape(text: str, offset: int) -> bool:
     if name is None or _VARIABLE_NAME.fullmatch(name) or _PASSWORD_FIELD.search(name):
         return True
     return re.search(rf"(?<![\w$]){name}\b", text) is not None  # the script sets it
-
-
-def find_lost_backslashes(objects: list[Raw], single_values: Iterable[tuple[str, str, bytes]]) -> Iterator[TextWarning]:
-    """Yields the objects with a Secret's value whose backslash has escaped a character that needs no escape."""
-    for origin, _, content in single_values:
-        text = content.decode()
-        if not origin.startswith("Secret ") or "\\" not in _DELIBERATE_ESCAPE.sub("", text):
-            continue
-        parsed: dict[str, Any] = {}
-        assign_one(parsed, "value", text)
-        if isinstance(value := parsed["value"], str) and value != text:
-            for obj in objects:
-                if any(value.strip() in field for field in field_texts(obj).values()):
-                    yield TextWarning(Change.BACKSLASH_IN_VALUE, origin, manifest=manifest_name(obj))
 
 
 def find_unrendered_calls(objects: list[Raw], verbatim_files: Mapping[str, bytes]) -> Iterator[TextWarning]:

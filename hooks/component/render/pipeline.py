@@ -7,12 +7,13 @@ import marshal
 import posixpath
 import re
 from collections.abc import Callable, Mapping, Sequence
-from copy import copy
+from copy import copy, deepcopy
 from functools import cache, partial
 from hashlib import sha256
-from typing import Any
+from types import MappingProxyType
+from typing import Any, NamedTuple
 
-from hooks.common.parsing.assignments import assign_one
+from hooks.common.parsing.assignments import assign, parse_path, parse_single_value
 from hooks.common.parsing.documents import merge_values
 from hooks.common.parsing.errors import REQUIRED
 from hooks.component.render import kustomize
@@ -35,10 +36,13 @@ from hooks.component.render.helm.charts import chart_files, find_pending_apis, r
 from hooks.component.render.helm.engine import HelmEngine
 from hooks.component.render.job import AskServer, Checks, RenderContext, RenderJob, continue_operation, values_digest
 from hooks.component.render.kustomize_paths import UsedFiles
-from hooks.component.render.manifest_files import find_unread, suggest_folder
+from hooks.component.render.manifest_files import find_skipped_by_flux, find_unread, suggest_folder
 from hooks.component.render.object_limit import TooManyObjects, check_objects, has_final_objects
-from hooks.component.render.password_text import find_lost_backslashes, find_unrendered_calls
+from hooks.component.render.password_text import find_unrendered_calls
 from hooks.component.render.renewal import renew_triggers
+from hooks.component.render.secret_values.target_paths import find_altered_values
+from hooks.component.render.secret_values.values_files import find_shortened_values
+from hooks.component.render.secret_values.variables import find_altered_variables
 from hooks.component.render.sops.ciphertext_check import (
     check_objects_decrypted,
     check_values_decrypted,
@@ -49,7 +53,7 @@ from hooks.component.render.sops.source_files import SourceFiles
 from hooks.component.render.substitution import substitute
 from hooks.component.render.templates import FolderRenderer
 from hooks.component.render.text_markers import Markers, find_affected_objects, without_broken_documents
-from hooks.component.render.text_warnings import TextWarning
+from hooks.component.render.text_warnings import Change, TextWarning
 from hooks.component.render.variable_warnings import find_variable_warnings, follow_patches
 
 MAX_FAULT_LENGTH = 2000
@@ -112,8 +116,9 @@ def _render_objects(
 
     def render_first(job: RenderJob) -> Kept:
         seeds = Seeds(stored, throw_away=None if job.decoy is None else frozenset())
-        render_again = partial(_render_with_contents, job, values, stored, context, engine, load)
-        return Kept(source.render_checked(partial(render, job, seeds), render_again), seeds)
+        again = _Comparisons(job, values, context, partial(Seeds, stored), engine, load)
+        objects = source.render_checked(partial(render, job, seeds), lambda files: again.with_contents(files).render())
+        return Kept(objects, seeds)
 
     # The number of trial renders depends on the time that is left, so their warnings must not reach the status.
     context_by_render: dict[int, RenderContext] = {}
@@ -148,7 +153,10 @@ def _render_objects(
         )
         kept = keep_values(kept, templates, stored, dict(job.found_values))
     objects, drawn = _with_renewed_triggers(kept, partial(render, final_job), final_job.renewal)
-    context.warnings = _find_warnings(objects, final_job, values, context_by_render[id(objects)], engine, load)
+    real = context_by_render[id(objects)]
+    context.warnings = _find_warnings(
+        objects, source, _Comparisons(final_job, values, real, real.seeds.repeat, engine, load)
+    )
     context.follows_operation = bool(drawn) or _mentions_operation(values, used_files)
     generated = describe_values(kept, stored, drawn)
     context.generated = with_unsupplied(generated, objects, [values, job.variables, context.found_data()])
@@ -156,40 +164,55 @@ def _render_objects(
     return list(map(without_unknown_metadata, objects))
 
 
-def _render_with_contents(
-    job: RenderJob,
-    values: dict[str, Any],
-    stored: Mapping[str, Any],
-    context: RenderContext,
-    engine: HelmEngine,
-    load: Callable[..., Mapping[str, bytes]],
-    contents: Mapping[str, bytes],
-) -> list[dict[str, Any]]:
-    """Renders for a comparison, with other contents in some files."""
+class _Comparisons(NamedTuple):
+    """Renders again with other inputs. The results show which objects depend on an input, and are never applied."""
 
-    def replace(files: Mapping[str, bytes]) -> dict[str, bytes]:
-        return {path: contents.get(path, content) for path, content in files.items()}
+    job: RenderJob
+    values: dict[str, Any]
+    context: RenderContext
+    new_seeds: Callable[[], Seeds]
+    engine: HelmEngine
+    load: Callable[..., Mapping[str, bytes]]
 
-    job = job._replace(files=replace(job.files))
-    chart = chart_files(job) if job.is_chart else None
-    return _render_once(job, chart, values, Seeds(stored), copy(context), engine, lambda *query: replace(load(*query)))
+    def render(self, markers: Markers | None = None) -> list[dict[str, Any]]:
+        chart = chart_files(self.job) if self.job.is_chart else None
+        context = copy(self.context)
+        return _render_once(self.job, chart, self.values, self.new_seeds(), context, self.engine, self.load, markers)
+
+    def try_render(self, markers: Markers | None = None) -> list[dict[str, Any]]:
+        """Returns no objects if the render fails, so that all objects count as different."""
+        try:
+            return self.render(markers)
+        except BadInput:
+            return []
+
+    def with_contents(self, contents: Mapping[str, bytes]) -> _Comparisons:
+        def replace(files: Mapping[str, bytes]) -> dict[str, bytes]:
+            return {path: contents.get(path, content) for path, content in files.items()}
+
+        job = self.job._replace(files=replace(self.job.files))
+        return self._replace(job=job, load=lambda *query: replace(self.load(*query)))
 
 
-def _find_warnings(
-    objects: list[dict[str, Any]],
-    job: RenderJob,
-    values: dict[str, Any],
-    real: RenderContext,
-    engine: HelmEngine,
-    load: Callable[..., Mapping[str, bytes]],
-) -> set[TextWarning]:
-    """Returns all warnings about the objects. `real` is the context as their render has left it."""
+def _find_warnings(objects: list[dict[str, Any]], source: SourceFiles, again: _Comparisons) -> set[TextWarning]:
+    """Returns all warnings about the objects. `again` has the context as their render has left it."""
+    job, real = again.job, again.context
+    if job.decoy is not None:
+        return set()
 
-    def render_marked(markers: Markers) -> list[dict[str, Any]]:
-        return _render_once(job, None, values, real.seeds.repeat(), copy(real), engine, load, markers)
+    def render_with_value(origin: str, text: str) -> list[dict[str, Any]]:
+        values = combine_values(job, source.decrypt_values_files(), {origin: text})
+        return again._replace(values=values).try_render()
 
-    by_templates = find_affected_objects(objects, real.suspects, render_marked) if real.suspects else ()
-    return real.warnings.union(by_templates, find_lost_backslashes(objects, job.single_values))
+    def render_with_contents(contents: Mapping[str, bytes]) -> list[dict[str, Any]]:
+        return again.with_contents(contents).try_render()
+
+    warnings = set(real.warnings)
+    if real.suspects:
+        warnings.update(find_affected_objects(objects, real.suspects, again.try_render))
+    warnings.update(find_altered_values(objects, job, render_with_value))
+    warnings.update(source.find_in_config_maps(objects, real.generator_inputs, render_with_contents))
+    return warnings
 
 
 def _check_decrypted(objects: list[dict[str, Any]], values: dict[str, Any], job: RenderJob) -> None:
@@ -200,7 +223,8 @@ def _check_decrypted(objects: list[dict[str, Any]], values: dict[str, Any], job:
 def _may_render_differently(first: RenderJob, second: RenderJob, files: Mapping[str, bytes]) -> bool:
     """Compares the jobs of a folder for two operations."""
     has_other_time = first.revised != second.revised and any(map(_USES_TIME.search, files.values()))
-    return has_other_time or first.argo_order != second.argo_order
+    has_other_numbers = bool(first.single_values) and first.has_only_floats != second.has_only_floats
+    return has_other_time or has_other_numbers or first.argo_order != second.argo_order
 
 
 def _mentions_operation(values: dict[str, Any], files: Mapping[str, bytes]) -> bool:
@@ -223,9 +247,10 @@ def _render_once(
     context.warnings = set()
     if chart is None:
         templates = FolderRenderer(job, context, engine, load, {}, [], {}, markers)
-        used = UsedFiles({}, set())
+        used = UsedFiles({}, {})
         objects = _render_folder(templates, values, used)
         context.suspects = set(templates.find_suspects(used))
+        context.generator_inputs = used.generator_inputs
         files, verbatim_files = templates.find_sources(used), templates.find_verbatim(used)
     else:
         objects = render_chart(job, chart, values, context, engine)
@@ -287,11 +312,10 @@ def _apply_post_build(
     try:
         if job.flux_syntax:  # the build of a folder has applied the changes already
             changed = kustomize.apply_post_build(objects, job.changes, job.trace) if is_chart else objects
-            objects = substitute_as_flux(changed, job.variables, context.secrets, finder)
-            context.warnings.update(find_variable_warnings(changed, objects, job.variables, finder, flux=True))
+            objects, warnings = _substitute(changed, finder, job, context)
+            context.warnings.update(warnings)
         else:
-            substituted = substitute(objects, job.variables, finder)
-            warnings = list(find_variable_warnings(objects, substituted, job.variables, finder, flux=False))
+            substituted, warnings = _substitute(objects, finder, job, context)
             objects = kustomize.apply_post_build(substituted, job.changes, job.trace)
             context.warnings.update(follow_patches(warnings, substituted, objects))
     except BadInput:  # kustomize can quote a whole object, with its generated passwords
@@ -301,6 +325,21 @@ def _apply_post_build(
     # Helm passes the folder `crds` to no post-renderer.
     kustomize.add_common_metadata(_without_crds(objects, context.crds or []), job.changes.get("commonMetadata", {}))
     return objects
+
+
+def _substitute(
+    objects: list[dict[str, Any]], finder: FileFinder, job: RenderJob, context: RenderContext
+) -> tuple[list[dict[str, Any]], list[TextWarning]]:
+    def replace(objects: list[dict[str, Any]], secrets: list[str]) -> list[dict[str, Any]]:
+        if job.flux_syntax:
+            return substitute_as_flux(objects, job.variables, secrets, finder)
+        return substitute(objects, job.variables, finder)
+
+    results = replace(objects, context.secrets)
+    warnings = list(find_variable_warnings(objects, results, job.variables, finder, flux=job.flux_syntax))
+    warnings += find_altered_variables(objects, results, job, lambda marked: replace(marked, []))
+    warnings += find_shortened_values(objects, results, job)
+    return results, warnings
 
 
 def _without_crds(objects: list[dict[str, Any]], names: list[str]) -> list[dict[str, Any]]:
@@ -337,6 +376,9 @@ def _render_folder(templates: FolderRenderer, values: dict[str, Any], used: Used
             ignore = posixpath.join(job.folder, IGNORE_FILE)
             raise BadInput(f"{fault}. List the files of other tools in {ignore}, or set spec.path") from None
         raise
+    for name in find_skipped_by_flux(files_below(tree, job.folder)) if job.flux_syntax else ():
+        if (path := posixpath.join(job.folder, name)) not in used.contents:
+            templates.context.warnings.add(TextWarning(Change.SKIPPED_FILE, path))
     templates.context.blank = not objects and not templates.is_switched_off()
     if templates.context.blank:
         templates.context.unread = find_unread(files_below(tree, job.folder), job.flux_syntax)
@@ -347,13 +389,18 @@ def _inputs_digest(job: RenderJob, values: dict[str, Any], files: Mapping[str, b
     """Returns the digest of the values and files. Do not change the formula: a new digest starts an upgrade."""
     contents = {path: sha256(content).hexdigest() for path, content in files.items()}
     parts = [job.name, job.namespace, values, job.variables, job.changes, contents] + ["Flux"] * job.flux_syntax
+    if job.integer_keys:
+        parts.append(job.integer_keys)
     return sha256(json.dumps(parts, sort_keys=True).encode()).hexdigest()
 
 
-def combine_values(job: RenderJob, files: Sequence[tuple[str, bytes]]) -> dict[str, Any]:
+def combine_values(
+    job: RenderJob, files: Sequence[tuple[str, bytes]], strings: Mapping[str, str] = MappingProxyType({})
+) -> dict[str, Any]:
     """Merges the decrypted `spec.valuesFiles`, the entries of `spec.valuesFrom` and `spec.values`, in this order.
 
-    As in Flux, entries with a `targetPath` come last, so that they can complete an item of a list.
+    As in Flux, entries with a `targetPath` come last, so that they can complete an item of a list. `strings` replace
+    the values of such entries, by their origins.
     """
     if not isinstance(job.values, dict | None):
         raise BadInput("spec.values must be an object with names and values")
@@ -361,10 +408,11 @@ def combine_values(job: RenderJob, files: Sequence[tuple[str, bytes]]) -> dict[s
     for origin, content in (*files, *job.values_from):
         by_origin.pop(origin, None)  # what is named twice counts at its last place
         by_origin[origin] = content
-    values = merge_values(read_values(by_origin), job.values or {})
+    values = merge_values(read_values(by_origin), deepcopy(job.values or {}))
     for origin, path, content in job.single_values:
         try:
-            assign_one(values, path, content.decode())
+            value = strings[origin] if origin in strings else parse_single_value(content.decode())
+            assign(values, parse_path(path), value)
         except UnicodeDecodeError:
             raise BadInput(f"{origin} is not valid UTF-8 text: encode it, for example with base64") from None
         except ValueError as error:

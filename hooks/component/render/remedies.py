@@ -17,9 +17,9 @@ SET_VARIABLE = Remedy(
 KEEP_BRACES = Remedy(
     "keep-braces",
     "A template printed a missing value, or a file has `{{ }}` that seem meant for another program.",
-    "If no file is meant as a template, set spec.skipTemplates to true. Otherwise set the missing value, add "
-    '| default "" to it, or write {{{{"{{{{"}}}} for a literal {{{{. If your own templates only seem meant for '
-    "another program, add an empty .component-config.yaml to the folder",
+    "If no file is meant as a template, set spec.skipTemplates to true. Otherwise set the missing value, or "
+    'write {{{{"{{{{"}}}} for each {{{{ of another program. If your own value is optional, add | default "" to it, and '
+    "an empty .component-config.yaml to the folder",
 )
 RENDER_TEMPLATES = Remedy(
     "render-templates",
@@ -38,6 +38,34 @@ KEEP_DOLLARS = Remedy(
     "Substitution has changed `$$` to `$` in what seems to be a password.",
     "To keep $$, move the password into a variable, or write it in base64 in a Secret's data, or give the manifest "
     f'the annotation {DISABLE_SUBSTITUTION}: "true". If you mean a single $, write only one, which needs no escape',
+)
+USE_VALUES_FILE = Remedy(
+    "use-values-file",
+    "A `targetPath` reads a part of a Secret's value as the syntax of Helm's `--set`.",
+    "To keep the value, write it as a quoted string into a YAML file of values in that Secret, and name that key in "
+    "spec.valuesFrom without a targetPath",
+)
+ENCODE_VALUE = Remedy(
+    "encode-value",
+    "A template writes a Secret's value so that YAML, Helm or the substitution of variables changes it.",
+    "To keep the value, let the template write it with | b64enc into a Secret's data, or choose a value that begins "
+    "with a letter and has only letters and digits",
+)
+QUOTE_VARIABLE = Remedy(
+    "quote-variable",
+    "Substitution reads a part of a Secret's value as YAML.",
+    "To keep the value, add a key to that Secret with the whole text of the field as a JSON string, in double quotes, "
+    "and write only that variable in the field",
+)
+GENERATE_SECRET = Remedy(
+    "generate-secret",
+    "A `configMapGenerator` reads a file that is encrypted with SOPS.",
+    "Move the file to a secretGenerator, and let its users refer to that Secret",
+)
+RENAME_MANIFEST = Remedy(
+    "rename-manifest",
+    "A folder without a kustomization has a manifest that Flux's syntax does not read, such as a JSON file.",
+    "To apply such a file, rename it so that it ends in .yaml. To leave it out, list it in .component-ignore",
 )
 KEEP_GENERATING = Remedy(
     "keep-generating",

@@ -42,6 +42,21 @@ def has_opted_out(obj: Raw) -> bool:
     return "disabled" in for_flux or bool(dig(obj, "metadata", "annotations", DISABLE_SUBSTITUTION) == "true")
 
 
+def must_be_string(kind: object, path: ObjectPath) -> bool:
+    match path:
+        case ("data" | "stringData" | "binaryData", _) if kind in ("ConfigMap", "Secret"):
+            return True
+        case (*_, "env", int(), "value") | (*_, "matchExpressions", int(), "values", int()):
+            return True
+        case (*_, "selector", "matchLabels" | "matchExpressions"):
+            return False
+        case (*_, parent, int()):
+            return parent in _STRING_LISTS
+        case (*_, parent, str(key)):
+            return parent in _STRING_MAPS or key in _STRING_FIELDS or key.endswith("Name")
+    return False
+
+
 class _Substituter:
     """Expands one object. Errors use paths and names from before, so that they contain no value of a variable."""
 
@@ -67,25 +82,11 @@ class _Substituter:
         if not isinstance(value, str):
             return value
         text = self._expand_text(value, path)
-        if "${" not in value or _NEEDS_QUOTES.search(value) or self._must_be_string(path):
+        if "${" not in value or _NEEDS_QUOTES.search(value) or must_be_string(self._kind, path):
             return text
         typed = _parse_scalar(text)
         # `args: ${LIST}` may become a list, but `command: ${WORD}` is never a number.
         return text if path[-1] in _STRING_LISTS | _STRING_MAPS and isinstance(typed, int | float) else typed
-
-    def _must_be_string(self, path: ObjectPath) -> bool:
-        match path:
-            case ("data" | "stringData" | "binaryData", _) if self._kind in ("ConfigMap", "Secret"):
-                return True
-            case (*_, "env", int(), "value") | (*_, "matchExpressions", int(), "values", int()):
-                return True
-            case (*_, "selector", "matchLabels" | "matchExpressions"):
-                return False
-            case (*_, parent, int()):
-                return parent in _STRING_LISTS
-            case (*_, parent, str(key)):
-                return parent in _STRING_MAPS or key in _STRING_FIELDS or key.endswith("Name")
-        return False
 
     def _expand_text(self, text: str, path: ObjectPath) -> str:
         try:

@@ -25,7 +25,8 @@ from hooks.component.render.files import (
 )
 from hooks.component.render.foreign_templates import find_foreign_actions
 from hooks.component.render.helm.dialect import Dialect
-from hooks.component.render.helm.engine import BadTemplate, HelmEngine
+from hooks.component.render.helm.engine import FIRST_TEMPLATE_PATH, BadTemplate, HelmEngine
+from hooks.component.render.helm.integers import build_conversion
 from hooks.component.render.helm.rewrite import DELIMITERS
 from hooks.component.render.job import RenderContext, RenderJob
 from hooks.component.render.kustomize import with_kustomization
@@ -195,7 +196,7 @@ class FolderRenderer(NamedTuple):
             dialect = Dialect(
                 self.job, self.context, readable, (left, right), self.markers.add if self.markers else None
             )
-            is_expected = bool(values) or CONFIG_FILE in readable
+            has_config = CONFIG_FILE in readable
             foreign: dict[str, list[int]] = {}
             chart = {"Chart.yaml": "{apiVersion: v2, name: folder, version: 1.0.0}", "templates/_names": ""}
             origins: dict[str, str] = {}
@@ -205,13 +206,14 @@ class FolderRenderer(NamedTuple):
                 path = posixpath.relpath(f"/{origins[partial]}", f"/{self.job.folder}")  # stays if the folder moves
                 text = as_text(files[name])
                 if number in templated and left == DELIMITERS[0]:
-                    foreign[name] = find_foreign_actions(name.removesuffix(suffix), text, expects_templates=is_expected)
+                    foreign[name] = find_foreign_actions(name.removesuffix(suffix), text, values, has_config=has_config)
                     text = self.markers.insert(origins[partial], text, foreign[name]) if self.markers else text
                 chart[partial] = _rewrite_within_limit(dialect, path, text, origins[partial])
                 chart["templates/_names"] += f'{{{{define {quoted}}}}}{{{{template "folder/{partial}" .}}}}{{{{end}}}}'
                 if number in templated:
                     chart[f"templates/{number}"] = f'{{{{template "folder/{partial}" .Values.AsMap}}}}'
             packed = {path: as_bytes(text) for path, text in chart.items()}
+            packed[FIRST_TEMPLATE_PATH] = build_conversion(self.job, values)
             texts = self.engine.render(packed, values, {}, dialect, origins.get)
             for number, name in templated.items():
                 origin, text = posixpath.join(folder, name), as_text(files[name])

@@ -12,7 +12,6 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.errors import ParseFault
 from hooks.common.parsing.splitting import split_documents
 from hooks.common.parsing.text import normalize_text
-from hooks.component.render.fault import BadInput
 from hooks.component.render.files import as_bytes, as_text
 from hooks.component.render.generated.fields import GENERATED_SUFFIX, field_texts, holder_name
 from hooks.component.render.manifest_files import MANIFEST_SUFFIXES
@@ -74,21 +73,22 @@ def without_broken_documents(tree: Mapping[str, bytes]) -> dict[str, bytes]:
 def find_affected_objects(
     objects: list[Raw], suspected: Collection[TextWarning], render: Callable[[Markers], list[Raw]]
 ) -> Iterator[TextWarning]:
-    """Yields the warnings with their objects. If the marked render fails, any object may have the text."""
+    """Yields the warnings with their objects. If the marked render has no objects, any object may have the text."""
     markers = Markers(suspected)
-    try:
-        marked = render(markers)
-    except BadInput:
-        marked = []
-    unaffected = set(map(_content, marked))
+    marked = render(markers)
     by_name: dict[str, set[TextWarning]] = {}
     for obj in marked:
         by_name.setdefault(_unmarked_name(obj), set()).update(markers.find_in(obj))
     unplaced = _find_unplaced(suspected, {warning for found in by_name.values() for warning in found})
-    for obj in objects:
-        if _content(obj) not in unaffected:
-            warnings = by_name.get(_unmarked_name(obj)) or unplaced
-            yield from (warning._replace(manifest=manifest_name(obj)) for warning in warnings)
+    for obj in find_changed_objects(objects, marked):
+        warnings = by_name.get(_unmarked_name(obj)) or unplaced
+        yield from (warning._replace(manifest=manifest_name(obj)) for warning in warnings)
+
+
+def find_changed_objects(objects: list[Raw], others: list[Raw]) -> list[Raw]:
+    """Returns the objects that another render does not have."""
+    unaffected = set(map(_content, others))
+    return [obj for obj in objects if _content(obj) not in unaffected]
 
 
 def _find_unplaced(suspected: Collection[TextWarning], placed: set[TextWarning]) -> Collection[TextWarning]:

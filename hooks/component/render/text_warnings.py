@@ -28,8 +28,12 @@ class Change(StrEnum):
     REQUIRED_VARIABLE = "required-variable"
     ALTERNATIVE = "alternative"
     BACKSLASH = "backslash"
-    BACKSLASH_IN_VALUE = "backslash-in-value"
     DOUBLE_DOLLAR = "double-dollar"
+    ALTERED_VALUE = "altered-value"
+    MISREAD_VALUE = "misread-value"
+    ALTERED_VARIABLE = "altered-variable"
+    DECRYPTED_FILE = "decrypted-file"
+    SKIPPED_FILE = "skipped-file"
 
 
 class TextWarning(NamedTuple):
@@ -37,12 +41,12 @@ class TextWarning(NamedTuple):
 
     change: Change
     subject: str
-    """The path of a file in the source, or else the kind and the name of the object."""
+    """The path of a file in the source, the Secret of a value, or else the kind and the name of the object."""
     line: int = 0
     """The line in the file, if it is known."""
     variable: str = ""
     manifest: ManifestName = ("", "", "", "")
-    """The object that has the text. It is empty until that is known."""
+    """The object that has the text. It is empty until that is known, and for a skipped file."""
 
     @property
     def place(self) -> str:
@@ -85,9 +89,25 @@ _DESCRIPTIONS: dict[Change, tuple[str, Remedy | None]] = {
         "These variables have :+, which gave the opposite of what a shell gives: {} (write :- for a default)",
         remedies.SET_VARIABLE,
     ),
-    Change.BACKSLASH_IN_VALUE: (
-        "A targetPath removed a backslash from the value in {} (write \\\\ there for each backslash)",
-        None,
+    Change.ALTERED_VALUE: (
+        "A targetPath changed the value of {}, because it reads a value as Helm's --set does",
+        remedies.USE_VALUES_FILE,
+    ),
+    Change.MISREAD_VALUE: (
+        "The value of {} was read as syntax after a template had written it",
+        remedies.ENCODE_VALUE,
+    ),
+    Change.ALTERED_VARIABLE: (
+        "Substitution changed the value of {}, because it reads a value as YAML",
+        remedies.QUOTE_VARIABLE,
+    ),
+    Change.DECRYPTED_FILE: (
+        "A generator put the decrypted file {} into a ConfigMap, which is not secret",
+        remedies.GENERATE_SECRET,
+    ),
+    Change.SKIPPED_FILE: (
+        "These files look like manifests, but Flux's syntax reads only .yaml and .yml: {}",
+        remedies.RENAME_MANIFEST,
     ),
     Change.BACKSLASH: (
         "Substitution removed backslashes in {} (spec.postBuild.syntax: Flux keeps them)",

@@ -2,6 +2,7 @@
 
 from base64 import b64decode, b64encode
 from collections.abc import Iterator, Mapping
+from types import MappingProxyType
 from typing import NamedTuple, Protocol
 
 from hooks.common.deadline import Deadline
@@ -36,6 +37,8 @@ class ReferencedData(NamedTuple):
     """The names of those `values` that come from Secrets."""
     secret_variables: tuple[str, ...] = ()
     """The names of those `variables` that come from Secrets."""
+    variable_origins: Mapping[str, str] = MappingProxyType({})
+    """For messages: the Secret of each of these variables."""
 
 
 class ObjectGetter(Protocol):
@@ -67,7 +70,7 @@ async def read_secrets(
         if live is None:
             return missing(f"{kind} {namespace}/{name} does not exist: create it, or change {field}")
         data[kind, name] = _as_secret_data(live) if kind == CONFIG_MAP.kind else live.get("data") or {}
-    return _decode_data(namespace, spec, data)
+    return decode_data(namespace, spec, data)
 
 
 def _as_secret_data(config_map: Raw) -> dict[str, str]:
@@ -110,7 +113,7 @@ def _substitute_references(spec: ComponentSpec) -> Iterator[tuple[str, Variables
     return ((f"spec.postBuild.substituteFrom[{index}]", ref) for index, ref in enumerate(refs or ()))
 
 
-def _decode_data(
+def decode_data(
     namespace: str, spec: ComponentSpec, data: Mapping[KindAndName, Mapping[str, str]]
 ) -> ReferencedData | Fault:
     digests = {field: go_digest(data[ref] or None) for field, ref in _references(spec)}
@@ -128,20 +131,21 @@ def _decode_data(
         digests[field] = checksum(content)  # the other keys do not matter
     origins = tuple(origin for origin, _ in values if origin.startswith(SECRET.kind))
     variables: dict[str, str] = {}
-    kinds: dict[str, str] = {}
+    holders: dict[str, str] = {}
     for field, ref in _substitute_references(spec):
-        decoded = _decode_variables(f"{ref.kind} {namespace}/{ref.name}", field, ref, data[ref.kind, ref.name])
+        holder = f"{ref.kind} {namespace}/{ref.name}"
+        decoded = _decode_variables(holder, field, ref, data[ref.kind, ref.name])
         if isinstance(decoded, Fault):
             return decoded
         variables |= decoded
-        kinds |= dict.fromkeys(decoded, ref.kind)
+        holders |= dict.fromkeys(decoded, holder)
         if ref.kind == SECRET.kind:
             sensitive += decoded.values()
     encoded = data[SECRET.kind, spec.decryption.secretRef.name] if spec.decryption else {}
     keys = {name: b64decode(value or "") for name, value in encoded.items()}
-    secret_variables = tuple(name for name, kind in kinds.items() if kind == SECRET.kind)
+    in_secrets = {name: holder for name, holder in holders.items() if holder.startswith(SECRET.kind)}
     return ReferencedData(
-        tuple(values), variables, keys, digests, (*sensitive, *keys.values()), origins, secret_variables
+        tuple(values), variables, keys, digests, (*sensitive, *keys.values()), origins, tuple(in_secrets), in_secrets
     )
 
 

@@ -20,13 +20,18 @@ from hooks.component.model import remedies
 from hooks.component.model.names import APPLY_ORDER, DISABLE_SUBSTITUTION, PRUNE, ROLLBACK
 from hooks.component.names import KEY_SECRET, NAMESPACE
 from hooks.component.render.remedies import (
+    ENCODE_VALUE,
     ESCAPE_VARIABLE,
+    GENERATE_SECRET,
     KEEP_BACKSLASHES,
     KEEP_BRACES,
     KEEP_DOLLARS,
     KEEP_GENERATING,
+    QUOTE_VARIABLE,
+    RENAME_MANIFEST,
     RENDER_TEMPLATES,
     SET_VARIABLE,
+    USE_VALUES_FILE,
 )
 from hooks.fakes.kubernetes import kubeconfig
 from tests.advice.catalog import REPO_ROOT
@@ -58,11 +63,16 @@ from tests.support.component.upgrades import (
     workload,
 )
 from tests.support.component.user import User, blueprint, component, config_map, crd_manifest, secret
+from tests.support.rendering import config_map_template
 from tests.support.sops import age_key, encrypted
 from tests.support.types import MERGE_PATCH_HEADERS
 
 SECRET_TEMPLATE = "{apiVersion: v1, kind: Secret, metadata: {name: data}, stringData: {word: 'a{{ %s }}'}}"
 RANDOM_SECRET = SECRET_TEMPLATE % '.Values.word | default (randAlphaNum 20) | trimPrefix "a"'
+DECRYPTION = {"secretRef": {"name": "keys"}}
+TARGET_PATH = {"valuesFrom": [{"name": "input", "key": "word", "targetPath": "word"}]}
+JSON = json.dumps(secret("data", word="x9"))
+WITH_JSON = {"a.yaml": OLD, "b.json": JSON}
 DELETES_CLAIMS = {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}
 SMALL, LARGE = (database_stateful_set(size, **DELETES_CLAIMS) for size in ("1Gi", "2Gi"))  # manifests of a StatefulSet
 
@@ -599,15 +609,64 @@ async def password_of_flux(problem: Problem) -> None:
     await run_line((await problem.message()).advice[-1].command_line, problem.user.client)
 
 
-async def file_that_an_earlier_version_has_decrypted(problem: Problem) -> None:
-    """The default syntax decrypts as earlier versions did with Flux's syntax."""
-    user, key = problem.user, age_key()
-    await user.apply(secret("keys", **{"a.agekey": key.private.decode()}))
-    holder = secret("word", **{"a.yaml": encrypted("a.yaml", "word: example", key).decode()})
-    problem.has_chart = False
-    await problem.install(yaml.safe_dump(holder), decryption={"secretRef": {"name": "keys"}})
-    await user.set_status("Component", "app", operation={"rulesVersion": 4})
-    await problem.edit({"spec": {"postBuild": {"syntax": "Flux"}}})
+async def removed_decryption(problem: Problem) -> None:
+    key = age_key()
+    await problem.user.apply(secret("keys", **{"a.agekey": key.private.decode()}))
+    files = {"word": encrypted("word", "example", key).decode()}
+    await problem.install(config_map_template('.Files.Get "word"', "a"), files=files, decryption=DECRYPTION)
+    await problem.edit({"spec": {"decryption": None}})
+
+
+async def decrypted_file_in_a_config_map(problem: Problem) -> None:
+    key = age_key()
+    await problem.user.apply(secret("keys", **{"a.agekey": key.private.decode()}))
+    problem.saved = encrypted("word", "example", key).decode()
+    await generates_with("configMapGenerator")(problem)
+    await problem.edit({"spec": {"decryption": DECRYPTION}})
+
+
+def generates_with(generator: str):
+    async def publish(problem: Problem) -> None:
+        entry = {"name": "data", "files": ["word"], "options": {"disableNameSuffixHash": True}}
+        await publishes_files({"kustomization.yaml": json.dumps({generator: [entry]}), "word": problem.saved})(problem)
+
+    return publish
+
+
+def publishes_files(files: dict[str, str]):
+    return lambda problem: problem.user.apply(blueprint("app") | {"spec": {"files": files}})
+
+
+async def skipped_manifest(problem: Problem) -> None:
+    await publishes_files(WITH_JSON)(problem)
+    await problem.edit({"spec": {"profile": "recommended-v1"}})
+
+
+async def comma_in_a_target_path(problem: Problem) -> None:
+    await problem.user.apply(secret("input", word="x9,"))
+    await problem.deploy(password_secret("{{ .Values.word }}"), **TARGET_PATH)
+
+
+async def use_values_file(problem: Problem) -> None:
+    await problem.user.apply(secret("input", word="x9,", values='word: "x9,"'))
+    await problem.edit({"spec": {"valuesFrom": [{"name": "input", "key": "values"}]}})
+
+
+async def value_without_quotes(problem: Problem) -> None:
+    await problem.user.apply(secret("input", word="x9 #7"))
+    template = "apiVersion: v1\nkind: Secret\nmetadata: {name: data}\nstringData:\n  word: {{ .Values.word }}\n"
+    await problem.deploy(template, **TARGET_PATH)
+
+
+async def comment_in_a_variable(problem: Problem) -> None:
+    await problem.user.apply(secret("input", WORD="x9 #7"))
+    post_build = {"syntax": "Flux", "substituteFrom": [{"name": "input"}]}
+    await problem.deploy(password_secret("u:${WORD}"), postBuild=post_build)
+
+
+async def quote_whole_field(problem: Problem) -> None:
+    await problem.user.apply(secret("input", WORD="x9 #7", FIELD=json.dumps("u:x9 #7")))
+    await problem.set_manifests(password_secret("${FIELD}"))
 
 
 async def pass_password(problem: Problem) -> None:
@@ -878,7 +937,7 @@ CASES = as_cases(  # each row: remedy, what produces the problem, what the advic
         Row(
             KEEP_BRACES,
             changed_text("a{{ .b }}"),
-            publishes(config_map("a", text='a{{ .b | default "" }}')),
+            publishes_files({"a.yaml": config_map("a", text='a{{ .b | default "" }}'), ".component-config.yaml": ""}),
             has_text("a"),
         ),
         Row(
@@ -926,7 +985,21 @@ CASES = as_cases(  # each row: remedy, what produces the problem, what the advic
         Row(remedies.IMPORT_FLUX, kustomization_that_keeps_objects, run=apply_output),  # `run` runs the command
         Row(remedies.CONFIRM_TAKEOVER, takeover, solved=has_text("new")),
         Row(remedies.CONFIRM_TAKEOVER, password_of_flux),
-        Row(remedies.CONFIRM_DECRYPTION, file_that_an_earlier_version_has_decrypted),
+        Row(remedies.KEEP_DECRYPTING, removed_decryption, sets(decryption=DECRYPTION), has_text("example")),
+        Row(remedies.CONFIRM_DECRYPTION, removed_decryption),
+        Row(
+            GENERATE_SECRET, decrypted_file_in_a_config_map, generates_with("secretGenerator"), has_password("example")
+        ),
+        Row(RENAME_MANIFEST, skipped_manifest, publishes_files({"a.yaml": OLD, "b.yaml": JSON}), has_password("x9")),
+        Row(RENAME_MANIFEST, skipped_manifest, publishes_files(WITH_JSON | {".component-ignore": "b.json"})),
+        Row(USE_VALUES_FILE, comma_in_a_target_path, use_values_file, has_password("x9,")),
+        Row(
+            ENCODE_VALUE,
+            value_without_quotes,
+            publishes(password_secret("{{ .Values.word | b64enc }}", "data")),
+            has_password("x9 #7"),
+        ),
+        Row(QUOTE_VARIABLE, comment_in_a_variable, quote_whole_field, has_password("u:x9 #7")),
         Row(remedies.RESTORE_KEY, lost_key, restore_key, has_text("old")),
         Row(remedies.CONFIRM_NEW_VALUES, existing_password),
         Row(remedies.CONFIRM_NEW_VALUES, lost_key, solved=has_text("old")),

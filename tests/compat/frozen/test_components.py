@@ -8,7 +8,6 @@ from contextlib import asynccontextmanager
 from datetime import datetime, timedelta
 from functools import partial
 
-from hooks.cli.commands.doctor.component_objects import check_components
 from hooks.component.model.names import APPROVE, RECONCILE_AT, ROLLBACK
 from hooks.fakes.kubernetes.kinds.readiness import READY_AFTER
 from tests.compat.frozen import component_states as states
@@ -26,8 +25,7 @@ from tests.compat.frozen.component_steps import (
 )
 from tests.compat.frozen.upgrades import Frozen, Upgrade, each_release, upgraded_components
 from tests.support.component.app import AppUser
-from tests.support.component.commands import Commands
-from tests.support.component.user import blueprint, config_map, whole_message
+from tests.support.component.user import blueprint, config_map
 from tests.support.manifests import name_of
 from tests.support.releases import RELEASES
 from tests.support.rendering import chart
@@ -226,32 +224,25 @@ async def edit_files(user: AppUser, upgrade: Upgrade, name: str) -> None:
 
 
 @each_release(states.with_all_files_decrypted, quick=RELEASES)
-async def test_objects_that_flux_decrypts_differently_are_named_and_kept_until_a_confirmation(frozen):
+async def test_objects_that_flux_decrypts_differently_are_kept_and_no_rollback_writes_ciphertext(frozen):
     async with opened(frozen, "Ready") as (user, upgrade):
-        status = await user.status()
-        assert "would change ConfigMap default/settings, Secret default/whole-file, so" in whole_message(status)
-        assert "Secret default/annotated" in whole_message((await user.live("Component", "annotated"))["status"])
-        assert not printed_token((await user.live("Component", "usual"))["status"])
-        assert "next release will fail" in whole_message((await user.live("Component", "binary"))["status"])
-        [finding] = check_components([await user.live("Component", "app")], user.clock.now())
-        assert "ConfigMap default/settings" in finding.what
+        for name in ("annotated", "usual", "binary"):
+            await user.until_state("Ready", name, within=0)
         await user.delete("ConfigMap", "settings")
         await reapply(user)
         assert (await user.live("ConfigMap", "settings"))["data"] == upgrade.stored("ConfigMap", "settings")["data"]
 
-        await Commands(user)("component confirm app --yes")
-        await user.until_live("ConfigMap", "settings", lambda live: "ENC[" in live["data"]["settings.yaml"])
-        await user.until_status("Ready")
-        assert await read_passwords(user, "whole-file") == {"values.yaml": "password: example\n"}
-        upgrade.take_writes()
-        await confirm(user, "")
-        await reapply(user)
-        assert not printed_token(await user.status())
-        assert upgrade.writes == []
+        await user.patch("Component", "annotated", {"spec": {"rollback": {"history": 5}}})
+        await user.until_live("Component", "annotated", lambda live: live["status"].get("history"))
+        await edit_files(user, upgrade, "annotated")
+        await user.until_state("Error", "annotated", "so nothing is applied")
+        await user.annotate("Component", "annotated", {ROLLBACK: "1"})
+        await asyncio.sleep(20)
+        assert await read_passwords(user, "annotated") == {"password": "example"}
 
 
 @each_release(states.with_all_files_decrypted, quick=RELEASES)
-async def test_the_next_release_waits_only_if_it_would_decrypt_differently(frozen):
+async def test_the_next_release_waits_only_if_ciphertext_would_replace_plain_text(frozen):
     async with opened(frozen, "Ready") as (user, upgrade):
         for name in ("app", "usual"):
             await edit_files(user, upgrade, name)

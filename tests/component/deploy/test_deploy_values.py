@@ -7,6 +7,7 @@ import re
 import pytest
 import yaml
 
+from hooks.component.model.names import INTEGER_VALUES
 from tests.component.deploy.git_source import GIT_SOURCE, URL, running_source_controller
 from tests.component.deploy.values_chart import CLAIM, chart
 from tests.support.artifacts import pack
@@ -125,3 +126,13 @@ async def test_the_question_of_the_component_is_left_to_confirm(user, flags, cap
     assert ("--delete-data does not answer" in printed.err) == bool(flags)
     assert await has_claim(user)
     assert "kubectl annotate" not in await Commands(user)("component reconcile app")
+
+
+@pytest.mark.quick
+async def test_an_integer_of_set_keeps_its_digits_as_long_as_its_value_is_used(user):
+    packed = chart(other=config_map("shown", text="v{{ .Values.tag }}"))
+    for words in (("--set", "tag=20270109"), ("--reuse-values", "--set", "text=a")):
+        assert await deploy(user, packed, *words) == 0
+        assert (await user.live("ConfigMap", "shown"))["data"] == {"text": "v20270109"}
+    assert await deploy(user, packed, "--set", "tag=latest") == 0
+    assert INTEGER_VALUES not in (await user.live("Component", "app"))["metadata"].get("annotations", {})

@@ -80,6 +80,7 @@ async def test_a_child_follows_its_source_unless_the_waiting_release_of_its_pare
         assert await config_map_text(pipeline.user) == "2"
         slow = deployment("first", ready_after="50s", apply_order=-1)
         together = {"shop/web.yaml": child("web", values={"tag": "3"}), "shop/first.yaml": slow}
+        together["web/.component-config.yaml"] = ""
         await pipeline.merge(together | {"web/a.yaml": config_map("a", text="""{{ .tag | default "x" }}""")}, wait=900)
         assert (await state(pipeline), await state(pipeline, "web")) == (WAITS, "Ready/WaitingForRelease")
         await approve(pipeline, wait=0)

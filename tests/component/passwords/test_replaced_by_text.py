@@ -40,25 +40,40 @@ def setting(files: dict[str, str], **spec):
 
 
 PLAIN = {"db.yaml": database(RANDOM)}
-CHANGES = {
-    "skipTemplates": setting(PLAIN, skipTemplates=True),
-    "path": other_path(RANDOM, "changeme"),
+UNRENDERED = {
     "profile": setting(PLAIN, profile="recommended-v1"),
     "transformed": setting({"db.yaml": database("{{ randAlpha 9 | sha256sum }}")}, skipTemplates=True),
     "variable": setting({"db.yaml": "# {{ $word := randAlpha 9 }}\n" + database("{{ $word }}")}, skipTemplates=True),
     "generator": setting(generator(RANDOM), skipTemplates=True),
     "suffix": ((PLAIN, {}), (PLAIN | {CONFIG_FILE: "templateSuffix: .tpl"}, {})),
+}
+CHANGES = {
+    "path": other_path(RANDOM, "changeme"),
     "encoded": other_path("{{ randAlpha 9 | b64enc }}", "changeme"),
     "emptied": other_path(RANDOM, ""),
     "URL": other_path(f"postgres://shop:{RANDOM}@db", "postgres://test:example@db"),
     "line": other_path(f"user=shop\nword={RANDOM}\n", "user=shop\nword=changeme\n"),
 }
-QUICK = ("skipTemplates", "path")
+QUICK = ("variable", "path")
 
 
-@pytest.mark.parametrize(
-    "change", [pytest.param(name, marks=[pytest.mark.quick] if name in QUICK else []) for name in CHANGES]
-)
+def each_of(changes):
+    cases = [pytest.param(name, marks=[pytest.mark.quick] if name in QUICK else []) for name in changes]
+    return pytest.mark.parametrize("change", cases)
+
+
+@each_of(UNRENDERED)
+async def test_no_confirmation_makes_the_text_of_a_template_the_password(user, change) -> None:
+    (files, spec), (new_files, new_spec) = UNRENDERED[change]
+    await user.install_files(files, **spec)
+    before = await passwords(user)
+    await user.deploy_files(new_files, **new_spec)
+    message = await user.until_status("Error", "the text of a template that is not rendered " + QUESTION)
+    assert "new-passwords" not in message
+    assert await passwords(user) == before
+
+
+@each_of(CHANGES)
 async def test_the_password_is_kept_until_the_user_confirms(user, change) -> None:
     (files, spec), (new_files, new_spec) = CHANGES[change]
     await user.install_files(files, **spec)
@@ -72,7 +87,7 @@ async def test_the_password_is_kept_until_the_user_confirms(user, change) -> Non
     assert set(await passwords(user)) - set(before)
 
 
-async def test_a_plan_names_the_question_and_undoing_the_change_ends_it(user) -> None:
+async def test_a_plan_names_the_refusal_and_undoing_the_change_ends_it(user) -> None:
     await user.install_files(PLAIN)
     before = await passwords(user)
     assert (await plan(user, component("app", profile="recommended-v1"))).says(QUESTION)

@@ -20,6 +20,7 @@ FILES = {"apps/shop.yaml": child("shop"), "shop/a.yaml": config_map("a", text="1
 NEW_VERSION = {
     "apps/shop.yaml": child("shop", values={"tag": "2"}),
     "shop/a.yaml": config_map("a", text="""{{ .tag | default "latest" }}"""),
+    "shop/.component-config.yaml": "",
 }
 
 

@@ -152,3 +152,27 @@ async def test_plan_reports_a_new_folder_without_manifests(tmp_path) -> None:
     async with git_team(tmp_path, folder("apps", config_map("a"))) as team:
         output = await team.plan(folder("apps", config_map("a"), child("app")) | JSONNET)
         assert (output.code, output.says("has no manifest, only main.jsonnet")) == (1, True)
+
+
+@pytest.mark.quick
+async def test_a_manifest_that_the_syntax_of_flux_would_skip_stops_the_release(user) -> None:
+    files = {"a.json": MANIFEST_AS_JSON, "b.yaml": config_map("other"), "package.json": "{}"}
+    await user.install_files(files)
+    await user.deploy_files(files, profile="recommended-v1")
+    await user.until_status("Error", "reads only .yaml and .yml: a.json")
+    assert [item["phase"] for item in (await user.status())["inventory"]] == ["Ready", "Ready"]
+    await user.deploy_files(files | {".component-ignore": "a.json"}, profile="recommended-v1")
+    await user.until_status("Ready")
+
+
+@pytest.mark.quick
+async def test_a_running_component_with_a_skipped_manifest_is_ready_until_its_next_change(user) -> None:
+    files = {"a.json": MANIFEST_AS_JSON, "b.yaml": config_map("other")}
+    spec = {"postBuild": {"syntax": "Flux"}}
+    await user.install_files({"b.yaml": files["b.yaml"]}, **spec)
+    inputs = run_render_job(build_render_job(files, **spec)).inputs
+    await user.set_status("Component", "app", operation={"digest": inputs})  # as if it had begun with both files
+    await user.deploy_files(files, **spec)
+    await user.until_status("Ready", "look like manifests")
+    await user.deploy_files(files | {"c.yaml": config_map("new")}, **spec)
+    await user.until_status("Error", "objects would be left out")

@@ -6,7 +6,7 @@ from argparse import ArgumentParser, Namespace
 
 from hooks.cli.bundles.bundle import PackedFiles, build_bundle
 from hooks.cli.bundles.secret_scan import find_secrets
-from hooks.cli.charts.values import merge_values
+from hooks.cli.charts.values import find_integer_keys, merge_values
 from hooks.cli.commands import deploy as command
 from hooks.cli.connection.cluster import ApiClient
 from hooks.cli.usage import usage_of
@@ -23,9 +23,8 @@ async def deploy(user: User, packed: PackedFiles, *words: str) -> int:
     args = parse_arguments(".", *words)
     found = find_secrets(packed.files, templates=True)
     values, fields = merge_values([], args.set, [], []), command._spec_fields(args)
-    inputs = command.DeployInputs(
-        build_bundle("app", packed, values, fields, () if args.no_secret_files else found), found
-    )
+    bundle = build_bundle("app", packed, values, fields, () if args.no_secret_files else found)
+    inputs = command.DeployInputs(bundle._replace(integer_keys=tuple(find_integer_keys(args.set))), found)
     return await command.deploy_inputs(inputs, args, ApiClient(user.client, user.clock), InProcessWorker)
 
 

@@ -108,9 +108,11 @@ def test_objects_for_another_namespace_get_a_warning(deploy):
     assert deploy(files, "-n", "b").stderr == deploy(files).stderr == ""
 
 
-def test_a_number_that_helm_would_print_differently_gets_a_note(deploy):
-    _, _, output = deploy(CHART, "--set", "port=65535,image.tag=20260101")
-    assert ("in image.tag in a form like 1e+06" in output, "port" in output) == (True, False)
+def test_the_component_names_the_integers_of_set(deploy, capsys):
+    arguments = "--set", "port=80,image.tag=20260101,ids={a,1},name=x,on=true", "--set-json", "size=5"
+    assert deploy(CHART, *arguments).stderr == ""
+    main(["deploy", "web", "app", "-o", "yaml", *arguments])
+    assert "integer-values: port,image.tag,ids\n" in capsys.readouterr().out
 
 
 @pytest.mark.parametrize(

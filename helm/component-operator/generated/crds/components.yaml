@@ -835,6 +835,9 @@ spec:
                           description: The release has texts that end with blanks or empty lines. Helm keeps these before
                             a separator since 4.2.4.
                           type: boolean
+                        keepsIntegers:
+                          description: Templates get the integer of a targetPath as an integer, as from Flux.
+                          type: boolean
                       required:
                         - offset
                     retries:
@@ -1092,6 +1095,9 @@ spec:
                                       description: The release has texts that end with blanks or empty lines. Helm keeps
                                         these before a separator since 4.2.4.
                                       type: boolean
+                                    keepsIntegers:
+                                      description: Templates get the integer of a targetPath as an integer, as from Flux.
+                                      type: boolean
                                   required:
                                     - offset
                                 retries:
@@ -1342,6 +1348,9 @@ spec:
                                 keepsBlanks:
                                   description: The release has texts that end with blanks or empty lines. Helm keeps these
                                     before a separator since 4.2.4.
+                                  type: boolean
+                                keepsIntegers:
+                                  description: Templates get the integer of a targetPath as an integer, as from Flux.
                                   type: boolean
                               required:
                                 - offset

@@ -22,7 +22,7 @@ from hooks.cli.bundles.variables import describe_unsubstituted
 from hooks.cli.bundles.writes import DeployError, get_named
 from hooks.cli.charts.pull import pull_chart
 from hooks.cli.charts.remote import find_remote_chart
-from hooks.cli.charts.values import merge_values, note_large_numbers
+from hooks.cli.charts.values import find_integer_keys, merge_values
 from hooks.cli.commands.deploy.charts import describe_chart
 from hooks.cli.commands.deploy.earlier_values import find_dropped, reuses_values, with_earlier_values
 from hooks.cli.commands.deploy.git import build_git_bundle, is_git
@@ -98,13 +98,13 @@ def _read_inputs(args: Namespace) -> DeployInputs:
         set_literal_args=args.set_literal,
     )
     fields = _spec_fields(args)
-    _print_stderr(*(f"note: {note}" for note in note_large_numbers(args.set)))
+    integer_keys = tuple(find_integer_keys(args.set))
     if has_private_key(json.dumps(values, default=str)):
         _print_stderr(
             "warning: the values contain a private key, which all readers of the Component can see: use spec.valuesFrom"
         )
     if is_git(args):
-        return DeployInputs(build_git_bundle(args, values, fields), {})
+        return DeployInputs(build_git_bundle(args, values, fields)._replace(integer_keys=integer_keys), {})
     if chart := find_remote_chart(args):
         source = pack_chart_archive(pull_chart(chart), str(chart))
         source = source._replace(kind=describe_chart(source.files))
@@ -117,9 +117,8 @@ def _read_inputs(args: Namespace) -> DeployInputs:
     secrets = find_secrets(scanned, templates=not source.literal)
     if not chart:  # the default passwords of a published chart are public
         secrets = dict(find_password_values(scanned)) | secrets
-    return DeployInputs(
-        build_bundle(args.name, source, values, fields, () if args.no_secret_files else secrets), secrets
-    )
+    bundle = build_bundle(args.name, source, values, fields, () if args.no_secret_files else secrets)
+    return DeployInputs(bundle._replace(integer_keys=integer_keys), secrets)
 
 
 def _warn_of_other_namespaces(source: PackedFiles, namespace: str | None) -> None:

@@ -4,7 +4,9 @@ from argparse import Namespace
 from collections.abc import Iterator
 
 from hooks.cli.bundles.bundle import Bundle
-from hooks.common.kube_types.objects import Raw, dict_at
+from hooks.common.kube_types.objects import Raw, dict_at, dig
+from hooks.common.parsing.assignments import KeyPath, parse_paths
+from hooks.component.model.names import INTEGER_VALUES
 
 
 def reuses_values(args: Namespace) -> bool:
@@ -14,7 +16,16 @@ def reuses_values(args: Namespace) -> bool:
 def with_earlier_values(bundle: Bundle, live: Raw | None) -> Bundle:
     spec = {name: value for name, value in bundle.component.items() if name != "values"}
     values = _coalesce(dict_at(live, "spec", "values"), bundle.component.get("values", {}))
-    return bundle._replace(component=spec | {"values": values} if values else spec)
+    integer_keys = (*_find_reused_integers(bundle, live), *bundle.integer_keys)
+    return bundle._replace(component=spec | {"values": values} if values else spec, integer_keys=integer_keys)
+
+
+def _find_reused_integers(bundle: Bundle, live: Raw | None) -> list[KeyPath]:
+    try:
+        earlier = parse_paths(dict_at(live, "metadata", "annotations").get(INTEGER_VALUES, ""))
+    except ValueError:  # this run replaces an annotation that was damaged by hand
+        return []
+    return [steps for steps in earlier if dig(bundle.component, "values", *steps) is None]
 
 
 def find_dropped(bundle: Bundle, live: Raw | None) -> list[str]:

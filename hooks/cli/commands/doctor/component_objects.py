@@ -10,14 +10,12 @@ from hooks.cli.installation.setup.steps import scale
 from hooks.cli.installation.workloads import Workload, find_predecessors
 from hooks.cli.remedies import EXPLAIN
 from hooks.common.advice import Subject
-from hooks.common.advice.details import read_message
 from hooks.common.kube_types.conditions import ready_condition
-from hooks.common.kube_types.objects import Raw, dict_at, dig
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import MAX_LISTED, list_first, one_line
 from hooks.common.times import parse_time
 from hooks.component.engine.conversion.status import is_from_sap
-from hooks.component.model.remedies import CONFIRM_DECRYPTION
 from hooks.component.model.status import Reason, State
 
 STUCK_AFTER = timedelta(minutes=10)
@@ -42,9 +40,6 @@ def _check_stuck(item: Raw, now: datetime) -> Finding | None:
     if dig(item, "status", "observedGeneration") != meta(item).get("generation"):
         return None
     explain = EXPLAIN.advise(Subject.of("", "Component", meta(item)), plugin="component")
-    reported = read_message(dict_at(item, "status"), ready.get("message") or "")
-    if state == State.READY and any(advice.name == CONFIRM_DECRYPTION.name for advice in reported.advice):
-        return warn(f"{name}: {reported.cause}", explain)
     if state == State.READY or ready.get("reason") == Reason.SUSPENDED:
         return None
     age = now - (deleted_at or parse_time(ready.get("lastTransitionTime")) or now)

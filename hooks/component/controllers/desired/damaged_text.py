@@ -2,6 +2,7 @@
 
 An object that already has exactly this content is no obstacle. Its application may rely on the text, and refusing it
 would repair nothing. So that object is kept, repaired and restored as any other, until its content would change.
+A skipped manifest has no object, so it stops the next change of the values or files.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -26,7 +27,6 @@ from hooks.component.model.faults import Fault, refused
 from hooks.component.model.helm import ROLLBACK_EVENTS
 from hooks.component.model.messages import sentences
 from hooks.component.model.status import Item, Key, OperationStage, Phase
-from hooks.component.render.generated.fields import GENERATED_SUFFIX
 from hooks.component.render.text_warnings import Change, TextWarning, describe_warnings, manifest_name
 from hooks.kube.dynamic import ClusterClient
 
@@ -40,6 +40,13 @@ def refuse_damaged_text(warnings: Sequence[TextWarning], written: Iterable[Key],
     cause = f"nothing is applied, because {list_first(list(map(str, concerned)))} would get damaged text"
     details = dict.fromkeys(describe_warnings([warning]).cause for warning in found)
     return refused(sentences(cause, describe_warnings(found)))._replace(details=tuple(details))
+
+
+def refuse_skipped_files(warnings: Sequence[TextWarning]) -> Fault | None:
+    skipped = [warning for warning in warnings if warning.change is Change.SKIPPED_FILE]
+    if not skipped:
+        return None
+    return refused(sentences("nothing is applied, because objects would be left out", describe_warnings(skipped)))
 
 
 def _find_concerned(
@@ -58,9 +65,14 @@ async def check_text(
     component: Component, desired: Desired, release: Release, client: ClusterClient, ports: Ports, deadline: Deadline
 ) -> Fault | None:
     """Refuses the damaged objects and Helm hooks that are new or would change. At rest, it needs no request."""
-    warnings = list(_without_confirmed(desired))
+    warnings = desired.rendered.warnings
     if not warnings:
         return None
+    last = component.status.operation
+    has_same_inputs = last is not None and last.digest == desired.rendered.inputs
+    is_restored = _repeats_restored_release(component, desired, release)
+    if not (has_same_inputs or is_restored) and (fault := refuse_skipped_files(warnings)):
+        return fault
     is_running = desired.operation.stage is not OperationStage.DONE
     hooks = [hook for group in desired.hooks.values() for hook in group] if is_running else []
     objects = [obj for obj in desired.objects.values() if not obj.unmanaged]
@@ -70,7 +82,7 @@ async def check_text(
     unknown = [obj for obj in objects if obj.key in concerned and not was_applied(obj, records.get(obj.key))]
     runs = component.hooks
     unknown += (hook for hook in hooks if hook.key in concerned and not any(is_run_of(run, hook) for run in runs))
-    if _repeats_restored_release(component, desired, release):  # the backup may lack the objects themselves
+    if is_restored:  # the backup may lack the objects themselves
         unknown = [obj for obj in unknown if obj.key in records and not records[obj.key].is_unwritten]
     changed = await _find_changed(component, unknown, client, ports, deadline) if unknown else []
     if is_running:
@@ -78,19 +90,14 @@ async def check_text(
     return refuse_damaged_text(warnings, changed, desired.namespace)
 
 
-def _without_confirmed(desired: Desired) -> Iterator[TextWarning]:
-    """The user is asked before an unrendered call replaces a password, and is not refused after the answer."""
-    for warning in desired.rendered.warnings:
-        _, kind, namespace, name = warning.manifest
-        is_confirmed = (kind, namespace, GENERATED_SUFFIX.sub("", name)) in desired.confirmed_holders
-        if not (is_confirmed and warning.change is Change.UNRENDERED_CALL):
-            yield warning
-
-
 def was_applied(dependent: Dependent, record: Item | None) -> bool:
-    """A digest can end with that of the Component, which says nothing about the content."""
     if record is None or record.phase is Phase.SCHEDULED_FOR_APPLICATION:
         return False
+    return is_record_of(dependent, record)
+
+
+def is_record_of(dependent: Dependent, record: Item) -> bool:
+    """A digest can end with that of the Component, which says nothing about the content."""
     recorded = record.standsFor or record.digest
     return record.digest == dependent.digest or recorded.partition("@")[0] == digest(dependent.body)
 

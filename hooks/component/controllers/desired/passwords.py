@@ -42,6 +42,10 @@ _CAUSES = {
         "the upgrade would replace the generated value of {new} with other text, because no template generates it any "
         "more"
     ),
+    Effect.TEMPLATE_TEXT: (
+        "nothing is applied, because the text of a template that is not rendered would replace the generated value of "
+        "{new}"
+    ),
     Effect.NOT_LOOKED_UP: "the result of a lookup has changed, so the chart would replace the value of {new}",
     Effect.UNKNOWN: "the operator may generate another value for {new}, because that object was deleted and "
     + _LOST_RELEASE,
@@ -66,10 +70,16 @@ class ValueKeeper(NamedTuple):
     is_release_lost: bool
 
     async def keep_or_ask(self, desired: Desired, render: RenderWith) -> Desired | Question:
-        """Returns the render with the existing values that it can keep, or the question about the others."""
+        """Returns the render with the existing values that it can keep, or the question about the others.
+
+        Raises FaultError if a value would become the text of a template. That text is public, so no answer allows it.
+        """
         changes = self._check(desired)
+        if public := [change for change in changes if change.effect is Effect.TEMPLATE_TEXT]:
+            keep = self.component.advisor.for_component(KEEP_GENERATING)
+            raise FaultError(refused(explain(self._describe(desired, public), keep)))
         if changes and self._is_confirmed(desired, changes):
-            return _with_confirmed(desired, changes)
+            return desired
         found = {change.call: change.keepable for change in changes if change.keepable}
         while found:
             try:
@@ -83,7 +93,7 @@ class ValueKeeper(NamedTuple):
             found = {call: value for call, value in found.items() if call not in unhelpful}
         losses = [change for change in changes if change.reason is None]
         if not (losses or desired.rendered.generated.lost_by_helm) or self._is_confirmed(desired, losses):
-            return _with_confirmed(desired, losses)
+            return desired
         has_lost_calls = any(change.effect is Effect.NOT_GENERATED for change in losses)
         keep = self.component.advisor.for_component(KEEP_GENERATING if has_lost_calls else remedies.PASS_VALUES)
         confirm = self._confirmations(desired, losses)[0].advise(self.component, remedies.CONFIRM_NEW_VALUES)
@@ -134,11 +144,6 @@ class ValueKeeper(NamedTuple):
         state |= dict.fromkeys(lost_by_helm, self.component.uid)
         equivalents = equivalent_password_confirmations(self.component.uid, overwritten, lost_by_helm)
         return [Confirmation("new-passwords", sorted(state.items())), *equivalents]
-
-
-def _with_confirmed(desired: Desired, changes: Sequence[Change]) -> Desired:
-    holders = {change.place.holder for change in changes if change.effect is Effect.NOT_GENERATED}
-    return desired._replace(confirmed_holders=frozenset(holders))
 
 
 def _name_in_token(change: Change, dependent: Dependent | None) -> str:

@@ -29,7 +29,7 @@ from hooks.component.controllers.ports import Ports, PrepareStored
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.conversion.digests import inherit_digests
 from hooks.component.engine.conversion.hook_records import without_hook_records
-from hooks.component.engine.conversion.operation import has_used_older_helm
+from hooks.component.engine.conversion.operation import has_used_older_helm, has_used_only_floats
 from hooks.component.engine.decide.applying.jobs import PURGE_PHASES
 from hooks.component.engine.decide.release.operation import (
     current_operation,
@@ -57,14 +57,13 @@ from hooks.component.engine.report.outcome import RETRY_DELAY
 from hooks.component.fair_share import NamespaceBusyError
 from hooks.component.model.faults import FaultError, invalid, missing, require
 from hooks.component.model.helm import TEST, annotations_of
-from hooks.component.model.names import TEST_AT
+from hooks.component.model.names import INTEGER_VALUES, TEST_AT
 from hooks.component.model.spec import ComponentSpec, PostBuild, SourceRef
 from hooks.component.model.status import ComponentStatus, Key, Operation, OperationStage, Phase, Takeover
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import entry_folder, is_inside, read_values_files, select_path
 from hooks.component.render.generated.calls import plain_table
-from hooks.component.render.generated.namespaces import HolderName
-from hooks.component.render.job import RenderJob, SecretInputs
+from hooks.component.render.job import LastOperation, RenderJob, SecretInputs
 from hooks.component.render.pool import SlowRenderError
 from hooks.component.render.process import RenderResult
 from hooks.component.sources.registry import find_source_type
@@ -113,12 +112,8 @@ class Desired(NamedTuple):
     """If generated values must be checked: the Helm hooks that are Secrets or ConfigMaps, running or not."""
     unhidden: Sequence[Raw] = ()
     """The manifests that the chart renders if its lookups see its own writes. Empty if no write is hidden."""
-    confirmed_holders: frozenset[HolderName] = frozenset()
-    """The objects whose generated values the user has agreed to replace with other text."""
     is_held: bool = False
     """These are the stored manifests of the running release, because the source has a release that waits."""
-    notice: Message = Message()
-    """What the status says about these objects, whatever the result of the pass."""
 
     @property
     def running_hooks(self) -> dict[Key, Dependent]:
@@ -435,6 +430,7 @@ def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Referen
     last, upcoming = last_operation(parsed), next_operation(parsed)
     takeover = upcoming.takeover
     values_from = list(zip(spec.valuesFrom or (), secrets.values, strict=True))
+    substitute = post_build.substitute or {}
     chart_version = (takeover and takeover.chartVersion) or ""
     return RenderJob(
         folder=folder,
@@ -450,8 +446,10 @@ def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Referen
         values_from=tuple(found for ref, found in values_from if not ref.targetPath),
         single_values=tuple((origin, ref.targetPath, text) for ref, (origin, text) in values_from if ref.targetPath),
         values=spec.values,
+        integer_keys=annotations_of(component).get(INTEGER_VALUES, ""),
         keys=secrets.keys if spec.decryption else None,
-        variables=secrets.variables | (post_build.substitute or {}),
+        variables=secrets.variables | substitute,
+        secret_variables=tuple(item for item in secrets.variable_origins.items() if item[0] not in substitute),
         changes=post_build.changes,
         answers={},
         flux_syntax=post_build.syntax == "Flux",
@@ -478,11 +476,16 @@ def _describe_takeover(takeover: Takeover) -> tuple[int, dict[str, tuple[str, st
 
 def _describe_operation(
     last: Operation, status: ComponentStatus, created: datetime, spec: ComponentSpec
-) -> tuple[str, int, float, int, bool, bool]:
-    started = last.startedAt or created
-    argo_order = bool(spec.argoOrder) and not last.facts.ignoresArgoHooks
-    inputs = expected_inputs(last, status)
-    return inputs, last.release_revision, started.timestamp(), _renewal(last), argo_order, has_used_older_helm(last)
+) -> LastOperation:
+    fields = {
+        "release": last.release_revision,
+        "revised": (last.startedAt or created).timestamp(),
+        "renewal": _renewal(last),
+        "argo_order": bool(spec.argoOrder) and not last.facts.ignoresArgoHooks,
+        "as_older_helm": has_used_older_helm(last),
+        "has_only_floats": has_used_only_floats(last),
+    }
+    return expected_inputs(last, status), fields
 
 
 def _short_digest(status: Raw) -> str:

@@ -9,6 +9,7 @@ from types import MappingProxyType
 
 from hooks.common.deadline import Deadline
 from hooks.component.clusters.target import TargetCluster
+from hooks.component.controllers.desired.ciphertext import check_ciphertext
 from hooks.component.controllers.desired.completeness import check_complete
 from hooks.component.controllers.desired.damaged_text import check_text
 from hooks.component.controllers.desired.earlier_decryption import keep_earlier_decryption
@@ -77,8 +78,10 @@ async def _render_checked(renders: _Renders, component: Component) -> Desired | 
     require(check_complete(component, desired.rendered, desired.objects, desired.hook_names))
     result = await renders.check_values(desired)
     if isinstance(result, Question):
+        require(await renders.check_text(desired._replace(objects=dict(result.objects))))  # no answer would help
         return result
     require(await renders.check_text(result))  # the kept values decide whether an object changes
+    require(await renders.check_ciphertext(result))
     return renders.with_result(result)._replace(seed_fingerprint=renders.seed.fingerprint)
 
 
@@ -267,6 +270,9 @@ class _Renders:
     async def check_text(self, desired: Desired) -> Fault | None:
         client = self._target.client
         return await check_text(self._component, desired, self._release, client, self._ports, self._deadline)
+
+    async def check_ciphertext(self, desired: Desired) -> Fault | None:
+        return await check_ciphertext(self._component, desired, self._target.client, self._deadline)
 
     def _find_waiver(self) -> Reason | None:
         status = self._component.status

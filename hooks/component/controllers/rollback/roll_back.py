@@ -10,6 +10,7 @@ from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure, checked, or_failure
 from hooks.component.clusters.target import TargetCluster
+from hooks.component.controllers.desired.ciphertext import check_ciphertext
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.rendering import Desired, validate_stored
 from hooks.component.controllers.desired.state import render_desired
@@ -42,7 +43,7 @@ from hooks.component.engine.decide.rollback.history import (
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import AT_ONCE, Outcome, StatusChanges, failed, fault_result, retry_soon
 from hooks.component.model import remedies
-from hooks.component.model.faults import Fault, FaultError, or_fault, refused
+from hooks.component.model.faults import Fault, FaultError, or_fault, refused, require
 from hooks.component.model.messages import describe_rolling_back, explain, sentences
 from hooks.component.model.status import Operation, OperationStage, Reason, State
 from hooks.component.stored.manifests import StoredManifests
@@ -261,6 +262,7 @@ async def _apply_revision(
     stored = await ports.history.read(component, entry, deadline)
     updated = await keep_passwords(component, stored, release, ports, deadline)
     desired = await validate_stored(component, operation, updated, release.private, target, deadline)
+    require(await check_ciphertext(component, desired, target.client, deadline))
     in_source = rendered.objects if rendered else None
     operation = with_removed(operation, desired.objects.values(), in_source, component.status.inventory)
     outcome = await roll_out(component, desired._replace(operation=operation), release, target, ports, deadline)

@@ -152,6 +152,7 @@ def takeover_operation(release: HelmRelease | None, revision: int, unchanged: bo
         otherChart=last.other_chart,
         chartVersion=last.chart_version,
         keepsBlanks=last.keeps_blanks or None,
+        keepsIntegers=True,
     )
     return Operation(
         type=OperationType.UPGRADE,

@@ -38,6 +38,11 @@ def has_used_older_helm(operation: Operation) -> bool:
     return operation.rulesVersion < 6 and not (operation.takeover and operation.takeover.keepsBlanks)
 
 
+def has_used_only_floats(operation: Operation) -> bool:
+    """Says whether the operation began when templates got the integer of a `targetPath` as a float."""
+    return operation.rulesVersion < 7 and not (operation.takeover and operation.takeover.keepsIntegers)
+
+
 def convert_helm_release() -> ConvertedOperation:
     """Returns the facts of an operation that continues a release of Helm, which has none of our rules."""
     return ConvertedOperation(**_list_facts(0))

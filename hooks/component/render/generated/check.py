@@ -48,6 +48,8 @@ class Effect(Enum):
     """The object has a value that no stored call vouches for, and gets a generated one."""
     NOT_GENERATED = auto()
     """No call fills its place any more, and the place gets text that the user has not supplied as a value."""
+    TEMPLATE_TEXT = auto()
+    """That text is a template which is no longer rendered."""
     NOT_LOOKED_UP = auto()
     """The chart would keep the value if its lookup found the object."""
     UNKNOWN = auto()
@@ -139,7 +141,8 @@ def _find_no_longer_generated(holder: Holder, calls: Sequence[Call], texts: Mapp
                 old = existing.get(place.path, "")
                 new = holder.proposed.get(place.path, texts[place.field])
                 if old != new and is_replaced_by_text(call, place, old, new):
-                    yield Change(Effect.NOT_GENERATED, place)
+                    has_template = any(new.count(sign) > old.count(sign) for sign in ("{{", call.function))
+                    yield Change(Effect.TEMPLATE_TEXT if has_template else Effect.NOT_GENERATED, place)
 
 
 def _compare_with_lookup(holder: Holder) -> Iterator[Change]:

@@ -10,6 +10,8 @@ from typing import Any
 
 from hooks.common.kube_types.objects import Raw, dict_at
 
+FieldPath = tuple[str, ...]
+
 _ITEM_NAMES = ("name", "username", "user", "key")
 """The members that identify an item of a list, so that its path does not depend on the order."""
 _WORD = re.compile(r"[A-Za-z0-9]+")
@@ -26,6 +28,25 @@ def field_texts(obj: Raw) -> dict[str, str]:
     return dict(_walk(obj, ""))
 
 
+def decoded_fields(obj: Raw) -> dict[FieldPath, Any]:
+    """Returns each scalar as it is. Data in base64 is decoded, and a Secret's `stringData` counts as its `data`."""
+    if obj.get("kind") == "Secret":
+        obj = obj | {"data": _decode(obj, "data") | dict_at(obj, "stringData"), "stringData": {}}
+    elif obj.get("kind") == "ConfigMap":
+        obj = obj | {"data": _decode(obj, "binaryData") | dict_at(obj, "data"), "binaryData": {}}
+    return dict(_scalars(obj, ()))
+
+
+def _scalars(value: Any, path: FieldPath) -> Iterator[tuple[FieldPath, Any]]:
+    if isinstance(value, list):
+        value = dict(zip(_item_names(value), value, strict=True))
+    if not isinstance(value, dict):
+        yield path, value
+        return
+    for name, member in value.items():
+        yield from _scalars(member, (*path, name))
+
+
 def holder_name(obj: Raw) -> tuple[str, str, str]:
     """Returns the kind, Namespace and name of a manifest, as a `Place` has them."""
     meta = dict_at(obj, "metadata")
@@ -37,11 +58,15 @@ def words_of(text: str) -> set[str]:
 
 
 def _secret_data(secret: Raw) -> dict[str, str]:
+    return _decode(secret, "data") | {name: str(text) for name, text in dict_at(secret, "stringData").items()}
+
+
+def _decode(obj: Raw, field: str) -> dict[str, str]:
     data = {}
-    for name, encoded in dict_at(secret, "data").items():
+    for name, encoded in dict_at(obj, field).items():
         with suppress(ValueError):  # the API server will name the value that is not base64
             data[name] = b64decode(str(encoded or "")).decode(errors="backslashreplace")
-    return data | {name: str(text) for name, text in dict_at(secret, "stringData").items()}
+    return data
 
 
 def _walk(value: Any, path: str) -> Iterator[tuple[str, str]]:

@@ -21,9 +21,10 @@ from hooks.component.render.documents import is_blank, read_map, read_objects
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import MAX_FOLDER_BYTES, as_bytes, as_text, files_below
 from hooks.component.render.helm.dialect import SERVED_PREFIX, Dialect
-from hooks.component.render.helm.engine import HelmEngine
+from hooks.component.render.helm.engine import FIRST_TEMPLATE_PATH, HelmEngine
 from hooks.component.render.helm.functions import api_versions
 from hooks.component.render.helm.ignore import apply_helmignore
+from hooks.component.render.helm.integers import build_conversion
 from hooks.component.render.job import RenderContext, RenderJob, values_digest
 
 _VERSION_CHECK_PATH = "templates/~operator"
@@ -33,8 +34,6 @@ _VERSION_CHECK_TEMPLATE = b"""
 {{- if and $wanted (not (semverCompare $wanted $found)) }}
 {{- fail (printf "kubeVersion in Chart.yaml is %s, but the cluster has %s" $wanted $found) }}
 {{- end }}"""
-_FIRST_TEMPLATE_PATH = "templates/" + "~/" * 3 * MAX_SUBCHART_DEPTH + "operator"
-"""The engine renders the deepest file first, and all subcharts share one `.Release`."""
 _NOTES_WRAPPER = b"""{{ $__was := .Release.IsUpgrade }}{{ $_ := set .Release "IsUpgrade" false }}%b
 {{ $_ := set .Release "IsUpgrade" $__was }}"""
 """Renders NOTES.txt as for an install. Some notes fail an upgrade without passwords, lest Helm generate new ones."""
@@ -83,8 +82,9 @@ def render_chart(
     if job.chart_version:
         files[CHART_FILE] = _with_version_of_flux(files, job)
     context.blank = all(is_blank(decode_text(content)) for path, content in files.items() if _MANIFEST.fullmatch(path))
-    if job.service:
-        files[_FIRST_TEMPLATE_PATH] = b'{{ $_ := set .Release "Service" %b }}' % json.dumps(job.service).encode()
+    files[FIRST_TEMPLATE_PATH] = build_conversion(job, values)
+    if job.service:  # all subcharts share one `.Release`
+        files[FIRST_TEMPLATE_PATH] += b'{{ $_ := set .Release "Service" %b }}' % json.dumps(job.service).encode()
     texts = engine.render({**files, _VERSION_CHECK_PATH: _VERSION_CHECK_TEMPLATE}, values, options, dialect, origin)
     context.notes = texts.get("templates/NOTES.txt", "").strip()[:MAX_NOTES_LENGTH]
     outputs = {path: text for path, text in texts.items() if not path.endswith("NOTES.txt")}

@@ -9,11 +9,16 @@ from typing import Any
 
 from helm_python import Chart, Config, HelmError, _native
 
+from hooks.component.chart_archives import MAX_SUBCHART_DEPTH
 from hooks.component.render.fault import BadInput
 from hooks.component.render.helm.dialect import Dialect
 from hooks.component.render.helm.gateway import Gateway
 
+NO_VALUE = "<no value>"
+"""The engine removes this text from its output, wherever it comes from."""
 HELPERS_PATH = "templates/_operator"
+FIRST_TEMPLATE_PATH = "templates/" + "~/" * 3 * MAX_SUBCHART_DEPTH + "operator"
+"""The engine renders the deepest file first."""
 
 _ERROR_LOCATION = re.compile(
     r"(?:^|\(|template: )[^\s/:(\"]+/((?:templates|charts)/[^:\n]+):(\d+)(?::\d+)?\)?:?", re.MULTILINE

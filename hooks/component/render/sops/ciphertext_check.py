@@ -10,6 +10,7 @@ from typing import Any
 from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.component.model.names import GROUP
 from hooks.component.render.fault import BadInput
+from hooks.component.render.generated.fields import FieldPath, decoded_fields
 from hooks.component.render.sops import stays_encrypted
 
 _CIPHERTEXT = re.compile(r"ENC\[AES256_GCM,data:[\w+/=]*+(?:,iv:[\w+/=]{40}|[,iv:]*[\w+/=]*\s*\Z)|\AENC\[A[\w,]*\Z")
@@ -26,8 +27,7 @@ _PASS_THROUGH_KINDS = ("Blueprint", "BlueprintVersion", "Component")
 def check_objects_decrypted(objects: Sequence[dict[str, Any]], decrypts: bool) -> None:
     """Raises BadInput for ciphertext. A SopsSecret, or a whole encrypted file in a value, is meant for other tools."""
     for item in objects:
-        group = str(item.get("apiVersion")).rpartition("/")[0]
-        if (group == GROUP and item.get("kind") in _PASS_THROUGH_KINDS) or stays_encrypted(item):
+        if _passes_through(item) or stays_encrypted(item):
             continue
         if decrypts and item.get("kind") == "ConfigMap" and "sops_mac" in dict_at(item, "data"):
             continue  # a generator has read an encrypted dotenv file, which Flux passes on too
@@ -35,14 +35,32 @@ def check_objects_decrypted(objects: Sequence[dict[str, Any]], decrypts: bool) -
         subject = f"{item.get('kind')} {meta.get('name') if isinstance(meta, dict) else ''}"
         if "sops" in item and _is_built_in(item):
             raise BadInput(f"{subject} is still encrypted with SOPS: set spec.decryption")
-        if item.keys().isdisjoint(_BASE64_FIELDS) and "ENC[" not in json.dumps(item):
-            continue  # this is much faster than the search, which visits each field of a large CRD
+        if not _may_have_ciphertext(item):
+            continue
         for field, _ in _find_ciphertexts(item, ""):
             advice = _RESTORE_METADATA if decrypts else "set spec.decryption"
             raise BadInput(
                 f"{subject}: {field} is still encrypted with SOPS: {advice}. "
                 "If the value comes from a Secret or from the spec, store it there as plain text"
             )
+
+
+def find_encrypted_fields(obj: Raw) -> set[FieldPath]:
+    """Returns the fields with ciphertext, also those that `check_objects_decrypted` lets pass."""
+    if _passes_through(obj) or not _may_have_ciphertext(obj):
+        return set()
+    texts = {path: str(value).replace("\0", "") for path, value in decoded_fields(obj).items()}  # also in UTF-16
+    return {path for path, text in texts.items() if _CIPHERTEXT.search(text)}
+
+
+def _passes_through(obj: Raw) -> bool:
+    group = str(obj.get("apiVersion")).rpartition("/")[0]
+    return group == GROUP and obj.get("kind") in _PASS_THROUGH_KINDS
+
+
+def _may_have_ciphertext(obj: Raw) -> bool:
+    """This is much faster than a search, which visits each field of a large CRD."""
+    return not obj.keys().isdisjoint(_BASE64_FIELDS) or "ENC[" in json.dumps(obj)
 
 
 def without_unknown_metadata(obj: Raw) -> Raw:

@@ -9,7 +9,7 @@ the render has another result with other content in that file.
 
 import posixpath
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import partial
 
 from hooks.common.kube_types.objects import Raw
@@ -19,12 +19,15 @@ from hooks.component.render.files import CONFIG_FILE, as_bytes
 from hooks.component.render.job import RenderContext, RenderJob, UnansweredError
 from hooks.component.render.sops import DECRYPT, stays_encrypted
 from hooks.component.render.sops.file_decryption import build_keyring, decrypt_file
-from hooks.component.render.text_warnings import manifest_name
+from hooks.component.render.text_markers import find_changed_objects
+from hooks.component.render.text_warnings import Change, TextWarning, manifest_name
 
 RenderWith = Callable[[Mapping[str, bytes]], list[Raw]]
 """Renders again, with these contents in place of those of the files."""
 
 _INVALID_CONTENT = b"[locked"
+_ADDED_LINE = b"\ndecryptedfilex=1\n"
+"""Valid in a generator's `files` and `envs`."""
 _BINARY_ENVELOPE = re.compile(rb'\s*\{?\s*"?data"?:\s*"?ENC\[[^\]]*\]"?,?\s*"?sops"?:')
 
 
@@ -80,6 +83,20 @@ class SourceFiles:
         if self._ciphertexts and self._keyring.obeys_annotation:
             self._refuse_decrypted(result, render_with)
         return result
+
+    def find_in_config_maps(
+        self, objects: list[Raw], generator_inputs: Mapping[str, set[str]], render_with: RenderWith
+    ) -> Iterator[TextWarning]:
+        """Yields the ConfigMaps that a generator has filled with a decrypted file: those that follow its content."""
+        for name, fields in generator_inputs.items():
+            for_secrets = {field for field in fields if field.startswith("secretGenerator")}
+            if fields == for_secrets or (self._job.decrypts_as_flux and not for_secrets):
+                continue
+            for path in (path for path in self._ciphertexts if path.startswith(name)):  # it may have a templateSuffix
+                others = render_with({path: self.plain_files[path] + _ADDED_LINE})
+                for obj in find_changed_objects(objects, others):
+                    if obj["kind"] == "ConfigMap":
+                        yield TextWarning(Change.DECRYPTED_FILE, path, manifest=manifest_name(obj))
 
     def _refuse_used(self, result: list[Raw] | BadInput, render_with: RenderWith) -> None:
         def changes_result(paths: Iterable[str]) -> bool:

@@ -10,6 +10,7 @@ import pytest
 
 from hooks.component.render.sops import DECRYPT, Keyring
 from hooks.component.render.sops.conversion import decrypt_and_convert
+from hooks.component.render.text_warnings import Change
 from tests.support.rendering import build_render_job, chart, config_map_template, run_render_job
 from tests.support.sops import age_key, decrypted, encrypted
 
@@ -62,6 +63,16 @@ def test_only_the_default_syntax_decrypts_a_file_for_a_config_map():
     files["a.yaml"] = encrypt("a.yaml", SETTINGS)
     assert render(files, **FLUX)[0]["data"] == {"a.yaml": files["a.yaml"].decode()}
     assert render(files)[0]["data"]["a.yaml"].strip() == SETTINGS.strip()
+    assert not run(files, **FLUX).warnings
+
+
+@pytest.mark.parametrize(("field", "spec"), [("files", {}), ("envs", {}), ("files", FLUX)])
+def test_a_config_map_that_a_generator_fills_with_a_decrypted_file_is_reported(field, spec):
+    """With Flux's syntax, the file is decrypted because a Secret uses it too."""
+    config_maps = [{"name": "leaks", field: ["a.env"]}, {"name": "plain", "literals": ["a=b"]}]
+    files = kustomization(configMapGenerator=config_maps, secretGenerator=[{"name": "safe", "envs": ["a.env"]}])
+    [warning] = run(files | {"a.env": encrypt("a.env", "A=b\n")}, **spec).warnings
+    assert (warning.change, warning.subject, warning.manifest[-1][:5]) == (Change.DECRYPTED_FILE, "a.env", "leaks")
 
 
 def test_an_encrypted_dotenv_file_stays_encrypted_in_a_config_map():

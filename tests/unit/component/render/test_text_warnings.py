@@ -87,7 +87,7 @@ def test_tpl_keeps_bytes_that_are_not_utf8():
     ],
 )
 def test_a_template_that_provides_for_missing_values_gets_no_warning(text, result):
-    assert render_text(text, values=VALUES) == (result, ())
+    assert render_text(text + "{{ if .set }}{{ end }}", values=VALUES) == (result, ())
 
 
 def test_a_loop_reports_its_missing_value_once():
@@ -102,7 +102,7 @@ def test_an_empty_definition_does_not_replace_another():
 
 def test_the_checks_never_make_a_file_too_large(monkeypatch):
     monkeypatch.setattr(templates, "MAX_TEMPLATE_BYTES", 200)
-    assert render_text("{{ .x }}", values=VALUES) == ("", ())
+    assert render_text("{{ .x }}{{ .set }}", values=VALUES) == ("x", ())
 
 
 @pytest.mark.parametrize(
@@ -113,13 +113,41 @@ def test_the_checks_never_make_a_file_too_large(monkeypatch):
         "{{ range .items }}{{ .name }}{{ end }}",
         "{{ .password | toJson }}",
         '{{ index . "name" | toJson }}',
-        "x9{{1}}Zq",
+        "{{ range .items }}{{ if .metadata.deletionTimestamp }}{{ .set }}{{ end }}{{ end }}",
+        "{{ if .tenant }}{{ .tenant }}{{ else }}shared{{ end }}",
+        '{{ .level | default "info" }} in {{ namespace }}',
+        '{{ define "title" }}{{ .Status }}{{ end }}',
     ],
 )
-def test_a_file_without_a_sign_of_our_templates_is_reported_unless_the_folder_expects_templates(text):
+def test_a_file_that_reads_only_values_that_the_component_lacks_is_reported_unless_the_folder_has_a_configuration(text):
     assert render_text(text)[1] == (FOREIGN,)
-    assert not render_text(text, values=VALUES)[1]
+    assert render_text(text, values=VALUES)[1] == (FOREIGN,)
     assert not render({"a.yaml": manifest(text), CONFIG_FILE: ""}).warnings
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        '{{ .x | default "" }}{{ .set }}',
+        "{{ range 2 }}{{ $.set }}{{ end }}{{ if .x }}{{ end }}",
+        "{{ with .x }}{{ else }}{{ .set }}{{ end }}",
+        "{{ with . }}{{ .set }}{{ end }}{{ if .x }}{{ end }}",
+        '{{ index . "set" }}{{ if .x }}{{ end }}',
+        "{{ len . }}{{ if .x }}{{ end }}",
+        '{{ define "h" }}{{ .set }}{{ end }}{{ include "h" . }}{{ if .x }}{{ end }}',
+    ],
+)
+def test_one_value_that_the_component_has_shows_that_a_file_is_ours(text):
+    assert not render_text(text, values=VALUES)[1]
+
+
+def test_a_helper_in_another_file_may_read_its_own_argument():
+    files = {"h.yaml": '{{ define "h" }}{{ .inner }}{{ end }}', "a.yaml": manifest('{{ include "h" .map }}')}
+    assert not places(files, values=VALUES)
+
+
+def test_a_password_that_is_a_constant_action_is_reported():
+    assert render_text("x9{{1}}Zq")[1] == (FOREIGN,)
 
 
 @pytest.mark.parametrize(
@@ -141,8 +169,9 @@ def test_known_phrases_of_other_programs_are_reported_even_with_values(text):
         "{{ add 1 2 }}",
         "db.{{ namespace }}",
         "{{ randAlpha 3 }}",
-        '{{ .x | default "" }}',
-        "{{ if .x }}a{{ end }}",
+        '{{ (lookup "v1" "Secret" "a" "b").data | default "" }}{{ component.Name }}',
+        '{{ range list (dict "a" 1) }}{{ .a }}{{ end }}{{ $d := dict "b" 2 }}{{ $d.b }}{{/* .x */}}',
+        '{{ define "h" }}{{ .a }}{{ end }}{{ include "h" (dict "a" ".x") }}',
         '{{"{{"}}',
     ],
 )
@@ -152,7 +181,7 @@ def test_a_sign_of_our_templates_counts_except_in_the_objects_of_other_template_
 
 
 def test_a_file_that_is_yaml_only_after_rendering_is_meant_as_a_template():
-    assert not render({"a.yaml": manifest("", name="{{ len . }}a")}).warnings
+    assert not render({"a.yaml": manifest("", name="{{ 1 }}a")}).warnings
 
 
 def test_other_delimiters_leave_the_usual_ones_to_other_programs():
@@ -244,9 +273,9 @@ def test_generated_values_do_not_look_like_damage():
 
 
 def test_trial_renders_do_not_decide_the_warnings():
-    word = "{{ $word := randAlpha 20 }}{{ sha256sum $word }}"
-    real = render_text(word)[0]
-    assert not render_text(word + '{{ if ne (sha256sum $word) "' + real + '" }}{{ .x }}{{ end }}')[1]
+    word = "{{ $word := randAlpha 20 }}{{ sha256sum $word }}{{ if .set }}{{ end }}"
+    real = render_text(word, values=VALUES)[0]
+    assert not render_text(word + '{{ if ne (sha256sum $word) "' + real + '" }}{{ .x }}{{ end }}', values=VALUES)[1]
 
 
 @pytest.mark.parametrize(
@@ -275,21 +304,6 @@ def test_substitution_reports_changes_outside_of_expressions(text, result, chang
 def test_the_variables_without_a_value_and_a_default_are_reported(text, expected):
     found = places({"a.yaml": manifest(text)}, postBuild={"substitute": {"V": "x", "EMPTY": ""}})
     assert found == [("a", f"{name} in a.yaml:6") for name in expected]
-
-
-@pytest.mark.parametrize(
-    ("origin", "content", "expected"),
-    [
-        ("Secret default/db, key word", r"open\sesame", [("db", "Secret default/db, key word")]),
-        ("Secret default/db, key word", r"open\\sesame\,now", []),
-        ("Secret default/db, key word", r"open\sesame,now", []),  # --set would refuse it, so it is taken as it is
-        ("ConfigMap default/db, key word", r"open\sesame", []),
-    ],
-)
-def test_a_backslash_that_a_target_path_removes_from_a_password_is_reported(origin, content, expected):
-    files = chart(a=manifest("fixed"), b=secret("{{ .Values.word | b64enc }}", field="data"))
-    job = build_render_job(files)._replace(single_values=((origin, "word", content.encode()),))
-    assert [(warning.manifest[-1], warning.place) for warning in run_render_job(job, files).warnings] == expected
 
 
 def test_a_variable_in_a_secret_is_not_named():

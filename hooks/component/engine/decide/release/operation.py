@@ -9,7 +9,7 @@ from hooks.component.engine.conversion.tokens import equivalent_attempts
 from hooks.component.engine.read.digest import component_digest, short_digest
 from hooks.component.model.status import ComponentStatus, Operation, OperationStage, OperationType
 
-RULES_VERSION = 6
+RULES_VERSION = 7
 """Increase it in a release that writes or prunes in a state in which the release before it did not.
 
 That alone changes nothing. `conversion.operation` says which facts hold for the operations of each lower version.

@@ -227,6 +227,7 @@ def comparison_operation(last: Operation) -> Operation:
         revision=rejected_revision(last),
         startedAt=last.startedAt,
         takeover=last.takeover,
+        rulesVersion=last.rulesVersion,
         converted=last.converted,
     )
 
