@@ -30,7 +30,8 @@ GUARD_PATH = "/needs an operator that knows spec.secretFilesDigest"
 _FILES = TypeAdapter(dict[str, str])
 _KUSTOMIZATION = re.compile(r"(^|/)(kustomization\.ya?ml|Kustomization)$")
 _LITERAL = re.compile(rb"\w=(.+)")
-_MANIFEST = re.compile(rb"""\bmetadata["']?\s*:""")
+_TOP_LEVEL_KEY = re.compile(rb"""(?m)^["']?(\w+)["']?\s*:""")
+_KEY_IN_BRACES = re.compile(rb"""[{,]\s*["']?(\w+)["']?\s*:""")
 
 
 def secret_name(blueprint: str) -> str:
@@ -79,6 +80,14 @@ def sensitive_contents(encoded: Mapping[str, str]) -> tuple[bytes, ...]:
         content = b64decode(text)
         if _KUSTOMIZATION.search(path):
             found += _LITERAL.findall(content)
-        elif not _MANIFEST.search(content):
+        elif not _is_manifest(content):
             found.append(content)
     return tuple(found)
+
+
+def _is_manifest(content: bytes) -> bool:
+    """Values and settings can have a key `metadata` too."""
+    keys = set(_TOP_LEVEL_KEY.findall(content))
+    if content.lstrip().startswith(b"{"):
+        keys.update(_KEY_IN_BRACES.findall(content))
+    return keys >= {b"apiVersion", b"kind", b"metadata"}
