@@ -23,6 +23,7 @@ _NEXT = {"0": "1"} | {old: new for text in _ALPHABETS for old, new in zip(text, 
 _SWITCHES = ("", "true", "false")
 """These values are kept, because they decide which objects are rendered."""
 _IDENTITY = (("apiVersion",), ("kind",), ("metadata", "name"), ("metadata", "namespace"))
+_SINGLE_WORD = re.compile(r"[\w./:-]{0,63}")
 _VARIABLE_LINE = re.compile(r"(?m)^((?:export )?[\w.-]+=)?(.*)")
 
 
@@ -102,11 +103,11 @@ def _disguise_file(path: str, content: bytes) -> bytes:
 
 
 def _disguise_secret(found: Any) -> Any:
-    """The annotations are replaced too, because kubectl keeps a copy of the data there."""
+    """Annotations of more than a word are replaced too, because tools such as kubectl copy the data there."""
     if not isinstance(found, dict):
         return found and list(map(_disguise_secret, found))
     data = {key: _disguise_bytes(b64decode(text or "")) for key, text in dict_at(found, "data").items()}
     annotations = dict_at(found["metadata"], "annotations")
-    copies = {name: disguise(text) for name, text in annotations.items() if name.endswith("last-applied-configuration")}
+    copies = {name: disguise(text) for name, text in annotations.items() if not _SINGLE_WORD.fullmatch(text)}
     metadata = found["metadata"] | {"annotations": annotations | copies} if copies else found["metadata"]
     return found | {"metadata": metadata, "data": {key: b64encode(content).decode() for key, content in data.items()}}
