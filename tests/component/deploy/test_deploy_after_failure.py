@@ -17,6 +17,7 @@ from tests.component.deploy.git_source import GIT_SOURCE, URL, running_source_co
 from tests.support.artifacts import pack
 from tests.support.component.app import deployment
 from tests.support.component.deploying import deploy, deploy_git, parse_arguments
+from tests.support.component.faults import refuse
 from tests.support.component.rollbacks import config_map_text
 from tests.support.component.runs import hook_job
 from tests.support.component.user import config_map
@@ -184,3 +185,23 @@ def test_only_a_person_is_asked_before_rejected_values_are_applied(flags, typed,
     assert command.run(parse_arguments(str(tmp_path), *flags.split())) == code
     assert ("these were rejected\nDeploy with these values?" in errors.getvalue()) == is_asked
     assert runs == ([] if code else ["deploy"])
+
+
+async def test_deploy_succeeds_only_when_a_deleted_object_is_back(user, capsys):
+    files = chart(config_map("a"), hook_job("migrate", "pre-upgrade"))
+    assert await deploy(user, files) == 0
+    await asyncio.sleep(30)
+    await user.delete("ConfigMap", "a")
+    assert await deploy(user, files) == 0
+    assert await user.get("ConfigMap", "a")
+    assert await user.get("Job", "migrate") is None
+    assert "missing: ConfigMap default/a" in capsys.readouterr().out
+
+
+async def test_deploy_fails_if_a_deleted_object_cannot_be_created_again(cluster, user):
+    assert await deploy(user, chart(config_map("a"))) == 0
+    await asyncio.sleep(30)
+    await user.delete("ConfigMap", "a")
+    for method in ("PATCH", "POST"):
+        refuse(cluster, method, "/configmaps")
+    assert await deploy(user, chart(config_map("a"))) == 1

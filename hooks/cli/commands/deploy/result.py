@@ -5,10 +5,10 @@ from functools import partial
 
 from hooks.cli.bundles import history
 from hooks.cli.bundles.bundle import Bundle
-from hooks.cli.bundles.writes import get_named
+from hooks.cli.bundles.writes import get_named, request_retry
 from hooks.cli.commands.deploy.charts import has_tests
 from hooks.cli.commands.deploy.git import read_fetched
-from hooks.cli.commands.deploy.waiting import wait_for_component
+from hooks.cli.commands.deploy.waiting import EXIT_FAILED, wait_for_component
 from hooks.cli.components.chart_notes import read_notes
 from hooks.cli.components.live_edits import LiveEdits, find_live_edits
 from hooks.cli.components.verdict import default_timeout
@@ -17,10 +17,11 @@ from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.objects.component_lookup import component_path
 from hooks.cli.objects.object_client import CommandError
 from hooks.cli.objects.views import component_key
-from hooks.cli.output.formatting import print_message, print_stderr
+from hooks.cli.output.formatting import print_line, print_message, print_stderr
 from hooks.cli.remedies import EXPLAIN, RUN_TESTS
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.text import list_first
 from hooks.component.model.remedies import APPROVE_RELEASE, PASS_WINDOW
 from hooks.component.model.resources import COMPONENT
 from hooks.kube.transport import path_of
@@ -35,23 +36,43 @@ async def follow_component(bundle: Bundle, component: Raw, args: Namespace, clus
     code, message = await wait(component)
     if args.delete_data and not code and (answered := await _answer_question(component, cluster, args)):
         code, message = await wait(answered)
+    path = component_path(namespace, bundle.name)
+    live, edits = (None, LiveEdits()) if code else await _read_result(cluster, path, is_new=is_new)
+    if live and (missing := _name_missing(edits)):
+        print_line(f"  missing: {missing}: requesting a reconciliation")
+        await request_retry(cluster, path)
+        code, message = await wait(live, has_retried=True)
+        live, edits = await _read_result(cluster, path, is_new=is_new)
+    if not code and (missing := _name_missing(edits)):
+        code, message = EXIT_FAILED, Message(f"these objects are missing, also after a reconciliation: {missing}")
     key = component_key(namespace, bundle.name)
     if code:
         is_explained = any(advice.name in (APPROVE_RELEASE.name, PASS_WINDOW.name) for advice in message.advice)
         _print_stderr(for_cluster(message if is_explained else message.with_advice(key.advise(EXPLAIN)), args))
         return code
-    live = await cluster.get(component_path(namespace, bundle.name))
-    edits = await find_live_edits(cluster, live) if isinstance(live, dict) and not is_new else LiveEdits()
-    for name in await _find_kept_crds(cluster, component, live) if isinstance(live, dict) else ():
+    for name in await _find_kept_crds(cluster, component, live) if live else ():
         _print_stderr(f"note: the chart no longer has the CRD {name}, but it is kept for those who still use it")
     if not args.hide_notes and (bundle.git or "templates/NOTES.txt" in bundle.files):
         await _print_notes(cluster, component)
     _print_result(message, edits, args)
-    if isinstance(live, dict) and (note := history.describe_unstored(live)):
+    if live and (note := history.describe_unstored(live)):
         _print_stderr(f"note: {note}")
     if has_tests(bundle.files):
         _print_stderr(for_cluster(Message("note: the chart has tests", (key.advise(RUN_TESTS),)), args))
     return 0
+
+
+async def _read_result(cluster: ApiClient, path: str, *, is_new: bool) -> tuple[Raw | None, LiveEdits]:
+    """Returns the Component and its live edits, as far as they can be read."""
+    live = await cluster.get(path)
+    if not isinstance(live, dict):
+        return None, LiveEdits()
+    return live, LiveEdits() if is_new else await find_live_edits(cluster, live)
+
+
+def _name_missing(found: LiveEdits) -> str:
+    """The status is an earlier observation, so it can be Ready although somebody has deleted an object since."""
+    return list_first([str(edit.key) for edit in found.edits if edit.deleted])
 
 
 async def _answer_question(component: Raw, cluster: ApiClient, args: Namespace) -> Raw | None:

@@ -89,17 +89,20 @@ async def wait_for_component(
     cluster: ApiClient,
     timeout: timedelta,
     read_source: Callable[[], Awaitable[SourceState]] | None = None,
+    *,
+    has_retried: bool = False,
 ) -> tuple[int, Message]:
     """Polls the Component until it is Ready or has failed. Returns the exit code and a final message.
 
     `read_source` is needed if `spec.digest` does not pin the files, because the status may then be about older files.
+    With `has_retried`, only the status after the requested reconciliation counts.
     Raises `DeployError` if a new attempt cannot be requested.
     """
     meta, clock = applied["metadata"], cluster.clock
     path = component_path(meta["namespace"], meta["name"])
     started = clock.monotonic()
     deadline = started + timeout.total_seconds()
-    progress, has_retried = _ProgressPrinter(applied, started), False
+    progress = _ProgressPrinter(applied, started)
     while True:
         source = await read_source() if read_source else None
         live, state = await cluster.get(path), None
