@@ -220,6 +220,12 @@ IGNORE_TYPES = Remedy(
     "To keep that object",
     _MERGE,
 )
+RESTORE_PERMISSIONS = Remedy(
+    "restore-permissions",
+    "You have deleted a Component, but the permissions to read or delete its objects are gone, for example because the "
+    "RoleBinding of its ServiceAccount was deleted first.",
+    "To finish the deletion, restore the RoleBinding or the role that gave this permission",
+)
 REMOVE_FINALIZER = Remedy(
     "abandon-objects",
     "You have deleted a Component, but the operator cannot reach its objects, for example because their cluster no "

@@ -856,6 +856,30 @@ async def failed_delete_hook(problem: Problem) -> None:
     await problem.delete()
 
 
+async def lost_role_binding(problem: Problem) -> None:
+    await restore_role(problem)
+    await restore_role_binding(problem)
+    await problem.install(OLD, serviceAccountName="deployer")
+    await problem.user.delete("RoleBinding", "deployer")
+    await problem.delete()
+
+
+async def restore_role_binding(problem: Problem) -> None:
+    await problem.user.apply(rbac.binding("deployer", "default"))
+
+
+async def lost_permission_to_delete(problem: Problem) -> None:
+    await restore_role(problem)
+    await restore_role_binding(problem)
+    await problem.install(OLD, serviceAccountName="deployer")
+    await problem.user.apply(rbac.role("deployer", "default", rbac.rule("configmaps", "get list patch update")))
+    await problem.delete()
+
+
+async def restore_role(problem: Problem) -> None:
+    await problem.user.apply(rbac.role("deployer", "default", rbac.rule("configmaps")))
+
+
 async def lost_kubeconfig(problem: Problem) -> None:
     await problem.install(VOLUME, **await problem.use_other_cluster())
     await problem.user.delete("Secret", "far")
@@ -1030,6 +1054,8 @@ CASES = as_cases(  # each row: remedy, what produces the problem, what the advic
         Row(remedies.UNDELETE, failed_delete_hook),
         Row(remedies.IGNORE_TYPES, widget_of_a_managed_type, solved=Problem.is_gone),
         Row(remedies.KEEP_OBJECTS, lost_lease, solved=Problem.is_gone),
+        Row(remedies.RESTORE_PERMISSIONS, lost_role_binding, restore_role_binding, Problem.is_gone),
+        Row(remedies.RESTORE_PERMISSIONS, lost_permission_to_delete, restore_role, Problem.is_gone),
         Row(remedies.REMOVE_FINALIZER, lost_kubeconfig, solved=Problem.is_gone),
     ]
 )

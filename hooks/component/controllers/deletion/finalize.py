@@ -1,6 +1,8 @@
 """Finalizes a Component: waits for depending Components, runs the Helm delete hooks, and deletes the objects."""
 
 from collections.abc import Iterable
+from dataclasses import replace
+from http import HTTPStatus
 
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
@@ -67,7 +69,7 @@ async def delete_component(component: Component, ports: Ports, deadline: Deadlin
             return deletion_pending(cause, REQUEUE_NOW).merge(changes)
     result = await delete_inventory(component, propagation, ports, deadline)
     if result is not DELETED:
-        return await _with_undelete_advice(result, component, ports, deadline)
+        return await _with_undelete_advice(_with_permission_advice(result), component, ports, deadline)
     # A refusal does not block the deletion.
     none_if_refused(await or_failure(_delete_release(component, ports, deadline)))
     none_if_refused(await or_failure(ports.history.clear(component, deadline)))
@@ -83,6 +85,14 @@ async def _delete_release(component: Component, ports: Ports, deadline: Deadline
     if status.keyFingerprint and not keeps_values:  # the templates have generated values
         keeps_values = await leaves_volumes(component, ports, deadline)
     await ports.releases.delete(component, deadline, keeps_values=keeps_values)
+
+
+def _with_permission_advice(result: Outcome) -> Outcome:
+    """Puts the step that deletes the objects before any step that leaves them behind."""
+    if result.error_code != HTTPStatus.FORBIDDEN:
+        return result
+    advice = (remedies.RESTORE_PERMISSIONS.advise(), *result.message.advice)
+    return result._replace(message=replace(result.message, advice=advice))
 
 
 async def _with_undelete_advice(result: Outcome, component: Component, ports: Ports, deadline: Deadline) -> Outcome:
