@@ -877,6 +877,11 @@ spec:
                           type: array
                           items:
                             type: string
+                        olderKeys:
+                          description: The first keys of Secrets that the revision has with another value, as NAMESPACE/NAME/KEY.
+                          type: array
+                          items:
+                            type: string
                       required:
                         - to
                     parentRollback:
@@ -1138,6 +1143,12 @@ spec:
                                       type: array
                                       items:
                                         type: string
+                                    olderKeys:
+                                      description: The first keys of Secrets that the revision has with another value, as
+                                        NAMESPACE/NAME/KEY.
+                                      type: array
+                                      items:
+                                        type: string
                                   required:
                                     - to
                                 parentRollback:
@@ -1196,8 +1207,14 @@ spec:
                                   description: Source revision.
                                   type: string
                             inputs:
-                              description: Short digest of everything that it was rendered from, except Secrets and lookups.
+                              description: Short digest of the approved templates and values, except Secrets and lookups.
+                                Only these may rotate a Secret.
                               type: string
+                            inputSecrets:
+                              description: Short digest of each Secret of valuesFrom and substituteFrom, by its name.
+                              type: object
+                              additionalProperties:
+                                type: string
                             chart:
                               description: Name and version of the chart.
                               type: string
@@ -1238,6 +1255,11 @@ spec:
                             type: string
                         children:
                           description: The child Components that it changes or drops, in the same form.
+                          type: array
+                          items:
+                            type: string
+                        secrets:
+                          description: The first Secrets whose new content waits with it, as NAMESPACE/NAME.
                           type: array
                           items:
                             type: string
@@ -1392,6 +1414,11 @@ spec:
                                   type: array
                                   items:
                                     type: string
+                                olderKeys:
+                                  description: The first keys of Secrets that the revision has with another value, as NAMESPACE/NAME/KEY.
+                                  type: array
+                                  items:
+                                    type: string
                               required:
                                 - to
                             parentRollback:
@@ -1449,8 +1476,14 @@ spec:
                               description: Source revision.
                               type: string
                         inputs:
-                          description: Short digest of everything that it was rendered from, except Secrets and lookups.
+                          description: Short digest of the approved templates and values, except Secrets and lookups. Only
+                            these may rotate a Secret.
                           type: string
+                        inputSecrets:
+                          description: Short digest of each Secret of valuesFrom and substituteFrom, by its name.
+                          type: object
+                          additionalProperties:
+                            type: string
                         chart:
                           description: Name and version of the chart.
                           type: string

@@ -32,6 +32,8 @@ PROJECT = ("arubacloud.com", "Project")
 JOB, POD = ("batch", "Job"), ("", "Pod")
 RUN_KINDS = frozenset({JOB, POD})
 """Kinds whose objects run to completion."""
+POD_METADATA = frozenset({"annotations", "podAnnotations"})
+"""The fields below `spec` that are copied to Pods, in workloads and in the custom objects of operators."""
 
 
 def is_custom(key: Key) -> bool:

@@ -393,6 +393,8 @@ class Rollback(ApiModel):
     """Short digest of the rejected Helm hooks, if they are known."""
     removed: tuple[str, ...] = ()
     """The first objects that the rollback applies although the source no longer has them."""
+    olderKeys: tuple[str, ...] | None = None
+    """The first keys of Secrets that the revision has with another value, as NAMESPACE/NAME/KEY."""
 
     @property
     def is_automatic(self) -> bool:
@@ -521,7 +523,9 @@ class GatedRelease(ApiModel):
     source: Artifact | None = None
     """The version of the source."""
     inputs: str = ""
-    """Short digest of everything that it was rendered from, except Secrets and lookups."""
+    """Short digest of the approved templates and values, except Secrets and lookups. Only these may rotate a Secret."""
+    inputSecrets: dict[str, str] | None = None
+    """Short digest of each Secret of valuesFrom and substituteFrom, by its name."""
     chart: str | None = None
     """Name and version of the chart."""
     secret: str | None = None
@@ -558,6 +562,8 @@ class WaitingRelease(ApiModel):
     """All objects that it drops, each as its kind and a digest of its name."""
     children: tuple[str, ...] = ()
     """The child Components that it changes or drops, in the same form."""
+    secrets: tuple[str, ...] = ()
+    """The first Secrets whose new content waits with it, as NAMESPACE/NAME."""
 
 
 class Gate(ApiModel):

@@ -9,7 +9,7 @@ from cachetools import TTLCache
 
 from hooks.common.advice.details import read_message
 from hooks.common.kube_types.conditions import conditions_by_type
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.times import parse_time
 from hooks.component.engine.report.announcements import Announcement, find_announcement
 from hooks.component.model.names import GROUP, ROUTINE_EVENT, SAP_OPERATOR_NAME
@@ -25,6 +25,8 @@ REPEAT_AFTER = 300.0
 """Seconds until an error that lasts is recorded again. Kubernetes forgets Events after an hour."""
 STALE_SOURCE = "StaleSource"
 """The reason of the Warning for a Component that continues with the last version of a failing source."""
+SECRET_WAITING = "SecretWaiting"  # noqa: S105 - the reason of an Event
+"""The reason of the Warning for a changed Secret that waits at the gate."""
 CACHE_SIZE = 10_000
 MAX_REPAIR_EVENTS = 20
 """Events about repairs that one Component gets in `REPEAT_AFTER` seconds."""
@@ -94,9 +96,12 @@ def _event_content(uid: str, status: Raw) -> tuple[EventContent, dict[str, str]]
     """Returns the Event for a status, and its annotations. By the token, Flux tells rollouts of a revision apart."""
     ready = conditions_by_type(status.get("conditions")).get("Ready", {})
     content = EventContent(status.get("state") == State.ERROR, ready.get("reason", ""), ready.get("message", ""))
-    # A rollout has a new message at each step, so it repeats no warning about its source.
-    if status.get("staleSource") and status.get("state") in (State.READY, State.PENDING):
-        content = content._replace(warning=True, reason=STALE_SOURCE)
+    # A rollout has a new message at each step, so it repeats neither of these warnings.
+    if status.get("state") in (State.READY, State.PENDING):
+        if dig(status, "gate", "waiting", "secrets"):
+            content = content._replace(warning=True, reason=SECRET_WAITING)
+        elif status.get("staleSource"):
+            content = content._replace(warning=True, reason=STALE_SOURCE)
     token = f"{uid}:{status.get('processingDigest') or ''}"
     return content, {f"{GROUP}/revision": status.get("lastAttemptedRevision") or "", f"{GROUP}/token": token}
 

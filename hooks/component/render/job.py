@@ -195,7 +195,7 @@ class RenderContext:
         """The API groups that the templates have asked about; None if they have read the list of all APIs."""
         self.pending_apis: list[str] = []
         """The APIs of a chart's own CRDs that count as served, although they are not yet."""
-        self.inputs = self.values = self.defaults = ""
+        self.inputs = self.values = self.defaults = self.files = ""
         self.follows_operation = False
         self.crds: list[str] | None = None
         self.notes = ""

@@ -14,24 +14,13 @@ from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
 from hooks.common.kube_types.objects import Raw
+from hooks.component.model.passwords import PASSWORD_FIELD, PASSWORD_IN_TEXT
 from hooks.component.render.file_finder import FileFinder, Span
 from hooks.component.render.generated.calls import is_secret_function
 from hooks.component.render.generated.fields import field_texts
 from hooks.component.render.helm import seeded_random
 from hooks.component.render.text_warnings import Change, TextWarning, manifest_name
 
-_SENSITIVE_NAME = (
-    r"(?:passw(?:or)?d[\w.-]{0,40}|pass|passphrase|pwd?|secret|token|credentials?|auth"
-    r"|(?:api|access|secret|auth|license|encryption|master|private)[-_.]?key)"
-)
-_PASSWORD_FIELD = re.compile(rf"{_SENSITIVE_NAME}\Z", re.IGNORECASE)
-_PASSWORD_IN_TEXT = re.compile(
-    rf"""(?:{_SENSITIVE_NAME}["']?[ \t]*(?:=>|[:=>])|password[ \t]|requirepass[ \t]|identified[ ]by[ ])
-        [ \t]*(?:"([^"\n]*)|'([^'\n]*)|(\S+))
-    |://[^\s/:]*:([^\s/]+)@""",
-    re.IGNORECASE | re.VERBOSE,
-)
-"""The value of a setting, of an option or of an XML element, or the password in a URL."""
 _INSIDE_WORD = re.compile(r"(?<![\w$])\w+\$\$(?!\d\b|[A-Z_]+\b)\w\S*")
 _ESCAPED_HASH = re.compile(r"\$\$(?:[156]|2[abxy]?|y|apr1|argon2\w+|scrypt|pbkdf2[\w-]*)\$\$")
 _ESCAPED_EXPRESSION = re.compile(r"\$\$(?:\{|\([\w./-]+[ )])")
@@ -55,9 +44,9 @@ class FieldText(NamedTuple):
 
     def find_passwords(self) -> Iterator[Span]:
         is_secret_word = self.is_in_secret and len(self.text.split()) == 1
-        if is_secret_word or (self.is_one_line and _PASSWORD_FIELD.search(self.name)):
+        if is_secret_word or (self.is_one_line and PASSWORD_FIELD.search(self.name)):
             yield 0, len(self.text)
-        for found in _PASSWORD_IN_TEXT.finditer(self.text):
+        for found in PASSWORD_IN_TEXT.finditer(self.text):
             yield found.span(found.lastindex or 0)
         if self.is_in_secret:
             yield from (found.span() for found in _INSIDE_WORD.finditer(self.text))
@@ -100,7 +89,7 @@ def _is_escape(text: str, offset: int) -> bool:
     if found is None:
         return False
     name = found[1]
-    if name is None or _VARIABLE_NAME.fullmatch(name) or _PASSWORD_FIELD.search(name):
+    if name is None or _VARIABLE_NAME.fullmatch(name) or PASSWORD_FIELD.search(name):
         return True
     return re.search(rf"(?<![\w$]){name}\b", text) is not None  # the script sets it
 

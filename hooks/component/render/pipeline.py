@@ -60,6 +60,8 @@ MAX_FAULT_LENGTH = 2000
 _LITERAL_LIST = re.compile(rb'\b(?:list|tuple)((?: +"[^"\n]*")+)')
 _USES_TIME = re.compile(rb"\b(now|tpl)\b")
 _USES_OPERATION = re.compile(rb"\bnow\b|\.Release\b(?!\.(Name|Namespace|Service)\b)")
+_READS_FILES = re.compile(rb"Files\b|readFile|\.md\b")
+"""The ways in which a template or a kustomization gets the content of a Markdown file."""
 
 
 def run_job(
@@ -81,6 +83,7 @@ def run_job(
         details |= {"inputs": context.inputs, "crds": context.crds, "generated": context.generated}
         details["api_groups"] = None if context.api_groups is None else sorted(context.api_groups)
         details |= {"follows_operation": context.follows_operation, "defaults": context.defaults}
+        details["files"] = context.files
         details["warnings"] = sorted(context.warnings)
         details["unread"] = context.unread if context.blank else []
         data = reply(objects=objects, values=context.values, notes=context.notes, **details)
@@ -109,7 +112,7 @@ def _render_objects(
         return source.decrypt(context.ask(*query))
 
     def render(job: RenderJob, seeds: Seeds) -> list[dict[str, Any]]:
-        objects = _render_once(job, used_files if is_chart else None, values, seeds, context, engine, load)
+        objects = _render_once(job, used_files if job.is_chart else None, values, seeds, context, engine, load)
         context_by_render[id(objects)] = copy(context)
         budget.note_render()
         return objects
@@ -126,9 +129,8 @@ def _render_objects(
     source = SourceFiles(job, context)
     values = combine_values(job, source.decrypt_values_files())
     job = job._replace(files=source.decrypt_folder())
-    is_chart = job.is_chart
     context.values = values_digest(values)
-    if is_chart:
+    if job.is_chart:
         used_files = chart_files(job)
         context.inputs = _inputs_digest(job, values, used_files)
         final_job = continue_operation(job, context.inputs)
@@ -141,6 +143,7 @@ def _render_objects(
         context.inputs = _inputs_digest(job, values, used_files)
         final_job = continue_operation(job, context.inputs)
         kept = render_first(final_job) if _may_render_differently(first_job, final_job, used_files) else kept
+    context.files = _files_digest(job, used_files)
     stored = NamespaceSpelling(kept.objects, job.namespace).of_calls(stored)
     if 0 < len(kept.seeds.drawn) <= MAX_CALLS and job.decoy is None:
         words = _value_words(values, job.variables, used_files)
@@ -392,6 +395,16 @@ def _inputs_digest(job: RenderJob, values: dict[str, Any], files: Mapping[str, b
     if job.integer_keys:
         parts.append(job.integer_keys)
     return sha256(json.dumps(parts, sort_keys=True).encode()).hexdigest()
+
+
+def _files_digest(job: RenderJob, files: Mapping[str, bytes]) -> str:
+    """Leaves out the documentation, which is Markdown that is no template, and that no other file can read."""
+    documents = {path for path in files if path.endswith(".md") and "templates/" not in path}
+    if any(_READS_FILES.search(files[path]) for path in files.keys() - documents if documents):
+        documents = set()
+    used = [(path, files[path]) for path in sorted(files.keys() - documents)]
+    contents = [(path, sha256(content).hexdigest()) for path, content in (*used, *job.values_files)]
+    return sha256(json.dumps(contents).encode()).hexdigest()
 
 
 def combine_values(

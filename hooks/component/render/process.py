@@ -66,6 +66,8 @@ class RenderResult(NamedTuple):
     """Digest of the values alone."""
     defaults: str = ""
     """Digest of the values in the chart's own `values.yaml`."""
+    files: str = ""
+    """Digest of the files that were used, including those of `spec.valuesFiles`."""
     crds: tuple[str, ...] | None = None
     """The names of the CRDs in the folders `crds`; None if the source is not a chart."""
     advice: tuple[Advice, ...] = ()
@@ -274,7 +276,7 @@ def read_reply(reply: bytes) -> RenderResult | WorkerQuery:
             advice = (remedy.advise(),) if (remedy := remedies.BY_NAME.get(str(message.get("remedy")))) else ()
             result = result._replace(notes=str(message.get("notes", "")))
             result = result._replace(follows_operation=bool(message.get("follows_operation")))
-            result = result._replace(defaults=str(message.get("defaults", "")))
+            result = result._replace(defaults=str(message.get("defaults", "")), files=str(message.get("files", "")))
             result = result._replace(warnings=tuple(_read_warning(*item) for item in message.get("warnings", ())))
             result = result._replace(unread=tuple(map(str, message.get("unread", ()))))
             if (seconds := message.get("retry_after")) is not None:

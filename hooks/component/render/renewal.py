@@ -17,14 +17,12 @@ from typing import Any
 
 from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.component.model.helm import annotations_of
-from hooks.component.model.kinds import RUN_KINDS, has_ttl
+from hooks.component.model.kinds import POD_METADATA, RUN_KINDS, has_ttl
 from hooks.component.model.names import HOOK
 from hooks.component.render.fault import BadInput
 
 _PREFIX_LENGTH = 4
 """Templates shorten random values, so only this many characters are searched for."""
-_POD_METADATA = frozenset({"annotations", "podAnnotations"})
-"""The fields below `spec` that are copied to Pods, in workloads and in the custom objects of operators."""
 
 
 def renew_triggers(
@@ -93,7 +91,7 @@ def _without_pod_metadata(value: Any, removed: list[Any], path: tuple[str, ...] 
         return value
     kept = {}
     for name, member in value.items():
-        if name in _POD_METADATA or (*path[-2:], name) == ("template", "metadata", "labels"):
+        if name in POD_METADATA or (*path[-2:], name) == ("template", "metadata", "labels"):
             removed.append(member)
         else:
             kept[name] = _without_pod_metadata(member, removed, (*path, name))

@@ -19,6 +19,7 @@ CONFIG_MAP = ApiResource("", "v1", "ConfigMap", "configmaps", namespaced=True)
 KINDS = {resource.kind: resource for resource in (SECRET, CONFIG_MAP)}
 VALUES_KEYS = ("values", "values.yaml", "values.yml")
 KUBECONFIG_KEYS = ("value", "value.yaml", "value.yml")
+_KEYS_FIELD = "spec.decryption.secretRef"
 KindAndName = tuple[str, str]
 
 
@@ -101,11 +102,20 @@ def referenced_objects(spec: ComponentSpec) -> set[KindAndName]:
     return names | {(SECRET.kind, spec.kubeConfig.secretRef.name)} if spec.kubeConfig else names
 
 
+def digest_secrets(spec: ComponentSpec, data: ReferencedData) -> dict[str, list[str]]:
+    """Returns the digests of the values and variables that each Secret gives, by its name."""
+    digests: dict[str, list[str]] = {}
+    for field, (kind, name) in _references(spec):
+        if kind == SECRET.kind and field != _KEYS_FIELD:
+            digests.setdefault(name, []).append(data.digests[field])
+    return digests
+
+
 def _references(spec: ComponentSpec) -> Iterator[tuple[str, KindAndName]]:
     yield from ((f"spec.valuesFrom[{index}]", (ref.kind, ref.name)) for index, ref in enumerate(spec.valuesFrom or ()))
     yield from ((field, (ref.kind, ref.name)) for field, ref in _substitute_references(spec))
     if spec.decryption:
-        yield "spec.decryption.secretRef", (SECRET.kind, spec.decryption.secretRef.name)
+        yield _KEYS_FIELD, (SECRET.kind, spec.decryption.secretRef.name)
 
 
 def _substitute_references(spec: ComponentSpec) -> Iterator[tuple[str, VariablesRef]]:

@@ -343,6 +343,15 @@ async def approved_before_window(cluster: UpgradeCluster) -> None:
     await cluster.user.until_status("Ready/WaitingForWindow")
 
 
+@STATES.add(since=WITH_GATE)
+async def gated_with_values_secret(cluster: UpgradeCluster) -> None:
+    user = cluster.user
+    await user.apply(secret("values", values="password: first-example"))
+    await install(user, chart(db=db(word=".Values.password"), web=web(1)), valuesFrom=[{"name": "values"}])
+    await user.patch("Component", "app", {"spec": {"release": {"approval": True}}})
+    await user.clock.sleep(SETTLING_SECONDS)
+
+
 # Waiting for a confirmation
 
 

@@ -25,7 +25,7 @@ from tests.compat.frozen.component_steps import (
 )
 from tests.compat.frozen.upgrades import Frozen, Upgrade, each_release, upgraded_components
 from tests.support.component.app import AppUser
-from tests.support.component.user import blueprint, config_map
+from tests.support.component.user import blueprint, config_map, secret
 from tests.support.manifests import name_of
 from tests.support.releases import RELEASES
 from tests.support.rendering import chart
@@ -385,6 +385,14 @@ async def test_an_approval_stays_valid_until_the_window_opens(frozen):
         user.clock.skipped += datetime.fromisoformat(opens_at) - user.clock.now()
         await let_hours_pass(user)
         await expect_second_version(user, upgrade, passwords)
+
+
+@each_release(states.gated_with_values_secret, quick=RELEASES)
+async def test_a_rotation_passes_the_gate(frozen):
+    async with opened(frozen, "Ready/Ready") as (user, _):
+        await user.apply(secret("values", values="password: second-example"))
+        await let_hours_pass(user)
+        assert await read_passwords(user) == {"word": "second-example"}
 
 
 # Waiting for a confirmation

@@ -22,6 +22,7 @@ from tests.support.rendering import chart, in_folder
 quick = pytest.mark.quick
 WAITS = "Ready/WaitingForApproval"
 FOLLOWS_OPERATION = config_map("a", text="{{ .Values.text }} {{ .Release.Revision }} {{ now | unixEpoch }}")
+LOGIN = "{apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {password: {{ .Values.password }} }}"
 
 
 def shop_chart(text: str, **templates: str) -> dict[str, str]:
@@ -154,7 +155,7 @@ async def test_a_rotated_secret_passes_unless_something_waits_or_it_selects_an_i
         await asyncio.sleep(90)
 
     web = deployment("web", ready_after="1s").replace("app:1", "app:{{ .Values.tag }}")
-    files = chart(a=config_map("a", text="{{ .Values.password }}"), web=web)
+    files = chart(login=LOGIN, web=web)
     await set_values("first-password")
     await user.deploy_files(files, valuesFrom=[{"name": "values"}], release=APPROVAL, requeueInterval="1m")
     await user.until_status("Pending/WaitingForApproval")
@@ -162,7 +163,7 @@ async def test_a_rotated_secret_passes_unless_something_waits_or_it_selects_an_i
     await run("component confirm app --yes")
     await user.until_status("Ready/Ready")
     await set_values("second-password")
-    assert await config_map_text(user) == "second-password"
+    assert (await user.live("Secret", "login"))["data"] == secret("login", password="second-password")["data"]
     await set_values("second-password", tag=2)
     await user.until_status(WAITS)
     await set_values("second-password")
@@ -171,8 +172,8 @@ async def test_a_rotated_secret_passes_unless_something_waits_or_it_selects_an_i
         files | chart(b=config_map("b")), valuesFrom=[{"name": "values"}], release=APPROVAL, requeueInterval="1m"
     )
     await set_values("third-password")
-    await user.until_status(WAITS)
-    assert await config_map_text(user) == "second-password"
+    await user.until_status(WAITS, "default/values")
+    assert (await user.live("Secret", "login"))["data"] == secret("login", password="second-password")["data"]
     assert "-password" not in await run("component confirm app --dry-run") + json.dumps(await user.status())
 
 

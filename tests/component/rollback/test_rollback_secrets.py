@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import json
 import zlib
 from base64 import b64decode
 from contextlib import suppress
@@ -93,6 +94,34 @@ async def test_a_rollback_keeps_a_password_that_has_moved_to_a_secret_since(user
     await request_rollback(user, "1")
     await until_rolled_back(user, state="Pending")
     assert (await data_of(user, "login"))["url"] == "postgres://app:new-example@db/app"
+
+
+SETTINGS = """
+apiVersion: v1
+kind: Secret
+metadata: {name: settings}
+stringData:
+  version: is {{ .Values.version }}
+  database.json: {{ dict "url" .Values.jdbc "version" .Values.version | toJson | quote }}
+  unknown: pin is {{ .Values.pin }}
+  same: text
+"""
+
+
+@pytest.mark.quick
+async def test_a_rollback_keeps_a_connection_string_and_names_each_key_with_an_older_value(user) -> None:
+    url = "jdbc:mysql://db/shop?user=shop&password={}".format
+    await user.apply(secret("values", values=f"{{version: one, jdbc: '{url('old-sesame')}', pin: 1}}"))
+    await user.install_files(chart_of(SETTINGS), valuesFrom=[{"name": "values"}], **WITH_QUICK_ROLLBACK)
+    await user.apply(secret("values", values=f"{{version: two, jdbc: '{url('new-example')}', pin: 2}}"))
+    await user.until_ready(2)
+
+    text = " ".join((await Commands(user, fake_host())("component rollback app")).split())
+    named = "These keys return to an older value: database.json, unknown, version in Secret default/settings"
+    assert text.count(named) == 2, "in the preview and in the result"
+    assert json.loads((await data_of(user, "settings"))["database.json"])["url"] == url("new-example")
+    await asyncio.sleep(700)
+    await user.until_status("Pending", named)
 
 
 async def test_an_automatic_rollback_keeps_the_password_of_a_variable(user) -> None:

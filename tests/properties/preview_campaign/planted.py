@@ -6,6 +6,7 @@ from typing import Any
 
 from hooks.cli.previews.output import Highlight, Risk
 from hooks.common.advice import Message
+from hooks.component.engine.decide.gate.rotation import Difference
 from tests.properties.driver.planted import PlantedFault, always, wrong_result
 from tests.properties.preview_campaign.comparison import Kind
 
@@ -61,6 +62,9 @@ GATE_FAULTS = {
     ),
     "a window is always open": PlantedFault(
         "component.engine.read.windows:next_opening", always(None), 5, "has not passed the gate"
+    ),
+    "each change of a Secret is a rotation": PlantedFault(
+        "component.engine.decide.gate.rotation:_classify", always(Difference.SECRET), 2, "got word-"
     ),
     "an approval is never read": PlantedFault(
         "component.engine.read.gate:Approval.covers", always(False), 1, "is stuck"

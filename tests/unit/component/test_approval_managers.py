@@ -2,6 +2,7 @@
 
 import pytest
 
+from hooks.cli.objects.object_client import FIELD_MANAGER
 from hooks.component.engine.read.gate import read_approval
 from hooks.component.model.names import APPROVE
 
@@ -11,6 +12,16 @@ from hooks.component.model.names import APPROVE
 )
 def test_an_approval_whose_writer_the_api_server_has_forgotten_is_ignored(manager, counts):
     fields = {"f:metadata": {"f:annotations": {f"f:{APPROVE}": {}}}}
+    entry = {"manager": manager, "operation": "Update", "fieldsV1": fields}
+    metadata = {"annotations": {APPROVE: "release:1"}, "managedFields": [entry]}
+    assert read_approval({"metadata": metadata}).covers("release:1") == counts
+
+
+@pytest.mark.parametrize(
+    ("manager", "owns_spec", "counts"), [("kapp", True, False), ("chat-bot", False, True), (FIELD_MANAGER, True, True)]
+)
+def test_an_unknown_writer_of_the_spec_cannot_approve(manager, owns_spec, counts):
+    fields = {"f:metadata": {"f:annotations": {f"f:{APPROVE}": {}}}} | ({"f:spec": {"f:path": {}}} if owns_spec else {})
     entry = {"manager": manager, "operation": "Update", "fieldsV1": fields}
     metadata = {"annotations": {APPROVE: "release:1"}, "managedFields": [entry]}
     assert read_approval({"metadata": metadata}).covers("release:1") == counts

@@ -166,10 +166,13 @@ class _Renders:
         return desired
 
     def with_result(self, desired: Desired) -> Desired:
-        """Records the result in the operation. Within one version of the Component, only a lookup can change it."""
+        """Records the result in the operation. Within one version of the Component, it follows only the lookups.
+
+        A gate must also see the other changes, such as those that a new API of the cluster causes.
+        """
         operation, last = desired.operation, self._component.status.operation
         is_known = operation.result and last and last.processingDigest == operation.processingDigest
-        if self._compared_as or (is_known and not lookups_of(desired.rendered)):
+        if self._compared_as or (is_known and not lookups_of(desired.rendered) and not self._component.has_gate):
             return desired
         return desired._replace(operation=operation.model_copy(update={"result": self._result_of(desired)}))
 

@@ -5,10 +5,9 @@ from typing import NamedTuple
 
 from hooks.common.text import list_first, one_line
 from hooks.component.engine.decide.handover.progress import entry_of
-from hooks.component.engine.decide.handover.takers import without_replaced
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.report.diff import HiddenFields, changed_fields, mask_path
-from hooks.component.model.kinds import COMPONENT_KIND
+from hooks.component.model.kinds import COMPONENT_KIND, SECRET
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.secret_fields import EVERYTHING
 from hooks.component.model.status import Item, Key
@@ -35,15 +34,10 @@ class ReleaseChanges(NamedTuple):
         return tuple(sorted(entry_of(key) for key in (*self.changed, *self.dropped) if key[:2] == COMPONENT_KIND))
 
     @property
-    def could_be_rotation(self) -> bool:
-        """A Secret can have any values. Those that select other objects or images are a release like any other."""
-        if without_replaced(self.dropped, self.created) or without_replaced(self.created, self.dropped):
-            return False
-        return not any(paths is None or any(map(_is_image, paths)) for paths in self.changed.values())
-
-
-def _is_image(path: str) -> bool:
-    return "image" in path.split(".")
+    def secrets(self) -> list[Key]:
+        """The Secrets whose data changes."""
+        changed = ((key, paths or ()) for key, paths in sorted(self.changed.items()) if key[:2] == SECRET)
+        return [key for key, paths in changed if any(path.startswith("data") for path in paths)]
 
 
 def find_changes(

@@ -1,18 +1,24 @@
 """Lets a render pass the gate, or stores it as the waiting release and continues the running one."""
 
-from collections.abc import Awaitable, Callable
+import asyncio
+from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from datetime import UTC
+from functools import partial
+from typing import NamedTuple, Self
 
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import RequestFailed
-from hooks.common.text import one_line
+from hooks.common.text import MAX_LISTED, one_line
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.passwords import Question
-from hooks.component.controllers.desired.rendering import Desired
+from hooks.component.controllers.desired.rendering import Desired, wants_tests
+from hooks.component.controllers.desired.state import render_desired
 from hooks.component.controllers.gate.changes import describe_changes, find_changes
+from hooks.component.controllers.gate.inputs import digest_input_secrets, digest_templates
 from hooks.component.controllers.gate.running import RunningRelease
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.rollback.summary import MAX_TEXT_LENGTH, describe_origin
@@ -20,32 +26,53 @@ from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.gate.passing import (
     Obstacles,
     find_obstacles,
-    has_same_inputs,
     is_parent_rollback,
     is_running_release,
     release_token,
     with_current_rules,
+    with_earlier,
     with_running,
     without_waiting,
 )
+from hooks.component.engine.decide.gate.rotation import Difference, find_differences, is_rotation
 from hooks.component.engine.decide.handover.offers import find_pending_change, without_offers
 from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.digest import short_digest
 from hooks.component.engine.read.gate import read_approval
-from hooks.component.engine.report.diff import LAST_APPLIED
-from hooks.component.engine.report.gate import describe_wait, with_gate_status
+from hooks.component.engine.read.helm_hooks import events_of
+from hooks.component.engine.report.gate import describe_secrets, describe_wait, with_gate_status
 from hooks.component.engine.report.outcome import MUST_STORE, NextPass, Outcome, StatusChanges, fault_result
-from hooks.component.model.faults import Fault, FaultError
-from hooks.component.model.names import PREFIX
-from hooks.component.model.status import Gate, GatedRelease, PendingChange, Reason, State, WaitingRelease
+from hooks.component.model.faults import Fault, FaultError, or_fault
+from hooks.component.model.helm import TEST
+from hooks.component.model.status import (
+    Gate,
+    GatedRelease,
+    Key,
+    Operation,
+    PendingChange,
+    Reason,
+    State,
+    WaitingRelease,
+)
 from hooks.component.stored.manifests import StoredManifests
 
 Apply = Callable[[], Awaitable[Outcome]]
 """Does with the render what a Component without a gate would do."""
 _PASSED = MUST_STORE._replace(message=Message("The release has passed the gate")).without_timeout()
 """The time that the release before it has used does not count."""
-_NOT_RENDERED_FROM = ("release", "suspend")
+
+
+class _Templates(NamedTuple):
+    """The templates that have passed the gate, with all other inputs but Secrets and lookups."""
+
+    digest: str
+    are_current: bool
+    """The render of this pass is from them."""
+
+    @classmethod
+    def of(cls, digest: str, current: Sequence[str]) -> Self:
+        """`current` is the result of `digest_templates`."""
+        return cls(current[0], are_current=True) if digest in current else cls(digest, are_current=False)
 
 
 class Gatekeeper:
@@ -67,6 +94,7 @@ class Gatekeeper:
         self._ports = ports
         self._deadline = deadline
         self._running = RunningRelease(component, release, target, ports, deadline)
+        self._render_as = partial(render_desired, component, inputs, release, target, ports, deadline)
         self._approval = read_approval(component.raw)
         self._gate = with_current_rules(component, self._approval)
 
@@ -75,44 +103,89 @@ class Gatekeeper:
             self._ports.note_gate("the change of spec.release loosens the gate, and so waits for an approval")
         if not isinstance(rendered, Desired):
             return await self._without_render(rendered.fault if isinstance(rendered, Question) else rendered, apply)
-        if is_running_release(self._component, rendered.operation) or await self._is_rotation(rendered):
-            return await self._pass(rendered, self._gate.consent, apply)
-        if is_parent_rollback(self._component, rendered.operation):
-            return await self._pass(rendered, (), apply)
         token = release_token(self._component, rendered.operation)
-        obstacles = find_obstacles(self._gate.rules, token, self._approval, self._holder, self._ports.clock.now())
+        rules = self._gate.rules
+        obstacles = find_obstacles(rules, token, self._approval, self._holder, self._ports.clock.now())
+        templates = digest_templates(self._component, self._inputs, rendered.rendered)
+        approved = self._find_approved_templates(rendered, templates)
+        if is_running_release(self._component, rendered.operation) or await self._is_rotation(rendered, approved):
+            is_let_through = not any(obstacles) and not (rules and rules.approval)
+            passed = templates[0] if is_let_through else approved.digest
+            return await self._pass(rendered, _Templates.of(passed, templates), self._gate.consent, apply)
+        if is_parent_rollback(self._component, rendered.operation):
+            return await self._pass(rendered, _Templates(templates[0], are_current=True), (), apply)
+        reviewed = self._find_reviewed_templates(token, templates)
         if any(obstacles) and not self._ports.client.is_preview:
-            return await self._hold(rendered, token, obstacles)
+            return await self._hold(rendered, reviewed, token, obstacles)
         if any(obstacles):
             self._ports.note_gate(describe_wait("this release", obstacles))
-        return await self._pass(rendered, self._approval.consent if self._approval.covers(token) else (), apply)
+        consent = self._approval.consent if self._approval.covers(token) else ()
+        return await self._pass(rendered, reviewed, consent, apply)
 
-    async def _is_rotation(self, desired: Desired) -> bool:
-        """Says whether the running release has only got new passwords, or new results of its lookups."""
-        if not has_same_inputs(self._component, self._digest_inputs()):
+    def _find_approved_templates(self, desired: Desired, templates: Sequence[str]) -> _Templates:
+        """Returns the templates of the last release that has passed. A new gate accepts those that it finds."""
+        if self._gate.running:
+            return _Templates.of(self._gate.running.inputs, templates)
+        stored, running = self._component.status.gate, self._running.operation
+        is_new_gate = stored is None or stored.rules is None
+        is_unchanged = running is not None and running.digest == desired.operation.digest
+        is_accepted = is_unchanged or (is_new_gate and is_running_release(self._component, desired.operation))
+        return _Templates.of(templates[0] if is_accepted else "", templates)
+
+    def _find_reviewed_templates(self, token: str, templates: Sequence[str]) -> _Templates:
+        """An approval outlasts later commits that render the same, but it does not extend to their templates."""
+        waiting, rules = self._gate.waiting, self._gate.rules
+        if rules and rules.approval and waiting and waiting.release and waiting.token == token:
+            was_approved = not waiting.needsApproval
+            if was_approved and self._approval.covers(token):
+                return _Templates.of(waiting.release.inputs, templates)
+        return _Templates(templates[0], are_current=True)
+
+    async def _is_rotation(self, desired: Desired, approved: _Templates) -> bool:
+        """Says whether the running release has only got new secrets."""
+        operation = self._running.operation
+        if self._gate.rules is None or operation is None or operation.rollback:
             return False
-        running = self._running.operation
-        if running and running.digest == desired.operation.digest:
-            return True
-        manifests = await self._running.read_manifests()
-        return find_changes(desired.objects, self._component.status.inventory, manifests).could_be_rotation
+        if not approved.are_current and operation.digest != desired.operation.digest:
+            return False  # a commit is a release, even if it only renews a certificate
+        running = await self._running.read_with_hooks()
+        if running is None or running.namespace != desired.namespace:
+            return False
+        differences = await self._compare(running, desired, approved)
+        if Difference.POD_ANNOTATION in differences and Difference.OTHER not in differences and approved.are_current:
+            # A random value or the time only restarts the Pods. Neither changes within the running operation.
+            continued = await or_fault(self._render_as(operation))
+            if isinstance(continued, Desired):
+                differences = await self._compare(running, continued, approved)
+        return is_rotation(differences, has_approved_templates=approved.are_current)
 
-    async def _pass(self, desired: Desired, consent: tuple[str, ...], apply: Apply) -> Outcome:
+    async def _compare(self, running: StoredManifests, desired: Desired, approved: _Templates) -> set[Difference]:
+        """Without `spec.runTests`, the tests are rendered only on request, so no release has had them."""
+        assert self._component.spec is not None, "the pass has checked the spec"
+        before, after = running.objects, desired.rendered.objects
+        may_run_tests = approved.are_current or not wants_tests(self._component.raw)
+        if running.crds is not None and may_run_tests and not self._component.spec.runTests:
+            before, after = _without_tests(before), _without_tests(after)
+        return await asyncio.to_thread(find_differences, before, after)
+
+    async def _pass(self, desired: Desired, templates: _Templates, consent: tuple[str, ...], apply: Apply) -> Outcome:
         if self._gate.rules is None:
             if self._component.has_gate:
                 await self._ports.history.clear_gate(self._component, self._deadline)
             return self._report(await apply(), Gate())
         last = self._gate.running
-        release = self._describe(desired)
+        release = self._describe(desired, templates)
         gate = self._gate.model_copy(update={"consent": consent})
-        if last and last.operation.revision == desired.operation.revision and self._running.operation:
-            seen = {"inputs": release.inputs, "source": release.source}
+        if last and _is_same_release(last.operation, desired.operation) and self._running.operation:
+            seen = {"inputs": release.inputs, "inputSecrets": release.inputSecrets, "source": release.source}
             return self._report(await apply(), with_running(gate, last.model_copy(update=seen)))
+        if templates.are_current:
+            gate = with_earlier(gate, desired.operation)
         return self._report(_PASSED, with_running(gate, await self._store(release, desired)))
 
-    async def _hold(self, desired: Desired, token: str, obstacles: Obstacles) -> Outcome:
+    async def _hold(self, desired: Desired, templates: _Templates, token: str, obstacles: Obstacles) -> Outcome:
         """Compares the releases after the writes of this pass, because those may be a rollback."""
-        release, manifests = await self._store_once(desired, token)
+        release, manifests = await self._store_once(self._describe(desired, templates), desired, token)
         running = await self._running.read_manifests()
         outcome = await self._continue_running()
         inventory, hooks = outcome.inventory_of(self._component), [*desired.running_hooks]
@@ -127,14 +200,26 @@ class Gatekeeper:
             changes=describe_changes(changes, desired.objects, hooks, (running, manifests), self._component.redactor),
             dropped=changes.dropped_entries,
             children=changes.child_entries,
+            secrets=self._name_changed_secrets(changes.secrets),
         )
         pending = find_pending_change(desired.objects, inventory, self._inputs.digest)
         outcome = outcome.merge(StatusChanges(pending_change=without_offers(pending)))
         return self._report(outcome, self._gate.model_copy(update={"waiting": waiting}), obstacles)
 
-    async def _store_once(self, desired: Desired, token: str) -> tuple[GatedRelease, StoredManifests]:
+    def _name_changed_secrets(self, rendered: Sequence[Key] = ()) -> tuple[str, ...]:
+        """Names the Secrets of the spec that have changed since the running release, and then the `rendered` ones."""
+        component, running = self._component, self._gate.running
+        known = (running and running.inputSecrets) or {}
+        current = digest_input_secrets(component, self._inputs)
+        names = [f"{component.namespace}/{name}" for name in current if known.get(name) not in (None, current[name])]
+        names += [component.redactor.redact_message(f"{key.namespace}/{key.name}") for key in rendered]
+        return tuple(dict.fromkeys(names))[: MAX_LISTED + 1]
+
+    async def _store_once(
+        self, release: GatedRelease, desired: Desired, token: str
+    ) -> tuple[GatedRelease, StoredManifests]:
         """Returns the waiting release with its manifests. Stores them, unless an earlier pass has tried that."""
-        last, release = self._gate.waiting, self._describe(desired)
+        last = self._gate.waiting
         earlier = last.release if last and last.token == token else None
         stored = await self._read_stored(earlier) if earlier else None
         if earlier and (stored or earlier.message):
@@ -156,7 +241,8 @@ class Gatekeeper:
             return self._report(await apply(), without_waiting(self._gate))
         outcome = await self._continue_running()
         if self._holder:  # its release may bring what the templates lack
-            waiting = WaitingRelease(processingDigest=self._inputs.digest, heldBy=str(self._holder))
+            secrets = self._name_changed_secrets()
+            waiting = WaitingRelease(processingDigest=self._inputs.digest, heldBy=str(self._holder), secrets=secrets)
             outcome = outcome.merge(StatusChanges(pending_change=PendingChange(processingDigest=self._inputs.digest)))
             gate = self._gate.model_copy(update={"waiting": waiting})
             return self._report(outcome, gate, Obstacles(holder=self._holder))
@@ -164,7 +250,8 @@ class Gatekeeper:
         if outcome.state is State.READY or not outcome.message:
             outcome = outcome._replace(state=failure.state, reason=failure.reason, message=outcome.kept_data)
             outcome = outcome._replace(next_pass=outcome.next_pass._replace(after=failure.next_pass.after))
-        return self._report(outcome.with_sentences(before=failure.message), without_waiting(self._gate))
+        outcome = outcome.with_sentences(before=failure.message, after=describe_secrets(self._name_changed_secrets()))
+        return self._report(outcome, without_waiting(self._gate))
 
     async def _continue_running(self) -> Outcome:
         if self._running.operation is None:
@@ -175,9 +262,13 @@ class Gatekeeper:
     def _report(self, outcome: Outcome, gate: Gate, obstacles: Obstacles | None = None) -> Outcome:
         return with_gate_status(outcome, self._component, gate, obstacles or Obstacles(), self._approval)
 
-    def _describe(self, desired: Desired) -> GatedRelease:
-        source = self._inputs.source.status.artifact
-        return GatedRelease(operation=desired.operation, source=source, inputs=self._digest_inputs())
+    def _describe(self, desired: Desired, templates: _Templates) -> GatedRelease:
+        return GatedRelease(
+            operation=desired.operation,
+            source=self._inputs.source.status.artifact,
+            inputs=templates.digest,
+            inputSecrets=digest_input_secrets(self._component, self._inputs) or None,
+        )
 
     async def _store(self, release: GatedRelease, desired: Desired) -> GatedRelease:
         """A release whose manifests cannot be stored still waits and passes. Only its plan is shorter."""
@@ -194,12 +285,11 @@ class Gatekeeper:
             return release.model_copy(update={"message": one_line(str(error), MAX_TEXT_LENGTH)})
         return release.model_copy(update={"secret": secret, "digest": digest, "chart": origin.chart})
 
-    def _digest_inputs(self) -> str:
-        """Returns a digest of all inputs but the Secrets. Templates can also read the annotations."""
-        component, secrets, artifact = self._component, self._inputs.secrets, self._inputs.source.status.artifact
-        spec = {name: value for name, value in component.raw["spec"].items() if name not in _NOT_RENDERED_FROM}
-        own = (PREFIX, LAST_APPLIED)
-        annotations = {name: text for name, text in component.annotations.items() if not name.startswith(own)}
-        values = [content.hex() for origin, content in secrets.values if origin not in secrets.secret_origins]
-        variables = {name: text for name, text in secrets.variables.items() if name not in secrets.secret_variables}
-        return short_digest(spec, annotations, artifact and artifact.digest, values, variables)
+
+def _is_same_release(admitted: Operation, operation: Operation) -> bool:
+    has_same_manifests = operation.result is not None and operation.result.has_manifests_of(admitted.result)
+    return has_same_manifests and admitted.revision == operation.revision
+
+
+def _without_tests(manifests: Sequence[Raw]) -> list[Raw]:
+    return [obj for obj in manifests if events_of(obj) != {TEST}]

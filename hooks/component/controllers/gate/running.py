@@ -14,6 +14,7 @@ from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.gate.passing import running_operation
 from hooks.component.engine.decide.rollback.history import digest_manifests, find_revision, with_recovery_noted
 from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.helm_hooks import split_hooks
 from hooks.component.engine.report.outcome import Outcome, StatusChanges, not_started
 from hooks.component.model import remedies
 from hooks.component.model.faults import FaultError, missing
@@ -50,6 +51,15 @@ class RunningRelease:
             else:
                 self._manifests = await self._read_admitted(self.operation) or await self._read_complete(self.operation)
         return self._manifests
+
+    async def read_with_hooks(self) -> StoredManifests | None:
+        """Returns the manifests together with the Helm hooks, which those that were applied last do not have."""
+        manifests = await self.read_manifests()
+        if manifests is None or manifests.crds is None or self.operation is None:
+            return manifests
+        admitted = await self._read_admitted(self.operation) or manifests
+        objects = split_hooks(manifests.objects, chart=True).objects
+        return manifests._replace(objects=[*objects, *split_hooks(admitted.objects, chart=True).hooks])
 
     async def _read_admitted(self, operation: Operation) -> StoredManifests | None:
         gate = self._component.status.gate

@@ -17,6 +17,7 @@ from hooks.component.controllers.desired.state import render_desired
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.release import roll_out
 from hooks.component.controllers.rollback.messages import describe_unusable_source, with_rollback_status
+from hooks.component.controllers.rollback.older_keys import describe_older_keys, with_older_keys
 from hooks.component.controllers.rollback.passwords import (
     describe_kept_passwords,
     keep_passwords,
@@ -265,6 +266,8 @@ async def _apply_revision(
     require(await check_ciphertext(component, desired, target.client, deadline))
     in_source = rendered.objects if rendered else None
     operation = with_removed(operation, desired.objects.values(), in_source, component.status.inventory)
+    operation = await with_older_keys(operation, component, updated, release, ports, deadline)
     outcome = await roll_out(component, desired._replace(operation=operation), release, target, ports, deadline)
-    kept = describe_kept_passwords(stored, updated)
+    older = await describe_older_keys(operation, updated, target, deadline)
+    kept = sentences(describe_kept_passwords(stored, updated), older)
     return outcome._replace(kept_data=sentences(kept, outcome.kept_data)).with_sentences(after=kept)

@@ -8,12 +8,20 @@ from collections.abc import Iterable, Sequence
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.confirmation import Confirmation
-from hooks.component.model.status import Operation
+from hooks.component.engine.read.digest import short_digest
+from hooks.component.model.status import Artifact, Operation
 
 
 def equivalent_attempts(operation: Operation) -> tuple[str, ...]:
     """Returns the other IDs under which a Helm hook may have failed in the current attempt."""
     return (operation.version,)
+
+
+def equivalent_gate_inputs(
+    spec: Raw, annotations: Raw, artifact: Artifact | None, values: Sequence[str], variables: Raw
+) -> tuple[str, ...]:
+    """Returns the other digests under which a gate may have recorded the same templates."""
+    return (short_digest(spec, annotations, artifact and artifact.digest, values, variables),)
 
 
 def equivalent_password_confirmations(

@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 from hooks.common.kube_types.confirmed_data import is_entry, is_list
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.tool_keys import ARGO_MANAGERS, SERVER_MANAGERS
+from hooks.common.kube_types.tool_keys import ARGO_MANAGERS, FLUX_KEPT_MANAGER, KEPT_MANAGER, SERVER_MANAGERS
 from hooks.component.model.advisor import split_tokens
 from hooks.component.model.names import APPROVE, SAP_OPERATOR_NAME
 from hooks.component.model.status import WaitingRelease
@@ -22,6 +22,8 @@ _APPLYING_MANAGERS = (
     *SERVER_MANAGERS,
 )
 """The field managers that write whole manifests, also without a server-side apply."""
+_MANUAL_MANAGERS = ("aruba-hooks", "kubectl", "kubectl-edit", "kubectl-patch", KEPT_MANAGER, FLUX_KEPT_MANAGER)
+"""The field managers with which a person also changes single fields of the spec."""
 
 
 class Approval(NamedTuple):
@@ -50,8 +52,11 @@ def read_approval(component: Raw) -> Approval:
 
 
 def _is_annotation_by_hand(entry: Raw) -> bool:
+    """An unknown writer counts only if it has not written the spec too, as any tool does that applies manifests."""
     has_annotation = dig(entry, "fieldsV1", "f:metadata", "f:annotations", f"f:{APPROVE}") is not None
-    return has_annotation and entry.get("operation") == "Update" and entry.get("manager") not in _APPLYING_MANAGERS
+    if not has_annotation or entry.get("operation") != "Update" or entry.get("manager") in _APPLYING_MANAGERS:
+        return False
+    return entry.get("manager") in _MANUAL_MANAGERS or "f:spec" not in entry["fieldsV1"]
 
 
 def waiting_release(component: Raw) -> WaitingRelease | None:

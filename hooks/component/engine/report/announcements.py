@@ -63,7 +63,7 @@ def _waiting_at_gate(status: Raw) -> tuple[object, ...] | None:
     waiting = gate.get("waiting") or {}
     if not (waiting.get("needsApproval") or waiting.get("opensAt") or gate.get("loosening")):
         return None
-    return waiting.get("token"), waiting.get("needsApproval"), bool(gate.get("loosening"))
+    return waiting.get("token"), waiting.get("needsApproval"), bool(gate.get("loosening")), waiting.get("secrets")
 
 
 def _announce_state(stored: Raw, status: Raw) -> Announcement | None:

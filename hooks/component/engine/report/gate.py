@@ -1,8 +1,10 @@
 """The reason and the message of a Component whose gate holds something back."""
 
 import re
+from collections.abc import Sequence
 from datetime import datetime
 
+from hooks.common.text import list_first
 from hooks.component.engine.decide.gate.passing import Obstacles
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.gate import Approval
@@ -31,6 +33,7 @@ def with_gate_status(
     source = gate.waiting.release.source if gate.waiting and gate.waiting.release else None
     message = sentences(
         describe_wait(_name_release(source), obstacles) if any(obstacles) else "",
+        describe_secrets(gate.waiting.secrets if gate.waiting else ()),
         _LOOSENING if gate.loosening else "",
         _IGNORED if approval.is_ignored else "",
     )
@@ -57,6 +60,12 @@ def describe_wait(subject: str, obstacles: Obstacles) -> str:
     if obstacles.holder:
         parts.append(f"the release of Component {obstacles.holder}")
     return f"{subject} waits for {' and for '.join(parts)}"
+
+
+def describe_secrets(names: Sequence[str]) -> str:
+    if not names:
+        return ""
+    return f"The new content of the Secret{'s' if len(names) > 1 else ''} {list_first(names)} is not applied yet"
 
 
 def _name_release(source: Artifact | None) -> str:

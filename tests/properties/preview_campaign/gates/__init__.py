@@ -6,5 +6,5 @@ tells the `judge` what was approved. The judge sees each write in the API server
 This runs with `OPERATOR=gates`, and in every fifth seed of `previews`. A chart waits for approvals, windows or both, on
 two replicas. Each write must belong to the version that `confirm` has shown, and must begin in a window. After a
 rollback, the status must list what the waiting release changes then. A release that has begun must finish, and the last
-approved commit must run in the end.
+approved commit must run in the end. Then `unapproved` changes Secrets and lookups, of which only rotations may pass.
 """

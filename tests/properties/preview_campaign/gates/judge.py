@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+import json
 import re
+from base64 import b64decode
 from dataclasses import dataclass
 from math import inf
 
 from hooks.common.clock import Clock
 from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import dig
+from hooks.component.model.names import DIGEST
 from tests.properties.driver.result import Result
 from tests.properties.preview_campaign.gates.repository import CHILD, NAME, VERSION
 from tests.support.types import Object
@@ -48,6 +51,10 @@ class Judge:
         self._released: set[int] = set()
         self._is_rolling_back = False
         self._began_at = 0.0
+        self._withheld: dict[str, float] = {}
+        """The words that need a release, each with the time since when."""
+        self._last_approval = -inf
+        self._written: list[str] = []
 
     def committed(self, number: int) -> None:
         now = self._clock.monotonic()
@@ -59,9 +66,17 @@ class Judge:
         return self._commits[position].number
 
     def approved(self, number: int, *, passes_window: bool) -> None:
-        self._approved.setdefault(number, self._clock.monotonic())
+        self._last_approval = self._clock.monotonic()
+        self._approved.setdefault(number, self._last_approval)
         if passes_window:
             self._urgent.add(number)
+
+    def withhold(self, words: list[str]) -> None:
+        """From now on, no object may get one of these words without a later approval or a window."""
+        self._withheld |= dict.fromkeys(words, self._clock.monotonic())
+
+    def has_seen(self, word: str) -> bool:
+        return any(word in text for text in self._written)
 
     def record(self, verb: str, old: Object | None, obj: Object) -> None:
         kind, name = obj["kind"], obj["metadata"]["name"]
@@ -73,9 +88,22 @@ class Judge:
             self._check_child(obj["data"]["text"])
         elif (kind, name, verb) == ("PersistentVolumeClaim", "volume", "DELETED") and not self.volume_may_go:
             self._fail("the volume was deleted, although no answer has listed it")
+        if dig(obj, "metadata", "annotations", DIGEST) and verb != "DELETED":  # the operator has applied it
+            self._check_words(obj)
         number = dig(obj, "metadata", "annotations", VERSION)
         if number and verb != "DELETED" and number != dig(old, "metadata", "annotations", VERSION):
             self._check_version(int(number), f"{kind} {name}")
+
+    def _check_words(self, obj: Object) -> None:
+        data = obj.get("data", {}).values() if obj["kind"] == "Secret" else ()
+        text = " ".join([json.dumps(obj), *(b64decode(value).decode() for value in data)])
+        self._written.append(text)
+        for word in [word for word in self._withheld if word in text]:
+            since = self._withheld.pop(word)
+            if self.rules.get("approval"):
+                since = self._last_approval if self._last_approval >= since else inf
+            if since == inf or not self._has_window(since, self._clock.monotonic()):
+                self._fail(f"{obj['kind']} {obj['metadata']['name']} got {word}, which has not passed the gate")
 
     def _check_timeout(self, old: Object | None, component: Object) -> None:
         """Each release has the whole timeout, also if it replaces one that has used up its own."""

@@ -5,6 +5,8 @@ from __future__ import annotations
 import json
 from typing import NamedTuple
 
+import yaml
+
 from hooks.component.model.names import PREFIX
 from tests.support.artifacts import Repository
 from tests.support.component.app import deployment
@@ -17,6 +19,12 @@ SOURCE = Repository("repo")
 NAME, CHILD = "shop", "web"
 VERSION = "example.org/version"
 """The annotation with the version of an object."""
+SECRET_INPUTS = ("token", "foundToken")
+"""The inputs that only fill a Secret, and the checksum of a Deployment."""
+OTHER_INPUTS = ("setting", "hook", "sidecar", "foundSetting", "foundObject")
+LOOKED_UP = ("foundToken", "foundSetting", "foundObject")
+"""The inputs in the ConfigMap `outside`. The others are values in the Secret `values`."""
+_INPUTS = '{{ $in := merge (dict) ((lookup "v1" "ConfigMap" "default" "outside").data | default dict) .Values }}\n'
 
 
 class Shape(NamedTuple):
@@ -33,11 +41,42 @@ class Version(NamedTuple):
     takes: str = "1s"
     """The time in which its Deployment becomes ready, or `never`."""
     has_volume: bool = False
+    has_inputs: bool = False
+    """It has the templates that use `SECRET_INPUTS` and `OTHER_INPUTS`."""
+    dormant_words: tuple[str, ...] = ()
+    """A template fills another key of a Secret while one of the `SECRET_INPUTS` has one of these words."""
 
     @property
     def settings(self) -> str:
         """A text that only every second version changes."""
         return f"settings {self.number // 2}"
+
+
+def _secret(name: str, **texts: str) -> str:
+    lines = "".join(f"  {key}: '{text}'\n" for key, text in texts.items())
+    return f"apiVersion: v1\nkind: Secret\nmetadata: {{name: {name}}}\nstringData:\n{lines}"
+
+
+def _input_templates(dormant_words: tuple[str, ...]) -> dict[str, str]:
+    def value(name: str) -> str:
+        return f'{{{{ $in.{name} | default "unset" }}}}'
+
+    def optional(name: str, manifest: str) -> str:
+        return f"{{{{ if $in.{name} }}}}\n{manifest.replace('WORD', value(name))}{{{{ end }}}}"
+
+    tokens = "(list $in.token $in.foundToken)"
+    dormant = "".join(f'{{{{ if has "{word}" {tokens} }}}}dormant-{word}{{{{ end }}}}' for word in dormant_words)
+    client = yaml.safe_load(deployment("client", ready_after="1s"))
+    client["spec"]["template"]["metadata"]["annotations"] = {"checksum": "CHECKSUM", "sidecar": "SIDECAR"}
+    checksum = "{{ print $in.token $in.foundToken | sha256sum | quote }}"
+    templates = {
+        "tokens": _secret("tokens", token=value("token"), found=value("foundToken"), dormant=f"is {dormant}"),
+        "client": yaml.safe_dump(client).replace("CHECKSUM", checksum).replace("SIDECAR", value("sidecar")),
+        "options": config_map("options", text="TEXT").replace("TEXT", value("setting") + value("foundSetting")),
+        "task": optional("hook", hook_job("task", "post-upgrade").replace("job:1", "job:WORD")),
+        "extra": optional("foundObject", config_map("extra", text="WORD")),
+    }
+    return {name: _INPUTS + text for name, text in templates.items()}
 
 
 def files_of(shape: Shape, version: Version, unused: int = 0, *, is_broken: bool = False) -> dict[str, str]:
@@ -47,7 +86,7 @@ def files_of(shape: Shape, version: Version, unused: int = 0, *, is_broken: bool
     workload = deployment("server", ready_after=version.takes, apply_order=1, version=number)
     templates = {
         "first": config_map("first", text=f"v{number}.{stamp}", version=number),
-        "password": config_map("password", text="is {{ .Values.password }}"),
+        "password": _secret("password", text="is {{ .Values.password }}"),
         "settings": config_map("settings", text=version.settings),
         "server": workload.replace("app:1", f"app:{number}"),
         "last": config_map("last", version=number, apply_order=2),
@@ -61,6 +100,8 @@ def files_of(shape: Shape, version: Version, unused: int = 0, *, is_broken: bool
         templates["child"] = json.dumps(
             component(CHILD, sourceRef=SOURCE.ref, path=CHILD, values={"number": number}), indent=1
         )
+    if version.has_inputs:
+        templates |= _input_templates(version.dormant_words)
     if is_broken:
         templates["broken"] = '{{ fail "a typo" }}'
     templates = {name: text.replace(f"{PREFIX}version", VERSION) for name, text in templates.items()}

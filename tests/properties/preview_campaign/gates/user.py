@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import json
 import re
+from base64 import b64decode
 
 from hooks.cli.objects.object_client import CommandError
 from hooks.common.clock import Random
@@ -14,6 +15,7 @@ from tests.properties.driver.result import Result, ViolationError
 from tests.properties.preview_campaign.environment import Environment
 from tests.properties.preview_campaign.gates.judge import TIMEOUT, WINDOW_PERIOD, Judge
 from tests.properties.preview_campaign.gates.repository import CHILD, NAME, SOURCE, VERSION, Shape, Version, files_of
+from tests.properties.preview_campaign.gates.unapproved import InputChanger
 from tests.support.artifacts import pack
 from tests.support.component.user import component, secret
 from tests.support.types import Object
@@ -74,6 +76,12 @@ class GateUser:
             await action()
             await asyncio.sleep(self._rng.choice(PAUSES))
         await self._finish()
+        password = f"password-{self._password}"
+        changer = InputChanger(self._env, self._judge, self._result, password, self._commit_dormant, self._release_head)
+        await changer.run(self._shape, self._rng, steps=2)
+
+    async def _commit_dormant(self, word: str) -> None:
+        await self._push(self._head._replace(dormant_words=(*self._head.dormant_words, word)))
 
     def _draw_version(self, takes: str) -> Version:
         self._versions.append(Version(len(self._versions) + 1, takes, has_volume=self._rng.random() < 0.6))
@@ -220,17 +228,20 @@ class GateUser:
 
     async def _find_unreleased(self) -> str:
         expected = {"first": self._head.number, "last": self._head.number}
-        live = {name: await self._admin.get("ConfigMap", name) for name in ("first", "last", "password", CHILD)}
+        live = {name: await self._admin.get("ConfigMap", name) for name in ("first", "last", CHILD)}
         found = {name: int(dig(live[name], "metadata", "annotations", VERSION) or 0) for name in expected}
         texts = {"password": f"is password-{self._password}"}
         texts |= {CHILD: f"files {self._head.number}, spec {self._head.number}"} if self._shape.has_child else {}
-        found_texts = {name: dig(live[name], "data", "text") for name in texts}
+        found_texts = {name: dig(live.get(name), "data", "text") for name in texts}
+        found_texts["password"] = b64decode(
+            dig(await self._admin.get("Secret", "password"), "data", "text") or ""
+        ).decode()
         is_released = (found, found_texts) == (expected, texts) and not self._env.observer.unready()
         return "" if is_released else f"{found} {found_texts}"
 
     async def _finish(self) -> None:
         await self._check_running()
-        await self._push(self._draw_version("1s"))
+        await self._push(self._draw_version("1s")._replace(has_inputs=True))
         await self._release_head()
 
     async def _check_running(self) -> None:

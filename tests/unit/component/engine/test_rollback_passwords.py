@@ -94,9 +94,16 @@ def test_a_password_is_known_by_its_name_or_by_its_use():
         "${API_TOKEN}": "b",
         "url": "db://app:c@db",
         "word": "in-secret",
+        "slash": "db://app:c/d@db",
+        "jdbc": "jdbc:mysql://db/shop?user=shop&password=example",
+        "ado": "Server=db;User=app;Pwd=example;",
+        "azure": "AccountName=shop;AccountKey=example",
+        "libpq": "host=db password=example",
+        "mysql": "app:example@tcp(db:3306)/shop",
         "x": "example-in-url",
     }
     others = {"image.tag": "1.4", "auth.username": "app", "existingSecret": "login", "host": "db"}
+    others |= {"image": "registry:5000/app:1@sha256:0123", "chart": "oci://registry:5000/app@sha256:0123"}
     objects = [holder(encoded("in-secret"), "Secret"), holder("db://app:example-in-url@db"), holder("1.4")]
     assert select_passwords(passwords | others, objects) == passwords
 

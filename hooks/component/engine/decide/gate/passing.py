@@ -47,11 +47,15 @@ def _is_looser(wanted: ReleaseRules, rules: ReleaseRules) -> bool:
 
 
 def release_token(component: Component, operation: Operation) -> str:
-    """Identifies a rendered result. Each release has another number, so that no approval counts twice."""
+    """Identifies a rendered result. Each release has another number, so that no approval counts twice.
+
+    A change that a lookup causes continues the last operation, and takes the next number.
+    """
     assert operation.result is not None, "each render records its result"
     manifests = operation.result.objects, operation.result.hooks
     cluster = component.raw["spec"].get("kubeConfig")
-    number = max(operation.revision, component.status.revision or 1)
+    last = last_operation(component.status)
+    number = max(operation.revision, component.status.revision or 1, last.revision + 1 if last else 1)
     return f"release:{short_digest(component.uid, number, *manifests, cluster)}"
 
 
@@ -73,31 +77,40 @@ def running_operation(component: Component) -> Operation | None:
 
 
 def is_running_release(component: Component, operation: Operation) -> bool:
-    """Says whether a render is no new release: it has the manifests of the running one, or only a lookup differs."""
-    running = running_operation(component)
+    """Says whether a render is no new release, because it has the manifests of the running one.
+
+    Without rules of its own, a Component waits only for a new version, so it goes on following its lookups.
+    """
+    running, gate = running_operation(component), component.status.gate
     if running is None or running.rollback or operation.result is None:
         return False
-    if running.processingDigest == operation.processingDigest or operation.result.has_manifests_of(running.result):
+    if running.result is None:
+        return running.revision == operation.revision
+    if running.processingDigest == operation.processingDigest and not component.has_gate:
         return True
-    return running.result is None and running.revision == operation.revision
-
-
-def has_same_inputs(component: Component, inputs: str) -> bool:
-    """Says whether only Secrets and lookups can have changed since the running release was rendered."""
-    gate, running = component.status.gate, running_operation(component)
-    return bool(gate and gate.running and gate.running.inputs == inputs and running and not running.rollback)
+    admitted = gate.running.operation if gate and gate.running else running
+    is_admitted = admitted.revision == running.revision and operation.result.has_manifests_of(admitted.result)
+    return is_admitted or operation.result.has_manifests_of(running.result)
 
 
 def is_parent_rollback(component: Component, operation: Operation) -> bool:
     """Says whether a parent's rollback returns to an earlier release. Its label alone can be set by any editor."""
-    gate = component.status.gate
-    return component.parent_is_rolled_back and gate is not None and _entry_of(operation) in gate.earlier
+    gate, running = component.status.gate, running_operation(component)
+    if gate is None or not component.parent_is_rolled_back:
+        return False
+    is_running = running is not None and not running.rollback and running.digest == operation.digest
+    return not is_running and _entry_of(operation) in gate.earlier
 
 
 def with_running(gate: Gate, release: GatedRelease) -> Gate:
-    entry = _entry_of(release.operation)
+    return gate.model_copy(update={"running": release, "waiting": None})
+
+
+def with_earlier(gate: Gate, operation: Operation) -> Gate:
+    """Lets a parent's rollback return to the values and files of an operation."""
+    entry = _entry_of(operation)
     earlier = (*(other for other in gate.earlier if other != entry), entry)[-MAX_EARLIER:]
-    return gate.model_copy(update={"running": release, "earlier": earlier, "waiting": None})
+    return gate.model_copy(update={"earlier": earlier})
 
 
 def without_waiting(gate: Gate) -> Gate:

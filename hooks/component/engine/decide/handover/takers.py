@@ -101,11 +101,12 @@ def peer_summary(plural: str, component: Raw) -> Raw:
 
 def without_replaced(dropped: Iterable[Key], needed: Collection[Key]) -> list[Key]:
     """Leaves out the generated objects that a new hash replaces. Nobody takes them over, or waits for their removal."""
-    replaced = set(map(_without_hash, needed)) - {None}
-    return [key for key in dropped if _without_hash(key) not in replaced]
+    replaced = set(map(without_hash, needed)) - {None}
+    return [key for key in dropped if without_hash(key) not in replaced]
 
 
-def _without_hash(key: Key) -> Key | None:
+def without_hash(key: Key) -> Key | None:
+    """Returns the key without the hash that kustomize appends, or None if it has none."""
     found = _GENERATED_NAME.fullmatch(key.name) if key[:2] in (CONFIG_MAP, SECRET) else None
     return key._replace(name=found[1]) if found else None
 

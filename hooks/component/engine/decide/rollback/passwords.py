@@ -20,6 +20,7 @@ from urllib.parse import quote, quote_plus
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.secrets import unwrap_base64
 from hooks.component.model.field_paths import differences, join_path, members
+from hooks.component.model.passwords import PASSWORD_IN_TEXT
 from hooks.component.model.redaction import is_secret
 from hooks.component.model.secret_fields import EVERYTHING, FieldsByObject, SecretFields, data_path, object_id
 
@@ -27,17 +28,19 @@ _PASSWORD_NAME = re.compile(
     r"(?i)(?<!existing)(pass(word|wd|phrase)?|pwd?|secret|token|(?<!topology)key|credential|auth|dsn)s?[]}]?(\.value)?$"
     r"|\b(passwords|secrets|tokens)\."
 )
-_URL_PASSWORD = re.compile(r"://[^\s:/@]{0,200}:[^\s@]{1,200}@")
 _BASE64 = re.compile(r"[A-Za-z0-9+/]{2,}={0,2}")
 _SALTED_HASH = re.compile(r"\$\w{1,8}\$[\w./$+=,]{20,}")
 _ENCODED = re.compile(r"[\w+/=-]{16,}")
 _CHECKSUM = re.compile("[0-9a-f]{64}")
 _MAX_ENCODINGS = 3
+_GO_ESCAPES = {ord(character): f"\\u{ord(character):04x}" for character in "<>&"}
+"""How `toJson` writes these characters, which connection strings often have."""
 _SPELLINGS: tuple[Callable[[str], str], ...] = (
     str.upper,
     str.lower,
     quote_plus,
     lambda text: quote(text, safe=""),
+    lambda text: json.dumps(text, ensure_ascii=False)[1:-1].translate(_GO_ESCAPES),
     lambda text: json.dumps(text)[1:-1],
     lambda text: sha256(text.encode()).hexdigest(),
     str,
@@ -67,7 +70,7 @@ class Passwords(NamedTuple):
 
 
 def select_passwords(values: Mapping[str, str], objects: Sequence[Raw]) -> dict[str, str]:
-    """Returns the values that are named like a password, or that the objects use as one."""
+    """Returns the values that are named like a password or contain one, or that the objects use as one."""
     used = set()
     for obj in objects if values else ():
         for path, _, text in differences(None, obj):
@@ -78,7 +81,7 @@ def select_passwords(values: Mapping[str, str], objects: Sequence[Raw]) -> dict[
     return {
         name: value
         for name, value in values.items()
-        if _PASSWORD_NAME.search(name) or _URL_PASSWORD.search(value) or {value, _encode(value)} & used
+        if _PASSWORD_NAME.search(name) or PASSWORD_IN_TEXT.search(value) or {value, _encode(value)} & used
     }
 
 
