@@ -89,11 +89,12 @@ class InputChanger:
         self._result.counts["changes of inputs that wait"] += 1
 
     async def _change(self, words: dict[str, str]) -> None:
+        """Writes the Secret last, so that its rotation cannot pass before a change that must hold it back."""
         self._inputs |= words
         values = {name: text for name, text in self._inputs.items() if name not in LOOKED_UP}
         data = {name: text for name, text in self._inputs.items() if name in LOOKED_UP}
         outside = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "outside"}, "data": data}
-        await self._admin.apply(secret("values", values=json.dumps(values)), outside)
+        await self._admin.apply(outside, secret("values", values=json.dumps(values)))
         await asyncio.sleep(REACTION_TIME)
 
     async def _require_applied(self, words: dict[str, str]) -> None:
