@@ -11,7 +11,7 @@ from hooks.aruba.model.annotations import OPERATOR_ANNOTATIONS, REPLACED, RESOUR
 from hooks.common.advice import Advice, Message, ObjectName, Remedy, Tool
 from hooks.common.advice.details import read_message
 from hooks.common.kube_types.tool_keys import DELETION_CONFIRMED
-from tests.advice.harness import Case
+from tests.advice.harness import Case, advised_change
 from tests.advice.shell import run_line
 from tests.support import kinds
 from tests.support.checks import condition as status_condition
@@ -109,6 +109,8 @@ class CloudProblem:
         annotations |= {} if value is None else {annotation: value}
 
     async def take_manual_steps(self, advice: Advice) -> None:
+        if "put the following change into" in advice.action and not advice.command:  # the tool applies it
+            await self.system.patch(self.key.kind, self.key.name, advised_change(advice))
         if self._case.other_steps:
             await self._case.other_steps(self)
 

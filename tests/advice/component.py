@@ -5,7 +5,6 @@ Helm, Flux and Argo CD are simulated by a forced server-side apply with their me
 
 from __future__ import annotations
 
-import json
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterable
 from contextlib import asynccontextmanager
 from functools import partial
@@ -20,7 +19,7 @@ from hooks.component.model.names import RECONCILE_AT
 from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
 from hooks.fakes.kubernetes.registry.patch import json_patch, merge_patch
 from hooks.fakes.lean_client import LeanClient
-from tests.advice.harness import Case
+from tests.advice.harness import Case, advised_change
 from tests.advice.shell import run_line
 from tests.support.component.running import ComponentSystem, running_components
 from tests.support.component.user import User, blueprint, component, secret
@@ -118,8 +117,8 @@ class ComponentProblem:
 
     async def take_manual_steps(self, advice: Advice) -> None:
         if "put the following change into" in advice.action:
-            change = json.loads(advice.command[advice.command.index("-p") + 1])
-            self.manifest = (json_patch if "--type=json" in advice.command else merge_patch)(self.manifest, change)
+            change = advised_change(advice)
+            self.manifest = (json_patch if isinstance(change, list) else merge_patch)(self.manifest, change)
         self._uses_other_cluster = "switch kubectl to the cluster of the Secret default/far" in advice.action
         if self._row.step:
             await self._row.step(self)
@@ -137,10 +136,14 @@ class ComponentProblem:
             await self._apply_with_parent(self.manifest)
             return
         live = await User(self.user.client, self.user.clock, manager=self.tool).apply(self.manifest)
-        managers = [entry["manager"] for entry in live["metadata"]["managedFields"]]
-        assert self.tool is not Tool.FLUX or not any(name.startswith("kubectl") for name in managers), (
-            "Flux undoes that"
-        )
+        by_kubectl = [entry for entry in live["metadata"]["managedFields"] if entry["manager"].startswith("kubectl")]
+        assert self.tool is not Tool.FLUX or all(map(self._is_in_manifest, by_kubectl)), "Flux undoes that"
+
+    def _is_in_manifest(self, entry: Object) -> bool:
+        """Whether a manager has written only annotations that the manifest has too."""
+        annotations = entry["fieldsV1"].get("f:metadata", {}).get("f:annotations", {})
+        written = {key.removeprefix("f:") for key in annotations} - {"."}
+        return "f:spec" not in entry["fieldsV1"] and written <= set(self.manifest["metadata"].get("annotations", ()))
 
     async def _apply_with_parent(self, manifest: Object) -> None:
         """Lets the Component `parent` apply the manifest, and waits until it has done so."""

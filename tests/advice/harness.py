@@ -6,6 +6,7 @@ A *remedy* is the declaration of a piece of advice, in a module `remedies` of th
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Awaitable, Callable, Iterable, Sequence
 from contextlib import AbstractAsyncContextManager
@@ -63,6 +64,13 @@ class Case(NamedTuple):
     """The tools that apply the objects, each in a run of its own. `Tool.HAND` is a person with kubectl."""
     all_advice_destroys_data: bool = False
     """The remedy destroys data, and there is no safe one."""
+
+
+def advised_change(advice: Advice) -> Any:
+    """Returns the patch that a piece of advice has in its command, or else at the end of its sentence."""
+    if advice.command:
+        return json.loads(advice.command[advice.command.index("-p") + 1])
+    return json.loads(re.search(r"put the following change into .*?: ([{\[].*)", advice.action)[1])
 
 
 def parameters(cases: Iterable[Case]) -> list[Any]:

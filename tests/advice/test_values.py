@@ -34,10 +34,20 @@ def test_advice_to_annotate_an_object_that_flux_applies_also_says_to_change_its_
     subject = Subject.of("x.io", "Disk", {"namespace": "team", "name": "data", "labels": FLUX})  # the advised object
     assert str(KEEP.advise(subject)) == (
         "To keep Disk team/data, give Disk team/data the annotation a.b/policy=orphan in the source of the Flux "
-        "Kustomization flux/apps, and run `kubectl annotate disk.x.io/data -n team --overwrite "
-        "--field-manager=flux-client-side-apply a.b/policy=orphan`"
+        "Kustomization flux/apps, and run `kubectl annotate disk.x.io/data -n team --overwrite a.b/policy=orphan`"
     )
     assert KEEP.advise(subject._replace(deleting=True)).action == "To keep Disk team/data, run"  # without the source
+
+
+def test_a_change_of_the_spec_goes_only_into_the_source_if_a_tool_applies_the_object():
+    remedy = Remedy("grow", "", "To grow it", "kubectl patch {object} -p {patch}", edits_spec=True)
+    by_hand = Subject.of("x.io", "Disk", {"namespace": "team", "name": "data"})
+    by_flux = by_hand._replace(applier=Applier(Tool.FLUX, "flux/apps"))
+    assert str(remedy.advise(by_flux, patch='{"spec":{}}')) == (
+        'To grow it, put the following change into the source of the Flux Kustomization flux/apps: {"spec":{}}'
+    )
+    for subject in (by_hand, by_flux._replace(deleting=True)):
+        assert remedy.advise(subject, patch="{}").command[:2] == ("kubectl", "patch")
 
 
 def test_a_value_in_a_command_is_quoted_for_the_shell_and_is_not_expanded():

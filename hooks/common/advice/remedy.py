@@ -32,7 +32,11 @@ class Remedy:
     once: bool = False
     """The annotations are an instruction for this moment, and do not belong in a manifest."""
     edits_spec: bool = False
-    """`command` is a `kubectl patch` of the subject, which the next apply of its manifest must not undo."""
+    """`command` is a `kubectl patch` of the subject that ends with the patch.
+
+    If a tool applies the subject, the advice has only the patch, for the tool's source. A field that was also set by
+    hand would outlast its removal from that source.
+    """
     first: str = ""
     """A step before the command."""
     destroys_data: bool = False
@@ -48,14 +52,20 @@ class Remedy:
             steps.append(f"switch kubectl to {subject.cluster}")
         if self.edits_spec:
             assert subject is not None, "a patch needs an object"
-            steps += _patch_steps(subject)
+            if _follows_source(subject):
+                steps.append(f"put the following change into {subject.applier.manifests}: {command[-1]}")
+                action = ", ".join(filter(None, (self.action.format_map(values), *steps)))
+                return Advice(self.name, action, (), self.destroys_data)
+            if _LAST_APPLIED in subject.annotations and not subject.deleting:  # `kubectl apply` could undo the patch
+                steps.append(f"put the following change into the manifest of {subject.key}")
             command = (*command, *subject.applier.kubectl_flags)
         if self.annotations:
             assert subject is not None, "annotations need an object"
             wanted = ((key.format_map(values), new and new.format_map(values)) for key, new in self.annotations.items())
             changes = {key: new for key, new in wanted if new or (new is None and key in subject.annotations)}
             steps += self._manifest_steps(subject, changes)
-            command = (*_annotate_command(subject, changes), *command)
+            flags = () if self._is_put_into_source(subject) else subject.applier.kubectl_flags
+            command = (*_annotate_command(subject, changes, flags), *command)
         action = self.action.format_map(values)
         if command:
             before = ", ".join(filter(None, steps))
@@ -67,29 +77,31 @@ class Remedy:
         """Whether the advice differs with the tool that applies its subject."""
         return bool(self.annotations) or self.edits_spec or "{manifests}" in self.action + self.first
 
+    def _is_put_into_source(self, subject: Subject) -> bool:
+        """Whether the annotations belong in a tool's source. The tool must then own them, so that it can remove them.
+
+        Helm keeps what its chart does not set, so it needs no change.
+        """
+        return _follows_source(subject) and not self.once and subject.applier.tool is not Tool.HELM
+
     def _manifest_steps(self, subject: Subject, changes: Mapping[str, str | None]) -> Iterator[str]:
         """Yields what to change in the manifests, without which their next apply would undo the command.
 
         The command is needed too: it works at once, and also if somebody has set the annotation on the live object.
         """
         tool, place = subject.applier.tool, subject.applier.manifests
-        if tool is Tool.HAND or subject.deleting:
+        if not _follows_source(subject):
             return
         for key, new in changes.items():
             if key in subject.annotations and (new is None or self.once or tool is Tool.HELM):
                 yield f"remove {key} of {subject.key} from {place} if it is set there"
-            elif new is not None and not self.once and tool is not Tool.HELM:  # Helm keeps what its chart does not set
+            elif new is not None and self._is_put_into_source(subject):
                 yield f"give {subject.key} the annotation {key}={new} in {place}"
 
 
-def _patch_steps(subject: Subject) -> Iterator[str]:
-    """Yields the step without which the next apply could undo a patch. `kubectl apply` replaces a whole list, too."""
-    if subject.deleting:
-        return
-    if subject.applier.tool is not Tool.HAND:
-        yield f"put the following change into {subject.applier.manifests}"
-    elif _LAST_APPLIED in subject.annotations:
-        yield f"put the following change into the manifest of {subject.key}"
+def _follows_source(subject: Subject) -> bool:
+    """Whether a tool applies the changes of the subject's manifest."""
+    return subject.applier.tool is not Tool.HAND and not subject.deleting
 
 
 def _values_of(subject: Subject) -> dict[str, object]:
@@ -108,8 +120,10 @@ def _words(template: str, values: Mapping[str, object]) -> Iterator[str]:
         yield from whole if isinstance(whole, tuple) else (word.format_map(values),)
 
 
-def _annotate_command(subject: Subject, changes: Mapping[str, str | None]) -> tuple[str, ...]:
+def _annotate_command(
+    subject: Subject, changes: Mapping[str, str | None], set_flags: tuple[str, ...]
+) -> tuple[str, ...]:
     words = (f"{key}-" if new is None else f"{key}={new}" for key, new in changes.items())
     sets = any(new is not None for new in changes.values())
-    flags = ("--overwrite", *subject.applier.kubectl_flags) if sets else ()
+    flags = ("--overwrite", *set_flags) if sets else ()
     return ("kubectl", "annotate", *subject.arguments, *flags, *words)
