@@ -197,14 +197,15 @@ spec:
   - expression: |-
       request.?dryRun.orValue(false) && object != null && object.metadata.name == 'probe.access.core.cs.sap.com' ||
       (object == null ? !authorizer.group('*').resource('*').check('delete').allowed()
-      : (oldObject == null || object.metadata.generation != oldObject.metadata.generation
-      || object.metadata.?annotations != oldObject.metadata.?annotations && (object.metadata.?annotations[?'component-operator.cs.sap.com/approve'] == oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve']
-      || [object, oldObject].map(version, version.metadata.?annotations.orValue({})).exists(annotations,
-        size(annotations) > 500
-        || annotations.exists(key, key != 'component-operator.cs.sap.com/approve' && object.metadata.?annotations[?key] != oldObject.metadata.?annotations[?key])))
-      || object.metadata.?labels[?'component-operator.cs.sap.com/dropped'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/dropped']
-      || object.metadata.?labels[?'component-operator.cs.sap.com/parent-rollback'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/parent-rollback']
-      || object.metadata.?labels[?'component-operator.cs.sap.com/root'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/root']
+      : oldObject == null || object.metadata.generation != oldObject.metadata.generation
+      || object.metadata.?annotations != oldObject.metadata.?annotations && (!(object.metadata.?annotations[?'component-operator.cs.sap.com/approve'] != oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve'])
+      || [object, oldObject].map(version, version.metadata.?annotations.orValue({})).exists(entries,
+        size(entries) > 500
+        || entries.exists(key, key != 'component-operator.cs.sap.com/approve' && object.metadata.?annotations[?key] != oldObject.metadata.?annotations[?key])))
+      || object.metadata.?labels != oldObject.metadata.?labels && (!(object.metadata.?labels[?'component-operator.cs.sap.com/woken'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/woken'])
+      || [object, oldObject].map(version, version.metadata.?labels.orValue({})).exists(entries,
+        size(entries) > 500
+        || entries.exists(key, key != 'component-operator.cs.sap.com/woken' && object.metadata.?labels[?key] != oldObject.metadata.?labels[?key])))
       || object.metadata.?ownerReferences.orValue([]).exists(owner,
         !oldObject.metadata.?ownerReferences.orValue([]).exists(old, old.uid == owner.uid))
       || (object.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue() && (oldObject == null || object.metadata.?annotations[?'component-operator.cs.sap.com/approve'] != oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve']
@@ -212,8 +213,10 @@ spec:
         && entry.?fieldsV1[?'f:metadata'][?'f:annotations'][?'f:component-operator.cs.sap.com/approve'].hasValue())
         .map(entry, entry.?manager.orValue('')).exists(name, !(name in ["ancient-changes", "before-first-apply"] + oldObject.metadata.?managedFields.orValue([]).filter(entry, entry.operation == 'Update'
         && entry.?fieldsV1[?'f:metadata'][?'f:annotations'][?'f:component-operator.cs.sap.com/approve'].hasValue())
-        .map(entry, entry.?manager.orValue('')))))))
-      && !authorizer.group('*').resource('*').check('*').allowed())
+        .map(entry, entry.?manager.orValue(''))))))
+      || (object.metadata.?finalizers != oldObject.metadata.?finalizers && oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue() && !object.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue()) ? !authorizer.group('*').resource('*').check('*').allowed()
+      : object.metadata.?finalizers != oldObject.metadata.?finalizers ? !authorizer.group('core.cs.sap.com').resource('components').subresource('status').namespace(request.namespace).check('update').allowed()
+      : oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue() && !object.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue() && !authorizer.group('core.cs.sap.com').resource('components').namespace(request.namespace).name(object.metadata.name).check('approve').allowed())
     name: needs-a-check
   matchConstraints:
     resourceRules:
@@ -470,16 +473,19 @@ spec:
       }] : []
     name: approvalNeeds
   - expression: |-
-      (object == null || (oldObject == null || object.metadata.generation != oldObject.metadata.generation
-      || object.metadata.?annotations != oldObject.metadata.?annotations && (object.metadata.?annotations[?'component-operator.cs.sap.com/approve'] == oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve']
-      || [object, oldObject].map(version, version.metadata.?annotations.orValue({})).exists(annotations,
-        size(annotations) > 500
-        || annotations.exists(key, key != 'component-operator.cs.sap.com/approve' && object.metadata.?annotations[?key] != oldObject.metadata.?annotations[?key])))
-      || object.metadata.?labels[?'component-operator.cs.sap.com/dropped'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/dropped']
-      || object.metadata.?labels[?'component-operator.cs.sap.com/parent-rollback'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/parent-rollback']
-      || object.metadata.?labels[?'component-operator.cs.sap.com/root'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/root']
+      (object == null || oldObject == null || object.metadata.generation != oldObject.metadata.generation
+      || object.metadata.?annotations != oldObject.metadata.?annotations && (!(object.metadata.?annotations[?'component-operator.cs.sap.com/approve'] != oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve'])
+      || [object, oldObject].map(version, version.metadata.?annotations.orValue({})).exists(entries,
+        size(entries) > 500
+        || entries.exists(key, key != 'component-operator.cs.sap.com/approve' && object.metadata.?annotations[?key] != oldObject.metadata.?annotations[?key])))
+      || object.metadata.?labels != oldObject.metadata.?labels && (!(object.metadata.?labels[?'component-operator.cs.sap.com/woken'] != oldObject.metadata.?labels[?'component-operator.cs.sap.com/woken'])
+      || [object, oldObject].map(version, version.metadata.?labels.orValue({})).exists(entries,
+        size(entries) > 500
+        || entries.exists(key, key != 'component-operator.cs.sap.com/woken' && object.metadata.?labels[?key] != oldObject.metadata.?labels[?key])))
       || object.metadata.?ownerReferences.orValue([]).exists(owner,
-        !oldObject.metadata.?ownerReferences.orValue([]).exists(old, old.uid == owner.uid))) ? variables.identityNeeds : []) + variables.approvalNeeds
+        !oldObject.metadata.?ownerReferences.orValue([]).exists(old, old.uid == owner.uid))
+      || object.metadata.?finalizers != oldObject.metadata.?finalizers || (oldObject.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue() && !object.metadata.?annotations[?'component-operator.cs.sap.com/approve'].hasValue())
+      ? variables.identityNeeds : []) + variables.approvalNeeds
       + (variables.changesSpec ? variables.sourceNeeds + variables.urlNeeds + variables.secretNeeds : [])
     name: needs
   - expression: |-

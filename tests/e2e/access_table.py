@@ -255,11 +255,29 @@ def component_rows(default_account: str, listed_url: str) -> Iterator[Row]:
     yield Row("a deletion without an account", unnamed, refusal, has_command=bool(default_account), deletes=True)
     owner = {"apiVersion": "v1", "kind": "ConfigMap", "name": "ours", "uid": "1234"}
     yield Row("a new owner", strong, f"{impersonate}strong", {"metadata": {"ownerReferences": [owner]}})
-    yield Row("another label", strong, "", {"metadata": {"labels": {APP_PREFIX + "woken": "1"}}})
+    yield from _metadata_rows(strong, f"{impersonate}strong")
     yield from _input_rows(listed_url)
     yield from _approval_rows()
     yield from _approver_rows()
     yield from _many_annotations()
+
+
+def _metadata_rows(strong: Object, refusal: str) -> Iterator[Row]:
+    """Only the label that starts a pass is free. Other tools obey labels that the operator does not know."""
+    woken = {APP_PREFIX + "woken": "1"}
+    marked = strong | {"metadata": {"labels": {"team": "home"}, "finalizers": ["example.org/hold"]}}
+    yield Row("the label woken", marked, "", {"metadata": {"labels": woken}})
+    changes: dict[str, Object] = {
+        "a new label": {"labels": {"kustomize.toolkit.fluxcd.io/reconcile": "disabled"}},
+        "a changed label": {"labels": {"team": "other"}},
+        "a removed label": {"labels": {"team": None}},
+        "a removed label beside woken": {"labels": {"team": None} | woken},
+        "a new finalizer": {"finalizers": ["example.org/hold", "example.org/more"]},
+        "a removed finalizer": {"finalizers": None},
+    }
+    for title, change in changes.items():
+        yield Row(title, marked, refusal, {"metadata": change})
+    yield Row("a withdrawn approval", strong | _approval("release:1"), refusal, _approval(None))
 
 
 def _approval(value: str | None, **others: str | None) -> Object:
@@ -279,8 +297,6 @@ def _approval_rows() -> Iterator[Row]:
     yield Row("another field manager for an approval", approved, refusal, claim)
     yield Row("an edit beside an approval", approved, "", {"spec": {"path": "more"}})
     yield Row("an annotation beside an approval", approved, "", _approval("release:1", note="1"))
-    strong = component(serviceAccountName="strong") | _approval("release:1")
-    yield Row("the withdrawal of an approval with another account", strong, "", _approval(None))
     usable = [{"name": f"usable-{number}"} for number in range(20)]
     shared = component(sourceRef={"blueprint": {"name": "usable", "namespace": OTHER}}, valuesFrom=usable)
     patch = _approval("release:1") | {"spec": {"serviceAccountName": "usable"}}
@@ -305,6 +321,7 @@ def _approver_rows() -> Iterator[Row]:
         "a changed annotation": {"metadata": {"annotations": {"note": "2"}}},
         "a removed annotation": {"metadata": {"annotations": {"note": None}}},
         "a replaced annotation": {"metadata": {"annotations": {"note": None, "other": "1"}}},
+        "a finalizer": {"metadata": {"finalizers": ["example.org/hold"]}},
         "the label of a rollback": {"metadata": {"labels": {APP_PREFIX + "parent-rollback": "true"}}},
     }
     for title, change in changes.items():

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import copy
 from collections.abc import Iterator
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -91,6 +92,10 @@ async def test_the_table_holds_with_vault_and_a_default_account(empty_cluster: C
     await check_table(empty_cluster, shell, has_tenants=True, default_account="deployer", listed_url=URL)
 
 
+async def is_accepted_from(table: Table, row: Row, user: str) -> bool:
+    return (await table.send(row, user)).is_success
+
+
 async def test_unusual_writers_and_the_setting_for_adoption(empty_cluster: ControlPlane, tmp_path: Path) -> None:
     shell = AdminShell(empty_cluster, tmp_path)
     await install(shell, {"settings": {"adoption-policy": "restore"}}, {})
@@ -104,17 +109,20 @@ async def test_unusual_writers_and_the_setting_for_adoption(empty_cluster: Contr
         for controller in ("generic-garbage-collector", "namespace-controller"):
             assert (await table.send(stored, f"system:serviceaccount:kube-system:{controller}")).is_success
 
+        held = stored._replace(deletes=False, patch={"metadata": {"finalizers": ["example.org/hold"]}})
+        await shell.sh("kubectl create clusterrolebinding mc --clusterrole=component-operator-metacontroller --user=mc")
+        for writer in ("mc", "system:serviceaccount:kube-system:generic-garbage-collector"):
+            await until(partial(is_accepted_from, table, held, writer))
+        labelled = held._replace(patch={"metadata": {"labels": {"team": "home"}}})
+        assert not await is_accepted_from(table, labelled, "mc")
+
         user = "https://login.example#o'neil $(touch interpreted)"
         project = await table.store(Row("", cloud("Project", {}), ""))
         refusal = (await table.send(project, user)).json()["message"]
         assert "may not adopt" in refusal
         await shell.sh(refusal.partition("can run: ")[2])
         assert not (tmp_path / "interpreted").exists()
-
-        async def is_accepted() -> bool:
-            return (await table.send(project, user)).is_success
-
-        await until(is_accepted)
+        await until(partial(is_accepted_from, table, project, user))
 
 
 def without_one_rule(policy: Object) -> Iterator[tuple[str, Object]]:

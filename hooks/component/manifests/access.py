@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.tool_keys import SERVER_MANAGERS
-from hooks.component.model.names import APPROVE, DROPPED, GROUP, PARENT_ROLLBACK, ROOT
+from hooks.component.model.names import APPROVE, GROUP, WOKEN
 from hooks.component.model.resources import COMPONENT
 from hooks.component.sources.registry import SOURCE_TYPES
 from hooks.manifests.access import ALL_PERMISSIONS, GENERATION_CHANGES, Need, access_policy, differs, writes_of
@@ -13,9 +13,12 @@ from hooks.manifests.access import ALL_PERMISSIONS, GENERATION_CHANGES, Need, ac
 ACCESS_POLICY = f"access.{GROUP}"
 _MAX_SECRETS = 20
 """This many are checked by name, which leaves four checks for the old and the new identity, source and approval."""
-_MAX_ANNOTATIONS = 500
-"""Beside more annotations than these, an approver also needs the permission to act as the ServiceAccount."""
+_MAX_KEYS = 500
+"""Beside more annotations or labels than these, each change of them needs the Component's identity."""
 _APPROVAL = f"metadata.?annotations[?'{APPROVE}']"
+_APPROVE = Need("approve", f"'{GROUP}'", f"'{COMPONENT.plural}'", "request.namespace", "object.metadata.name")
+_WITHDRAWS = f"oldObject.{_APPROVAL}.hasValue() && !object.{_APPROVAL}.hasValue()"
+_CHANGES_FINALIZERS = differs("?finalizers")
 _SECRETS = (
     "(object.?spec.?valuesFrom.orValue([]) + object.?spec.?postBuild.?substituteFrom.orValue([])\n"
     "+ [?object.?spec.?decryption.?secretRef, ?object.?spec.?kubeConfig.?secretRef])\n"
@@ -38,7 +41,8 @@ def access_objects(*, default_account: str = "", http_sources: Sequence[str] = (
         "secretNeeds": _secret_needs(),
         "approvalNeeds": _approval_needs(),
         "needs": (
-            f"(object == null || ({_changes_behaviour()}) ? variables.identityNeeds : []) + variables.approvalNeeds\n"
+            f"(object == null || {_changes_behaviour()}\n|| {_CHANGES_FINALIZERS} || ({_WITHDRAWS})\n"
+            "? variables.identityNeeds : []) + variables.approvalNeeds\n"
             "+ (variables.changesSpec ? variables.sourceNeeds + variables.urlNeeds + variables.secretNeeds : [])"
         ),
     }
@@ -49,37 +53,47 @@ def access_objects(*, default_account: str = "", http_sources: Sequence[str] = (
 def _needs_check() -> str:
     """Returns whether the request asks anything of the operator, unless the writer may do everything anyway.
 
-    The garbage collector, and the controller that empties Namespaces, may delete everything.
+    The garbage collector, and the controller that empties Namespaces, may delete everything. Whoever may write the
+    status, as Metacontroller does, may change the finalizers, and an approver may withdraw an approval. An expression
+    can check only two permissions, so a request that does both needs the identity.
     """
+    writes_status = (
+        f"authorizer.group('{GROUP}').resource('{COMPONENT.plural}').subresource('status')"
+        ".namespace(request.namespace).check('update').allowed()"
+    )
+    other_changes = f"{_changes_behaviour()}\n|| ({_approves()})"
     return (
         f"object == null ? !{ALL_PERMISSIONS._replace(verb='delete').is_held()}\n"
-        f": ({_changes_behaviour()}\n|| ({_approves()}))\n"
-        f"&& !{ALL_PERMISSIONS.is_held()}"
+        f": {other_changes}\n|| ({_CHANGES_FINALIZERS} && {_WITHDRAWS}) ? !{ALL_PERMISSIONS.is_held()}\n"
+        f": {_CHANGES_FINALIZERS} ? !{writes_status}\n"
+        f": {_WITHDRAWS} && !{_APPROVE.is_held()}"
     )
 
 
 def _changes_behaviour() -> str:
-    """Returns whether a write makes the operator act as the Component.
+    """Returns whether a write may change what the operator does as the Component.
 
-    Each annotation but the approval starts a revision, and so may run Helm hooks. The labels let others take the
-    Component's objects or keep it from pruning. A new owner lets the garbage collector delete it.
+    Templates can read each label and annotation, and the operator and other tools obey many. So any writer may change
+    only the label that starts a pass, and the approval, which has its own check. A new owner lets the garbage collector
+    delete the Component.
     """
-    labels = "\n|| ".join(differs(f"?labels[?'{label}']") for label in (DROPPED, PARENT_ROLLBACK, ROOT))
     has_new_owner = (
         "object.metadata.?ownerReferences.orValue([]).exists(owner,\n"
         "  !oldObject.metadata.?ownerReferences.orValue([]).exists(old, old.uid == owner.uid))"
     )
-    return f"{GENERATION_CHANGES}\n|| {_changes_other_annotations()}\n|| {labels}\n|| {has_new_owner}"
+    changes = (GENERATION_CHANGES, _changes_others("annotations", APPROVE), _changes_others("labels", WOKEN))
+    return "\n|| ".join((*changes, has_new_owner))
 
 
-def _changes_other_annotations() -> str:
-    """Only a write of the approval needs a loop. The API server takes many seconds for one over thousands of keys."""
+def _changes_others(part: str, free_key: str) -> str:
+    """Only a write of the free key needs a loop. The API server takes many seconds for one over thousands of keys."""
     has_other_change = (
-        "[object, oldObject].map(version, version.metadata.?annotations.orValue({})).exists(annotations,\n"
-        f"  size(annotations) > {_MAX_ANNOTATIONS}\n"
-        f"  || annotations.exists(key, key != '{APPROVE}' && {differs('?annotations[?key]')}))"
+        f"[object, oldObject].map(version, version.metadata.?{part}.orValue({{}})).exists(entries,\n"
+        f"  size(entries) > {_MAX_KEYS}\n"
+        f"  || entries.exists(key, key != '{free_key}' && {differs(f'?{part}[?key]')}))"
     )
-    return f"{differs('?annotations')} && (object.{_APPROVAL} == oldObject.{_APPROVAL}\n|| {has_other_change})"
+    changes_free_key = differs(f"?{part}[?'{free_key}']")
+    return f"{differs(f'?{part}')} && (!({changes_free_key})\n|| {has_other_change})"
 
 
 def _approves() -> str:
@@ -99,12 +113,11 @@ def _approves() -> str:
 
 
 def _approval_needs() -> str:
-    need = Need("approve", f"'{GROUP}'", f"'{COMPONENT.plural}'", "request.namespace", "object.metadata.name")
     refusal = (
         "may not approve the releases of this Component. To allow that, the owner of the Namespace can run: "
-        f"{need.command_for_object()}"
+        f"{_APPROVE.command_for_object()}"
     )
-    return f"object != null && {_approves()} ? [{need.refused_with(refusal)}] : []"
+    return f"object != null && {_approves()} ? [{_APPROVE.refused_with(refusal)}] : []"
 
 
 def _account_of(component: str) -> str:
