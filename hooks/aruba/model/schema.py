@@ -179,6 +179,11 @@ class CommonStatus(Schema):
 
     The annotation arubacloud.com/installation has the same information.
     """
+    ownerTag: str | None = None
+    """The owner tag that the resource has kept through a rename or a restore, followed by the object's UID.
+
+    The annotation arubacloud.com/owner-tag has the same information.
+    """
     namesakes: list[str] | None = None
     """Resources with the same name in the same collection that belong to other objects: ID, and the object if known."""
     replaces: list[str] | None = None

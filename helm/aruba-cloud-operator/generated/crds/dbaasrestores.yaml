@@ -298,6 +298,10 @@ spec:
                   description: Which installation of the operator manages the object. The annotation arubacloud.com/installation
                     has the same information.
                   type: string
+                ownerTag:
+                  description: The owner tag that the resource has kept through a rename or a restore, followed by the object's
+                    UID. The annotation arubacloud.com/owner-tag has the same information.
+                  type: string
                 namesakes:
                   description: 'Resources with the same name in the same collection that belong to other objects: ID, and
                     the object if known.'

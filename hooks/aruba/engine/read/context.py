@@ -6,7 +6,7 @@ from enum import Enum, auto
 
 from hooks.aruba.engine.read.live_state import NOT_READ, LiveState
 from hooks.aruba.engine.read.location import collection_path, resource_tenant
-from hooks.aruba.engine.read.metadata import MetadataPatch, ownership_patch
+from hooks.aruba.engine.read.metadata import MetadataPatch, lost_owner_tag, ownership_patch
 from hooks.aruba.engine.read.moves import Move, merge_related
 from hooks.aruba.engine.read.observing import is_observer, may_observe_by_name, without_ended_observation
 from hooks.aruba.engine.read.other_object import OtherObject
@@ -312,7 +312,7 @@ class Context:
     @property
     def owner_tag(self) -> str:
         """The tag of this object's resource."""
-        return tag_of(self.parent.metadata)
+        return lost_owner_tag(self.parent.metadata, self.previous) or tag_of(self.parent.metadata)
 
     @property
     def tags_hidden(self) -> bool:

@@ -27,7 +27,9 @@ from hooks.aruba.model.annotations import (
     MOVED_FROM,
     OWNER_LABEL,
     OWNER_REFERENCES,
+    OWNER_TAG,
     RESOURCE_ID,
+    RESOURCE_PATH,
     USED_BY,
     USER_LABEL,
     create_attempt,
@@ -42,6 +44,7 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.moves import MOVE_LABEL, move_digest, moved_from
 from hooks.aruba.model.observers import OBSERVED
 from hooks.aruba.model.phases import API_VERSION
+from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.text import list_first
 from hooks.common.webhook_api.requests import Parent
 
@@ -83,6 +86,8 @@ def ownership_patch(
         annotations |= mark_created(parent.metadata, previous.resource_id)
     if previous.resource_id and str(installation) not in ("", recorded_value(parent.metadata, INSTALLATION)):
         annotations[INSTALLATION] = f"{installation} {parent.metadata.uid}"
+    if tag := lost_owner_tag(parent.metadata, previous):
+        annotations[OWNER_TAG] = f"{tag} {parent.metadata.uid}"
     used_by = list_first([str(user) for user in users if not user.deleting])
     if parent.metadata.annotations.get(USED_BY, "") != used_by:
         annotations[USED_BY] = used_by or None
@@ -98,6 +103,16 @@ def ownership_patch(
         if parent.metadata.labels.get(label) != owner.uid:
             labels[label] = owner.uid
     return MetadataPatch(annotations, labels)
+
+
+def lost_owner_tag(meta: ObjectMeta, previous: PreviousStatus) -> str:
+    """Returns the inherited tag in the status if `kubectl replace` has removed it together with all other records.
+
+    The operator removes that annotation too, for a new resource, but then writes one of the others.
+    """
+    tag, _, uid = previous.text_of("ownerTag").rpartition(" ")
+    has_records = create_attempt(meta).present or any(recorded_value(meta, name) for name in (OWNER_TAG, RESOURCE_PATH))
+    return tag if uid == meta.uid and not has_records else ""
 
 
 def _owner_to_claim(kind: Kind, references: ResolvedRefs, previous: PreviousStatus) -> OtherObject | None:

@@ -29,8 +29,9 @@ def report_not_ours(assessment: Assessment, live: Live) -> PassReport:
     elif assessment.previous.resource_id:
         owner = assessment.conflict_owner
         ownership = f"belongs to {owner}" if owner else "has the tag of another object"
-        text = f"The recorded resource {live.id} {ownership}, so the operator does not change it. Delete this object"
-        message = Message(text, (remedies.KEEP_WHEN_DELETED.advise(assessment.subject),))  # also for its children
+        text = f"The recorded resource {live.id} {ownership}, so the operator does not change it"
+        keep = remedies.KEEP_WHEN_DELETED.advise(assessment.subject)  # also for its children
+        message = Message(text, (keep, remedies.advise_step("After that, you can delete this object")))
     else:
         message = _advise_on_name_conflict(assessment, live)
     reason = "Ambiguous" if ambiguous else "AlreadyExists"

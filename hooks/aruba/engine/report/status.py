@@ -43,7 +43,7 @@ from hooks.aruba.engine.report.progress import (
 )
 from hooks.aruba.engine.report.resizing import built_from_field, resize_fields
 from hooks.aruba.engine.report.user_data import user_data_fields
-from hooks.aruba.model.annotations import NOTHING_PENDING, RESOURCE_TENANT, recorded_value
+from hooks.aruba.model.annotations import NOTHING_PENDING, RESOURCE_TENANT, owner_tag, recorded_value
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.fields import FieldSpec
@@ -86,6 +86,7 @@ def compose_status(step: Step, assessment: Assessment, outcome: Outcome, report:
     status.update(_health_fields(step, assessment))
     status.update(minimum_fields(assessment, assessment.observation))
     status["lostResourceID"] = None if status.get("resourceID") else _lost_resource_id(assessment)
+    status["ownerTag"] = _inherited_tag(assessment) if status.get("resourceID") else None
     status["tenantAdded"] = _has_added_tenant(assessment) or None
     status["boundReferences"] = next_bindings(assessment.kind, assessment.references, assessment.previous, status)
     status.update(_secret_fields(step, assessment, outcome))
@@ -306,6 +307,12 @@ def _parent_id_fields(assessment: Assessment, report: PassReport) -> Raw:
     if valid and (creating or assessment.create_mark in NOTHING_PENDING or assessment.history is History.NEW):
         ids = assessment.references.parent_ids(assessment.kind) or ids
     return {assessment.kind.parent_field(name).id_field: value for name, value in ids.items()}
+
+
+def _inherited_tag(assessment: Assessment) -> str | None:
+    """Returns the tag of a renamed or restored object, so that it outlasts `kubectl replace`."""
+    uid = assessment.parent.metadata.uid
+    return None if assessment.owner_tag == owner_tag(uid) else f"{assessment.owner_tag} {uid}"
 
 
 def _inherited_fields(assessment: Assessment) -> Raw:
