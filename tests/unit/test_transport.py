@@ -198,7 +198,7 @@ async def test_a_post_without_a_body_has_no_content_type() -> None:
 
 
 @pytest.mark.parametrize(
-    ("scheme", "password", "encoding"), [("http", "geheim€", "Latin-1"), ("socks5", "geheimä", "ASCII")]
+    ("scheme", "password", "encoding"), [("http", "dummy€", "Latin-1"), ("socks5", "dummyä", "ASCII")]
 )
 async def test_a_proxy_password_that_cannot_be_sent_is_explained(scheme, password, encoding, monkeypatch) -> None:
     async with answering() as (proxy, ports):
@@ -207,15 +207,15 @@ async def test_a_proxy_password_that_cannot_be_sent_is_explained(scheme, passwor
     assert not failure.sent
     assert ports.empty()
     assert f"the login of the proxy in https_proxy has a character outside of {encoding}" in failure.text
-    assert "geheim" not in failure.text
+    assert "dummy" not in failure.text
 
 
 async def test_a_proxy_gets_a_password_in_latin_1(monkeypatch: pytest.MonkeyPatch) -> None:
     heads: list[bytes] = []
     async with answering(PLAIN, heads=heads) as (proxy, _):
-        monkeypatch.setenv("http_proxy", f"http://user:geheimä@127.0.0.1:{proxy.base_url.port}")
+        monkeypatch.setenv("http_proxy", f"http://user:dummyä@127.0.0.1:{proxy.base_url.port}")
         await create_at("http://cloud.invalid")
-    assert b64encode("user:geheimä".encode("latin-1")) in heads[0]
+    assert b64encode("user:dummyä".encode("latin-1")) in heads[0]
 
 
 async def test_a_redirect_is_not_followed() -> None:

@@ -29,7 +29,7 @@ OBJECT_FIELDS = {
     *("lastChange", "waitingChanges", "lostResourceID", "lastHandledReconcileAt"),
     # What each object proves or reads for itself.
     *("resourceID", "account", "installation", "cloudState", "differingFields", "namesakes", "unmanagedRules"),
-    *("tenantAdded", "connectionState", "lastResult", "lastRunTime"),
+    *("ownerTag", "tenantAdded", "connectionState", "lastResult", "lastRunTime"),
     # What depends on its name, its references or its Namespace.
     *("boundReferences", "inheritedPolicies", "connection"),
 }

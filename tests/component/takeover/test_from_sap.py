@@ -191,7 +191,9 @@ async def test_a_deletion_waits_in_observe_mode_if_saps_operator_would_not_finis
     await asyncio.sleep(60)
     assert "Would delete ConfigMap default/one" in await sap.forecasts(user)
     assert await hand_back(cluster) == 1  # the exit code
-    assert "blueprint default/app: handed back\ncomponent default/app is being deleted" in capsys.readouterr().out
+    printed = capsys.readouterr().out
+    assert "being deleted, and cannot get another finalizer: component default/app" in printed
+    assert "handed back" not in printed
     await leave_observe_mode(cluster)
     assert await user.get("ConfigMap", "one") is None
 
