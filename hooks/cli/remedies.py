@@ -2,7 +2,7 @@
 
 from hooks.common.advice import Remedy, Tool
 
-APPLYING_TOOLS = (Tool.HELM, Tool.COMPONENT, Tool.FLUX, Tool.ARGO_CD)
+APPLYING_TOOLS = (Tool.HELM, Tool.COMPONENT, Tool.FLUX, Tool.ARGO_CD, Tool.OTHER)
 
 START_LOCAL = Remedy(
     "start-local",
@@ -52,7 +52,7 @@ RESUME = Remedy(
 )
 RESUME_APPLIED = Remedy(
     "resume-applied",
-    "An object is suspended, and Helm, a Component, Flux or Argo CD applies it.",
+    "An object is suspended, and a tool applies it.",
     "{purpose}",
     "kubectl {plugin} resume {object}",
     first="remove {field} from {manifests} if it is set there",

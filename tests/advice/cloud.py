@@ -26,6 +26,7 @@ TOOL_METADATA = {
         "labels": {"kustomize.toolkit.fluxcd.io/name": "shop", "kustomize.toolkit.fluxcd.io/namespace": "flux"}
     },
     Tool.ARGO_CD: {"annotations": {"argocd.argoproj.io/tracking-id": "shop:arubacloud.com/VPC:default/shop"}},
+    Tool.OTHER: {"labels": {"applyset.kubernetes.io/part-of": "applyset-shop-v1"}},
 }
 """The metadata that each tool adds to its objects."""
 UNDOES_KUBECTL = (Tool.COMPONENT, Tool.FLUX)  # these tools remove annotations that kubectl has set

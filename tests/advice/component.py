@@ -32,6 +32,7 @@ TOOL_METADATA = {
     Tool.COMPONENT: {},
     Tool.FLUX: {"labels": {"kustomize.toolkit.fluxcd.io/name": "shop"}},
     Tool.ARGO_CD: {"annotations": {"argocd.argoproj.io/tracking-id": "shop:core.cs.sap.com/Component:default/app"}},
+    Tool.OTHER: {},  # only its field manager shows it
 }
 DATA_PATHS = (  # the collections whose objects count as data
     "/api/v1/persistentvolumeclaims",
@@ -135,7 +136,8 @@ class ComponentProblem:
         if self.tool is Tool.COMPONENT:
             await self._apply_with_parent(self.manifest)
             return
-        live = await User(self.user.client, self.user.clock, manager=self.tool).apply(self.manifest)
+        manager = "kubectl" if self.tool is Tool.HAND else self.tool
+        live = await User(self.user.client, self.user.clock, manager=manager).apply(self.manifest)
         by_kubectl = [entry for entry in live["metadata"]["managedFields"] if entry["manager"].startswith("kubectl")]
         assert self.tool is not Tool.FLUX or all(map(self._is_in_manifest, by_kubectl)), "Flux undoes that"
 

@@ -30,6 +30,7 @@ TOOL_METADATA = {
     Tool.FLUX: {"labels": dict(zip(tool_keys.FLUX_KUSTOMIZATION, ("flux", "ops"), strict=True))},
     Tool.ARGO_CD: {"annotations": {tool_keys.ARGO_TRACKING_ID: "ops:apps/Deployment:a/b"}},
     Tool.COMPONENT: {"annotations": {tool_keys.COMPONENT_OWNER: "1/flux/ops"}},
+    Tool.OTHER: {"labels": {tool_keys.APPLY_SET: "applyset-ops-v1"}},
 }
 """`Tool.HELM` is a HelmRelease of Flux. tests/e2e has the releases of Helm itself."""
 OVERLAYS = {  # for each operator, the folder of its CRDs and that of its overlay

@@ -6,6 +6,7 @@ import pytest
 
 from hooks.common.advice import Advice, Applier, Message, ObjectName, Remedy, Subject, Tool
 from hooks.common.advice.details import details_of, read_message
+from hooks.common.advice.subject import summarize_managers
 
 KEEP = Remedy("keep", "", "To keep {target}", annotations={"a.b/policy": "orphan"})  # name, when, action
 FLUX = {"kustomize.toolkit.fluxcd.io/name": "apps", "kustomize.toolkit.fluxcd.io/namespace": "flux"}
@@ -24,10 +25,37 @@ SAFE, UNSAFE = (
         (FLUX, {}, Applier(Tool.FLUX, "flux/apps")),
         (FLUX, {"component-operator.cs.sap.com/owner-id": "1234/team/shop"}, Applier(Tool.COMPONENT, "team/shop")),
         ({}, {"argocd.argoproj.io/tracking-id": "shop:apps/Deployment:team/web"}, Applier(Tool.ARGO_CD, "shop")),
+        ({"applyset.kubernetes.io/part-of": "applyset-x-v1"}, {}, Applier(Tool.OTHER, "its ApplySet")),
     ],
 )
 def test_the_tool_that_applied_an_object_is_recognized_by_labels_and_annotations(labels, annotations, applier):
     assert Applier.of({"labels": labels, "annotations": annotations}) == applier
+
+
+def entry(manager: str, part: str = "spec", operation: str = "Apply", **more: str) -> dict:
+    return {"manager": manager, "operation": operation, "fieldsV1": {f"f:{part}": {}}, **more}
+
+
+@pytest.mark.parametrize(
+    ("entries", "tool"),
+    [
+        ([entry("Terraform")], Tool.OTHER),
+        ([entry("kubectl"), entry("Terraform")], Tool.OTHER),
+        ([entry("kubectl-pruner")], Tool.OTHER),
+        ([entry("Terraform", "metadata")], Tool.OTHER),  # as on a Namespace
+        ([entry("argocd-controller", operation="Update")], Tool.ARGO_CD),
+        ([entry("kubectl"), entry("kubectl-last-applied", "metadata")], Tool.HAND),
+        ([entry("component-operator.cs.sap.com")], Tool.HAND),  # a Component has released it
+        ([entry("component-operator.cs.sap.com/cascade", "metadata")], Tool.HAND),
+        ([entry("aruba-hooks-deploy", operation="Update"), entry("labeller", "metadata")], Tool.HAND),
+        ([entry("reporter", "status", subresource="status")], Tool.HAND),
+    ],
+)
+def test_an_unknown_field_manager_is_a_tool_if_it_has_applied_the_object(entries, tool):
+    metadata = {"labels": {"app.kubernetes.io/instance": "shop"}, "managedFields": entries}
+    applier = Applier.of(metadata)
+    assert (applier.tool, applier.prunes_without_asking) == (tool, tool is not Tool.HAND)
+    assert Applier.of(metadata | {"managedFields": summarize_managers(metadata)}) == applier
 
 
 def test_advice_to_annotate_an_object_that_flux_applies_also_says_to_change_its_source():

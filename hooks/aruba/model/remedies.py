@@ -6,7 +6,7 @@ from hooks.aruba.model.marks import SECRETS_ROLE
 from hooks.common.advice import Advice, Remedy, Subject, Tool
 from hooks.common.kube_types.tool_keys import CONFIRMED_DATA
 
-_TOOLS = (Tool.HELM, Tool.COMPONENT, Tool.FLUX, Tool.ARGO_CD)
+_TOOLS = (Tool.HELM, Tool.COMPONENT, Tool.FLUX, Tool.ARGO_CD, Tool.OTHER)
 CONFIRMED = "confirmed"
 """The annotation of a Secret whose new value lets an adopted resource take the Secret's value."""
 NEW_EMPTY_RESOURCE = "To create a new, empty resource"
@@ -80,8 +80,7 @@ UNDELETE = Remedy(
 )
 UNDELETE_APPLIED = Remedy(
     "undelete-applied",
-    "An object that Helm, a Component, Flux or Argo CD applies was deleted. The operator has not yet asked the cloud "
-    "to delete its resource.",
+    "An object that a tool applies was deleted. The operator has not yet asked the cloud to delete its resource.",
     "To cancel the deletion of {target}",
     "kubectl aruba undelete {object}",
     first="put it back into {manifests}",
@@ -96,7 +95,7 @@ DELETE_OBJECT = Remedy(
 REMOVE_MANIFEST = Remedy(
     "remove-manifest",
     "An object has no cloud resource of its own. Deleting the object with kubectl would not help, because the "
-    "tool that applies it (Helm, a Component, Flux or Argo CD) would create it again.",
+    "tool that applies it would create it again.",
     "{purpose}, which deletes nothing in the cloud, take {target} out of {manifests}",
     shown_for=_TOOLS,
 )

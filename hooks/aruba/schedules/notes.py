@@ -100,4 +100,4 @@ def first_expiry(schedule: Schedule, copies: Iterable[OtherObject]) -> datetime 
 
 
 def subject_of(meta: ObjectMeta) -> Subject:
-    return Subject.of(GROUP, SCHEDULE.kind, meta.model_dump())
+    return Subject.of(GROUP, SCHEDULE.kind, dict(meta))

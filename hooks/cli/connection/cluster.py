@@ -92,7 +92,7 @@ class ApiClient:
     ) -> list[Raw] | KubeFailure | None:
         """Returns all objects of a collection, or None if the API server does not serve it.
 
-        `slim`: their `managedFields` say only who wrote when, which saves much of the memory.
+        `slim`: their `managedFields` say only who wrote which part and when, which saves much of the memory.
         """
         found: list[Raw] = []
         query = {"limit": PAGE_SIZE} | ({"labelSelector": selector} if selector else {})
@@ -151,7 +151,7 @@ class ApiClient:
 
 def _strip_managed_fields(item: Raw) -> Raw:
     for manager in meta(item).get("managedFields") or ():
-        manager.pop("fieldsV1", None)
+        manager["fieldsV1"] = {part: {} for part in manager.get("fieldsV1") or ()}
     return item
 
 

@@ -40,7 +40,7 @@ class Remedy:
     first: str = ""
     """A step before the command."""
     destroys_data: bool = False
-    shown_for: tuple[Tool, ...] = (Tool.HAND, Tool.HELM, Tool.COMPONENT, Tool.FLUX, Tool.ARGO_CD)
+    shown_for: tuple[Tool, ...] = (Tool.HAND, Tool.HELM, Tool.COMPONENT, Tool.FLUX, Tool.ARGO_CD, Tool.OTHER)
     """The tools that can apply its subject. It matters only if the advice depends on the tool."""
 
     def advise(self, subject: Subject | None = None, /, **values: object) -> Advice:

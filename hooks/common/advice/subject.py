@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 from hooks.common.advice.message import ObjectName
 from hooks.common.kube_types.tool_keys import (
     APP_INSTANCE,
+    APPLY_SET,
     ARGO_INSTANCE,
     ARGO_MANAGERS,
     ARGO_TRACKING_ID,
@@ -19,6 +20,7 @@ from hooks.common.kube_types.tool_keys import (
     FLUX_RELEASE,
     HELM_RELEASE,
     KEPT_MANAGER,
+    NON_PRUNING_MANAGERS,
 )
 
 
@@ -31,6 +33,8 @@ class Tool(StrEnum):
     """A Component whose source is a chart. Only the Component operator can tell that from `COMPONENT`."""
     FLUX = "flux"
     ARGO_CD = "argo-cd"
+    OTHER = "other"
+    """An ApplySet, or a tool of which only the field manager is known, such as Terraform or Pulumi."""
 
 
 _MANIFESTS = MappingProxyType(
@@ -41,6 +45,7 @@ _MANIFESTS = MappingProxyType(
         Tool.CHART: "the values or spec.postBuild.patches of Component {}",
         Tool.FLUX: "the source of the Flux Kustomization {}",
         Tool.ARGO_CD: "the source of the Argo CD Application {}",
+        Tool.OTHER: "the manifests of {}",
     }
 )
 _KEPT_MANAGERS = MappingProxyType(
@@ -68,17 +73,22 @@ class Applier(NamedTuple):
             if found.get(name):
                 return cls(tool, "/".join(filter(None, (found.get(namespace), found[name]))))
         application = annotations.get(ARGO_TRACKING_ID, "").partition(":")[0] or labels.get(ARGO_INSTANCE)
-        managers = (entry.get("manager") for entry in metadata.get("managedFields") or ())
-        if not application and any(manager in ARGO_MANAGERS for manager in managers):
+        if not application and _find_argo_manager(metadata):
             application = labels.get(APP_INSTANCE)
-        return cls(Tool.ARGO_CD, application) if application else cls()
+        if application:
+            return cls(Tool.ARGO_CD, application)
+        if labels.get(APPLY_SET):
+            return cls(Tool.OTHER, "its ApplySet")
+        if manager := _find_applying_manager(metadata):
+            return cls(Tool.OTHER, f"the field manager {manager}")
+        return cls()
 
     @property
     def prunes_without_asking(self) -> bool:
-        """Whether the tool deletes an object as soon as its manifest is missing. A finalizer cannot tell that from a
-        deletion by hand, so the operators ask before they destroy the data of such an object.
+        """Whether the tool may delete an object as soon as its manifest is missing. A finalizer cannot tell that from
+        a deletion by hand, so the operators ask before they destroy the data of such an object.
         """
-        return self.tool in (Tool.FLUX, Tool.ARGO_CD, Tool.HELM)
+        return self.tool not in (Tool.HAND, Tool.COMPONENT, Tool.CHART)
 
     @property
     def manifests(self) -> str:
@@ -89,6 +99,31 @@ class Applier(NamedTuple):
     def kubectl_flags(self) -> tuple[str, ...]:
         """The flags with which a change by kubectl outlasts the next apply, which removes kubectl's own fields."""
         return (f"--field-manager={_KEPT_MANAGERS[self.tool]}",) if self.tool in _KEPT_MANAGERS else ()
+
+
+def summarize_managers(metadata: Mapping[str, Any]) -> list[dict[str, str]]:
+    """Returns the shortest `managedFields` for which `Applier.of` finds the same tool."""
+    managers = {"Update": _find_argo_manager(metadata), "Apply": _find_applying_manager(metadata)}
+    return [{"manager": manager, "operation": operation} for operation, manager in managers.items() if manager]
+
+
+def _find_argo_manager(metadata: Mapping[str, Any]) -> str:
+    managers = (entry.get("manager") for entry in metadata.get("managedFields") or ())
+    return next((manager for manager in managers if manager in ARGO_MANAGERS), "")
+
+
+def _find_applying_manager(metadata: Mapping[str, Any]) -> str:
+    """Returns the field manager of a tool that has applied the object on the server side, or an empty string.
+
+    A controller that adds a label to somebody else's object does not prune it, so only the managers of the spec count.
+    If nobody manages a spec, as for a Namespace, the metadata is all that a tool can have applied.
+    """
+    entries = [entry for entry in metadata.get("managedFields") or () if not entry.get("subresource")]
+    of_spec = [entry for entry in entries if "f:spec" in (entry.get("fieldsV1") or ())]
+    for entry in of_spec or entries:
+        if entry.get("operation") == "Apply" and entry.get("manager") not in NON_PRUNING_MANAGERS:
+            return str(entry.get("manager"))
+    return ""
 
 
 class Subject(NamedTuple):

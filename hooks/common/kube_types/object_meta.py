@@ -21,7 +21,7 @@ class ObjectMeta(BaseModel):
     creationTimestamp: datetime | None = None
     deletionTimestamp: datetime | None = None
     managedFields: tuple[Raw, ...] | None = Field(default=None, exclude=True)
-    """An entry may have only the name of its manager."""
+    """An entry may be reduced to a `slim.FieldManager`."""
 
     @property
     def deleting(self) -> bool:

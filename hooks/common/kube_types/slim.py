@@ -8,12 +8,24 @@ from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.tool_keys import TOOL_KEYS
 
 
+class _Skipped(TypedDict):
+    """An object whose members the parser skips."""
+
+
+_ManagedParts = TypedDict("_ManagedParts", {"f:spec": _Skipped}, total=False)
+
+
 class FieldManager(TypedDict, total=False):
+    """What tells whether a tool has applied the object: who has written in which way, and whether to the spec."""
+
     manager: Any
+    operation: Any
+    subresource: Any
+    fieldsV1: _ManagedParts | None
 
 
 class SlimMetadata(TypedDict, total=False):
-    """All metadata. Of `managedFields` it has only the names of the managers, so that the parser skips the fields."""
+    """All metadata. `managedFields` lacks the single fields, so that the parser skips them."""
 
     name: Any
     namespace: Any

@@ -10,8 +10,9 @@ ARGO_INSTANCE = "argocd.argoproj.io/instance"
 ARGO_INSTALLATION = "argocd.argoproj.io/installation-id"
 APP_INSTANCE = "app.kubernetes.io/instance"
 """Argo CD 2 tracks objects with this label by default. Many manifests set it too."""
+APPLY_SET = "applyset.kubernetes.io/part-of"
 TOOL_KEYS = frozenset(
-    (COMPONENT_OWNER, *FLUX_KUSTOMIZATION, *FLUX_RELEASE, *HELM_RELEASE, ARGO_TRACKING_ID, ARGO_INSTANCE)
+    (COMPONENT_OWNER, *FLUX_KUSTOMIZATION, *FLUX_RELEASE, *HELM_RELEASE, ARGO_TRACKING_ID, ARGO_INSTANCE, APPLY_SET)
 )
 
 ARGO_MANAGERS = ("argocd-controller", "argocd-application-controller")
@@ -21,6 +22,16 @@ KEPT_MANAGER = "kept-by-hand"
 """A field manager whose fields a Component does not remove."""
 FLUX_KEPT_MANAGER = "flux-client-side-apply"
 """The field manager that Flux documents for fields that a Kustomization must not remove."""
+NON_PRUNING_MANAGERS = (
+    "kubectl",
+    "kubectl-client-side-apply",
+    "kubectl-last-applied",
+    KEPT_MANAGER,
+    FLUX_KEPT_MANAGER,
+    "component-operator.cs.sap.com",
+    "component-operator.cs.sap.com/cascade",
+)
+"""The field managers whose server-side apply is known to be a person's, or a Component's, which asks by itself."""
 BACK_IN_SOURCE = "component-operator.cs.sap.com/back-in-source"
 """Annotation on data that is being deleted: a Component has pruned it, and has its manifest again."""
 DELETION_CONFIRMED = "component-operator.cs.sap.com/deletion-confirmed"

@@ -38,7 +38,7 @@ from tests.support.time import LoopClock
 from tests.unit.cli.installed import InstalledCluster
 
 BY_HAND = (Tool.HAND,)
-GITOPS = (Tool.FLUX, Tool.ARGO_CD, Tool.COMPONENT)
+GITOPS = (Tool.FLUX, Tool.ARGO_CD, Tool.COMPONENT, Tool.OTHER)
 COMPONENTS = "components.core.cs.sap.com"
 Damage = str | Callable[[ManifestSource], Awaitable[None]]
 

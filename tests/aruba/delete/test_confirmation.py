@@ -16,11 +16,12 @@ from hooks.cli.connection.cluster import ApiClient
 from hooks.cli.objects.object_client import CommandError, ObjectClient
 from hooks.cli.usage import usage_of
 from hooks.common.advice.details import read_message
-from hooks.common.kube_types.tool_keys import CONFIRMED_DATA, DELETION_CONFIRMED
+from hooks.common.kube_types.tool_keys import APPLY_SET, CONFIRMED_DATA, DELETION_CONFIRMED
 from tests.advice.shell import run_line
 from tests.support import kinds, schedules, shop
 from tests.support.cloud_commands import run_command
 from tests.support.cloud_plans import plan_report
+from tests.support.component.user import User
 from tests.support.faults import forbid
 from tests.support.manifests import cloud_object, project, ref
 from tests.support.second_cluster import restore_etcd_snapshot, second_cluster
@@ -63,6 +64,36 @@ async def test_a_volume_waits_until_its_deletion_is_confirmed(capsys):
         await system.until_gone("BlockStorage", "shop")
         assert await system.resources("BlockStorage") == []
         await system.delete_and_wait("Project", "shop")  # it has no data any more
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize(("manager", "labels"), [("Terraform", {}), ("kubectl", {APPLY_SET: "applyset-shop-v1"})])
+async def test_data_that_any_tool_has_applied_asks_also_after_an_undelete(manager, labels, tmp_path, monkeypatch):
+    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
+    async with running_system(kinds=["BlockStorage"]) as system:
+        await system.apply(PROJECT)
+        await User(system.kube, system.clock, manager=manager).apply(
+            VOLUME | {"metadata": {"name": "shop", "labels": labels}}
+        )
+        await system.until(system.all_active)
+        for answer in ("undelete blockstorage/shop", "confirm blockstorage/shop --yes"):
+            await system.delete("BlockStorage", "shop")
+            await system.until_reason("BlockStorage", "shop", ASKS)
+            assert await system.calls(method="DELETE") == []
+            assert await run_command(system, answer) == 0
+        await system.until_gone("BlockStorage", "shop")
+
+
+@pytest.mark.quick
+async def test_a_deleted_namespace_asks_about_data_that_a_tool_has_applied_below_a_project_of_a_person():
+    async with running_system(kinds=["BlockStorage"]) as system:
+        await system.apply(project("shop", "team"))
+        volume = cloud_object("BlockStorage", "shop", {"projectReference": {"name": "shop"}}, "team")
+        await User(system.kube, system.clock, manager="Terraform").apply(volume)
+        await system.until(system.all_active)
+        await system.kube.delete("/api/v1/namespaces/team")
+        await assert_nothing_is_deleted(system)
+        assert "needs a confirmation" in (await system.status("Project", "shop", "team"))["message"]
 
 
 @pytest.mark.quick

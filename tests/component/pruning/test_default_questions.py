@@ -6,7 +6,7 @@ import pytest
 import yaml
 
 from hooks.cli.bundles.bundle import PackedFiles
-from hooks.common.kube_types.tool_keys import FLUX_KUSTOMIZATION, HELM_RELEASE
+from hooks.common.kube_types.tool_keys import APPLY_SET, FLUX_KUSTOMIZATION, HELM_RELEASE
 from hooks.component.model.names import PRUNE
 from tests.support.component.app import WIDGET_GROUP, manifest, widget
 from tests.support.component.cloud_objects import NETWORK, PROJECT, dbaas, disk, running_both_operators
@@ -16,7 +16,7 @@ from tests.support.component.rollbacks import claim
 from tests.support.component.running import running_components
 from tests.support.component.scenarios_transitions import with_metadata
 from tests.support.component.upgrades import PVC, database_stateful_set
-from tests.support.component.user import blueprint, component, config_map, crd_manifest
+from tests.support.component.user import User, blueprint, component, config_map, crd_manifest
 from tests.support.rendering import chart
 
 pytestmark = pytest.mark.core
@@ -145,6 +145,7 @@ async def test_one_answer_covers_the_whole_list(user, count, answer):
     ("metadata", "spec", "content", "asks"),
     [
         (BY_FLUX, {}, claim("data"), True),
+        ({"labels": {APPLY_SET: "applyset-apps-v1"}}, {}, claim("data"), True),
         (BY_HELM, {}, child(), True),
         ({}, {}, child(), False),
         (BY_FLUX | AUTOMATIC, {}, claim("data"), False),
@@ -167,13 +168,15 @@ async def test_a_component_that_a_tool_may_have_pruned_asks_for_its_data(user, m
 
 async def test_undelete_cancels_the_pruning_by_a_tool(user, tmp_path, monkeypatch):
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
-    await user.apply(blueprint("app", claim("data")), child("app", BY_FLUX))
+    await User(user.client, user.clock, manager="Terraform").apply(blueprint("app", claim("data")), child("app"))
     await user.until_ready()
     uid = (await user.live(PVC, "data"))["metadata"]["uid"]
     await user.delete("Component", "app")
     assert await question(user) == ["delete"]
     await Commands(user)("component undelete app")
     assert (await question(user), (await user.live(PVC, "data"))["metadata"]["uid"]) == ([], uid)
+    await user.delete("Component", "app")
+    assert await question(user) == ["delete"]
 
 
 @pytest.mark.quick

@@ -115,7 +115,9 @@ async def test_concurrent_reads_of_an_object_share_a_request_but_never_one_that_
     assert len(urls) == 1
     created = await _create(client, "net-a")
     managers = created["metadata"]["managedFields"]
-    created["metadata"]["managedFields"] = [{"manager": entry["manager"]} for entry in managers]
+    created["metadata"]["managedFields"] = [
+        {"manager": entry["manager"], "operation": "Update", "fieldsV1": {"f:spec": {}}} for entry in managers
+    ]
     assert await kube.get_shared("vpcs", "team-blue", "net-a", deadline) == created
     assert await early == [None] * 5
 

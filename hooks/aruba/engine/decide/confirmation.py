@@ -1,7 +1,7 @@
 """Asks for a confirmation before data is deleted, unless a person has asked for that deletion.
 
-Flux, Argo CD and Helm delete an object as soon as its manifest is missing, and a finalizer cannot see who has deleted.
-So the data of the objects that these tools have applied always needs a confirmation. A Component asks its own question
+Tools such as Flux delete an object as soon as its manifest is missing, and a finalizer cannot see who has deleted.
+So the data of the objects that a tool has applied always needs a confirmation. A Component asks its own question
 before it deletes an object. With the setting `confirm-deletion`, deletions by hand ask too.
 
 One confirmation covers a whole deletion: an owner asks for all the data inside it, and its children then do not ask.

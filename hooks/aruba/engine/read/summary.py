@@ -7,15 +7,16 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.long_form import MAX_LIST_LENGTH
 from hooks.aruba.model.moves import MOVE_LABEL
 from hooks.aruba.model.phases import GROUP
+from hooks.common.advice.subject import summarize_managers
 from hooks.common.kube_types.objects import Raw, dict_at
-from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE, TOOL_KEYS
+from hooks.common.kube_types.tool_keys import APP_INSTANCE, BACK_IN_SOURCE, TOOL_KEYS
 from hooks.common.webhook_api.controller import finalizer_name
 
 MAX_ANNOTATION_LENGTH = 512
 """Maximum characters of an annotation. A longer value is invalid anyway, or only its presence matters."""
 MAX_NAME_LENGTH = 253
 _ANNOTATIONS = TOOL_KEYS | {*ALL_ANNOTATIONS, BACK_IN_SOURCE}
-_LABELS = TOOL_KEYS | {SCHEDULE_LABEL, MOVE_LABEL}
+_LABELS = TOOL_KEYS | {APP_INSTANCE, SCHEDULE_LABEL, MOVE_LABEL}
 META_FIELDS = ("name", "namespace", "uid", "resourceVersion", "generation", "creationTimestamp", "deletionTimestamp")
 
 
@@ -36,6 +37,7 @@ def summarize(catalog: Catalog, plural: str, raw: Raw) -> Raw:
             "annotations": _select(annotations, _ANNOTATIONS),
             "labels": _select(dict_at(meta, "labels"), _LABELS),
             "finalizers": [name for name in operator_finalizers if name in finalizers],
+            "managedFields": summarize_managers(meta),
         },
         "spec": {name: _truncate(spec[name]) for name in fields if name in spec},
         "status": status | {name: _truncate(status[name]) for name in fields if name in status},

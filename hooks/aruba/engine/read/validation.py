@@ -227,7 +227,7 @@ def _check_name(kind: Kind, parent: Parent) -> Iterator[Violation]:
 def _advise_valid_name(kind: Kind, parent: Parent, name: str) -> tuple[Advice, ...]:
     """Returns how to get a valid name. Only an object that has never had a resource can simply be renamed."""
     meta = parent.metadata
-    subject = Subject.of(GROUP, str(kind), meta.model_dump())
+    subject = Subject.of(GROUP, str(kind), dict(meta))
     advise = partial(remedies.NEW_RESOURCE.advise, subject, new_name=unused_name(meta))
     names_resource = any(key in meta.annotations for key in (RESOURCE_ID, MOVED_FROM, CREATED_ID))
     if names_resource or (parent.status or {}).get("resourceID"):

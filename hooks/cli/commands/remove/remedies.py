@@ -12,8 +12,7 @@ REMOVE_WITH_DATA = Remedy(
 )
 REMOVE_AT_SOURCE = Remedy(
     "remove-at-source",
-    "`remove` has deleted nothing, because objects hold data. Helm, another Component, Flux or Argo CD applies this "
-    "Component.",
+    "`remove` has deleted nothing, because objects hold data. A tool or another Component applies this Component.",
     "To delete {target} with its objects and their data, take it out of {manifests}, and confirm if you are asked",
     destroys_data=True,
     shown_for=APPLYING_TOOLS,

@@ -23,6 +23,7 @@ _EXPORTED_VALUES = MappingProxyType(
         Tool.HAND: "the command that exported its manifests, and apply them again",
         Tool.FLUX: "the command that exported {}",
         Tool.ARGO_CD: "{}, or in the command that exported that source",
+        Tool.OTHER: "{}, or in the command that exported them",
     }
 )
 """Where the values are if a tool applies rendered manifests. Argo CD may also render the chart itself."""

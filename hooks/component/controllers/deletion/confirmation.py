@@ -29,7 +29,7 @@ class Question(Enum):
     BY_POLICY = auto()
     """The setting or the annotation `prune` is `confirm-deletion`."""
     MAY_BE_PRUNED = auto()
-    """Flux, Argo CD or Helm has applied the Component or its terminating Namespace, and may only miss the manifest."""
+    """A tool has applied the Component or its terminating Namespace, and may only miss the manifest."""
 
 
 async def await_confirmation(
