@@ -107,7 +107,9 @@ class CloudProblem:
     async def edit_manifest(self, key: ObjectName, annotation: str, value: str | None) -> None:
         annotations = self.manifests[key]["metadata"]["annotations"]
         annotations.pop(annotation, None)
-        annotations |= {} if value is None else {annotation: value}
+        if value is not None:
+            annotations[annotation] = value
+            await self._patch(key, {"annotations": {annotation: value}})  # the tool applies the commit
 
     async def take_manual_steps(self, advice: Advice) -> None:
         if "put the following change into" in advice.action and not advice.command:  # the tool applies it

@@ -136,7 +136,7 @@ class ComponentProblem:
         if self.tool is Tool.COMPONENT:
             await self._apply_with_parent(self.manifest)
             return
-        manager = "kubectl" if self.tool is Tool.HAND else self.tool
+        manager = "kubectl-client-side-apply" if self.tool is Tool.HAND else self.tool
         live = await User(self.user.client, self.user.clock, manager=manager).apply(self.manifest)
         by_kubectl = [entry for entry in live["metadata"]["managedFields"] if entry["manager"].startswith("kubectl")]
         assert self.tool is not Tool.FLUX or all(map(self._is_in_manifest, by_kubectl)), "Flux undoes that"

@@ -36,7 +36,7 @@ class Problem(Protocol):
         """Returns the identities of all things that hold data, such as the IDs of volumes and the UIDs of PVCs."""
 
     async def edit_manifest(self, key: ObjectName, annotation: str, value: str | None) -> None:
-        """Sets or removes an annotation where the tool keeps the manifest, without applying it."""
+        """Sets or removes an annotation where the tool keeps the manifest."""
 
     async def take_manual_steps(self, advice: Advice) -> None:
         """Does what the sentence asks for besides its command, such as an edit of the spec."""
@@ -100,7 +100,9 @@ async def follow(case: Case, tool: Tool) -> None:
         for step in (*_REMOVE.finditer(advice.action), *_SET.finditer(advice.action)):
             namespace, _, name = step["path"].rpartition("/")
             key = ObjectName(step["kind"], namespace, name)
-            await problem.edit_manifest(key, step["key"], step.groupdict().get("value"))
+            value = step.groupdict().get("value")
+            assert f"{step['key']}={value}" not in advice.command, "Git could not remove what is also set by hand"
+            await problem.edit_manifest(key, step["key"], value)
         await problem.take_manual_steps(advice)
         if advice.command:
             await problem.run(advice.command_line)

@@ -58,12 +58,14 @@ def test_an_unknown_field_manager_is_a_tool_if_it_has_applied_the_object(entries
     assert Applier.of(metadata | {"managedFields": summarize_managers(metadata)}) == applier
 
 
-def test_advice_to_annotate_an_object_that_flux_applies_also_says_to_change_its_source():
+def test_advice_to_annotate_an_object_that_flux_applies_changes_only_its_source():
     subject = Subject.of("x.io", "Disk", {"namespace": "team", "name": "data", "labels": FLUX})  # the advised object
     assert str(KEEP.advise(subject)) == (
         "To keep Disk team/data, give Disk team/data the annotation a.b/policy=orphan in the source of the Flux "
-        "Kustomization flux/apps, and run `kubectl annotate disk.x.io/data -n team --overwrite a.b/policy=orphan`"
+        "Kustomization flux/apps"
     )
+    switch = Remedy("switch", "", "To switch", annotations={"a.b/new": "1", "a.b/old": None})
+    assert switch.advise(subject._replace(annotations={"a.b/old": "1"})).command[-2:] == ("team", "a.b/old-")
     assert KEEP.advise(subject._replace(deleting=True)).action == "To keep Disk team/data, run"  # without the source
 
 

@@ -56,6 +56,7 @@ DBAAS_GRANT = Kind(
     states=States.EXISTS,
     located=False,
     group="databases",
+    allows="access to the database",
     output=Output(
         Accepted("password", "userReference"),
         (

@@ -242,7 +242,7 @@ SECURITY_RULE = Kind(
     checks=(Check(("protocol", "port"), port_fits), Check(("target.type", "target.value"), target_fits)),
     impossible=IMPOSSIBLE,
     likely_mistakes={"target.value": lambda spec: describe_host_bits(raw_at(spec, "target.value"))},
-    warning_if_kept="The rule still allows its traffic: to stop that, delete it in the cloud",
+    allows="its traffic",
     pointers=(
         Pointer(
             target_group,

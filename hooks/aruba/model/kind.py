@@ -415,8 +415,8 @@ class Kind:
     resize: Resize | None = None
     created_quickly: Callable[[Any], bool] | None = None
     """Receives the spec, and says that this resource's creation is no long job, so `max_job_duration` is not added."""
-    warning_if_kept: str = ""
-    """Why it matters that the resource outlives its object. The Event of the release is then a Warning."""
+    allows: str = ""
+    """For a permission: what it allows. Such a resource never outlives its object without a question or a Warning."""
     likely_mistakes: Mapping[str, Callable[[Raw], str | None]] = field(default_factory=dict)
     """By field: receives the spec, and returns a warning of `check` and `plan` about a value that is probably wrong."""
     initial_content: tuple[str, ...] = ()

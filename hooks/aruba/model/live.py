@@ -80,14 +80,13 @@ class Live(NamedTuple):
         The error is about an earlier request, whose confidential values are not at hand to compare it with. So with
         `may_quote_secret`, only a reason that is a code is shown. A word that is long enough for a token never is.
         """
-        error = _texts(raw_at(self.body, "status.error.reason"), raw_at(self.body, "status.error.message"))
-        codes = [text for text in error if _CODE.fullmatch(text)]
-        if may_quote_secret and error != codes:
-            error = [*codes, "the explanation is hidden, because it may quote a secret"]
+        members = ("failureReason", "error.reason", "error.message")
         reasons = raw_at(self.body, "status.disableStatusInfo.reasons")
-        texts = _texts(
-            raw_at(self.body, "status.failureReason"), *error, *(reasons if isinstance(reasons, list) else ())
-        )
+        found = [raw_at(self.body, f"status.{member}") for member in members]
+        texts = _texts(*found, *(reasons if isinstance(reasons, list) else ()))
+        codes = [text for text in texts if _CODE.fullmatch(text)]
+        if may_quote_secret and texts != codes:
+            texts = [*codes, "the explanation is hidden, because it may quote a secret"]
         return one_line(_LONG_WORD.sub("(hidden)", ", ".join(texts)), MAX_REASON_LENGTH)
 
     def _section(self, name: str) -> Mapping[str, Any]:

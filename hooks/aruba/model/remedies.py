@@ -25,6 +25,7 @@ KEEP_RESOURCE = Remedy(
     "You have deleted an object, but the deletion is blocked or the cloud is unreachable.",
     "To remove {target} and keep its resource",
     annotations={keys.DELETE_POLICY: "orphan"},
+    once=True,
 )
 KEEP_WHEN_DELETED = Remedy(
     "keep-when-deleted",
@@ -46,6 +47,7 @@ DELETE_PROTECTED = Remedy(
     "A deletion is blocked because an object has deletion protection.",
     "To delete {target}{data}",
     annotations={keys.PROTECTION: "false"},
+    once=True,
     destroys_data=True,
 )
 DELETE_KEPT = Remedy(
@@ -54,7 +56,14 @@ DELETE_KEPT = Remedy(
     "`orphan`, or is not managed by the operator. The advice names the object on which you can allow this.",
     "To delete {target}{data}",
     annotations={keys.DELETE_POLICY: "delete"},
+    once=True,
     destroys_data=True,
+)
+REVOKE_ACCESS = Remedy(
+    "revoke-access",
+    "You have deleted the object of an adopted firewall rule or grant, but not that of its owner.",
+    "To delete {target} in the cloud too",
+    annotations={keys.DELETE_POLICY: "delete"},
 )
 DELETE_AMBIGUOUS = Remedy(
     "delete-ambiguous",
@@ -194,6 +203,7 @@ SEND_AGAIN = Remedy(
     "The cloud has accepted a change, but has not applied it.",
     "To send the change again",
     annotations={keys.RECONCILE_AT: "{value}"},
+    once=True,
 )
 MANAGE_HERE = Remedy(
     "manage-here",

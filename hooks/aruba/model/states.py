@@ -64,6 +64,12 @@ def classify_state(states: States, state: str) -> StateClass:
     return next(declared, StateClass.UNKNOWN)
 
 
+def has_no_data(state: str) -> bool:
+    """Whether a copy in this state is known to be worthless. One of a suspended account comes back after a payment."""
+    lost = (StateClass.FAILED, StateClass.DELETING, StateClass.GONE)
+    return classify_state(States.SHOWN, state) in lost and state.lower() != DISABLED
+
+
 def declare_state(state: str, state_class: StateClass) -> str:
     """Returns the state in a form that `classify_state` puts into this class, which is ready or in progress."""
     return (state or "None") + _DECLARED[state_class]

@@ -11,7 +11,6 @@ from functools import partial
 from math import ceil, floor
 from typing import NamedTuple
 
-from hooks.aruba.engine.observe.deletion.dependents import CONFIRMATION_REQUIRED
 from hooks.aruba.engine.observe.differences.values import actual_values, as_set
 from hooks.aruba.engine.observe.preflight.seed_minimum import raise_to_minimums
 from hooks.aruba.engine.observe.replacement.rebuild import OMITTED, parse_values
@@ -21,6 +20,7 @@ from hooks.aruba.engine.read.resize import RESIZING_REASON
 from hooks.aruba.engine.read.status import read_status
 from hooks.aruba.engine.reconcile import reconcile
 from hooks.aruba.engine.report.events import describe_release
+from hooks.aruba.model.annotations import DELETE_POLICY
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live
@@ -38,7 +38,7 @@ from hooks.common.advice.details import read_message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.tool_keys import CONFIRMED_DATA, DELETION_CONFIRMED
+from hooks.common.kube_types.tool_keys import CONFIRMATION_REQUIRED, CONFIRMED_DATA, DELETION_CONFIRMED
 from hooks.common.times import format_time
 from hooks.common.webhook_api.replies import FinalizeReply, RetryLater
 from hooks.common.webhook_api.requests import Parent, SyncCall
@@ -228,7 +228,9 @@ class PlanSimulation:
         answered: set[ObjectKey] = set()
         while asking := [key for key in objects.deleted if key not in answered and _asks(objects.get(key))]:
             for item in filter(None, map(objects.get, asking)):
-                objects.annotate(item, {DELETION_CONFIRMED: item["metadata"]["uid"], CONFIRMED_DATA: ""})
+                consent = {DELETION_CONFIRMED: item["metadata"]["uid"], CONFIRMED_DATA: ""}
+                is_permission = self._kinds[objects.key(item)[0]].allows
+                objects.annotate(item, {DELETE_POLICY: "delete"} if is_permission else consent)
             answered.update(asking)
             await self.run([*keys, *objects.deleted], on_pass)
         self.planned[first:] = [action._replace(after_confirmation=True) for action in self.planned[first:]]

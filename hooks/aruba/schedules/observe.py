@@ -15,7 +15,7 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import Phase
-from hooks.aruba.model.states import StateClass, States, classify_state
+from hooks.aruba.model.states import StateClass, States, classify_state, has_no_data
 from hooks.aruba.schedules.rename import ScheduleRename, read_rename, read_schedule_meta
 from hooks.aruba.schedules.schedule import Schedule
 from hooks.common.deadline import Deadline
@@ -271,7 +271,8 @@ def _state_of(copy: OtherObject) -> CopyState:
         return CopyState.GONE
     if condition_of(copy.status, Phase.ACTIVE) or is_copy(copy.meta):
         return CopyState.UNKNOWN
-    if classify_state(States.SHOWN, str(copy.status.get("cloudState") or "")) is StateClass.FAILED:
+    state = str(copy.status.get("cloudState") or "")
+    if classify_state(States.SHOWN, state) is StateClass.FAILED and has_no_data(state):
         return CopyState.FAILED
     has_resource = copy.id or copy.annotation(CREATED_ID) or copy.annotation(RESOURCE_ID)
     return CopyState.UNKNOWN if has_resource else CopyState.NOT_STARTED

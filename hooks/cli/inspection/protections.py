@@ -6,7 +6,6 @@
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
-from hooks.aruba.engine.observe.deletion.dependents import CONFIRMATION_REQUIRED
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import ALLOW_DELETE, DELETE_POLICY, PROTECTION
 from hooks.cli.connection.cluster import ApiClient, meta
@@ -15,7 +14,7 @@ from hooks.cli.objects.object_client import require
 from hooks.cli.objects.views import ObjectView, parse_cloud_object, parse_component
 from hooks.common.advice.subject import Applier
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.tool_keys import DELETION_CONFIRMED
+from hooks.common.kube_types.tool_keys import CONFIRMATION_REQUIRED, DELETION_CONFIRMED
 from hooks.component.engine.decide.pruning.advance_consent import allows_deletion_of_data
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.confirmation import is_deletion_confirmed

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from hooks.aruba.engine.observe.deletion.dependents import WAITING_FOR_OWNER
 from hooks.aruba.engine.read.remembered import WAITING_FOR_SOURCE
 from hooks.aruba.model import annotations as cloud_keys
-from hooks.aruba.model.remedies import KEEP_RESOURCE
+from hooks.aruba.model.remedies import KEEP_RESOURCE, REVOKE_ACCESS
 from hooks.cli.objects.views import ObjectKey, ObjectView
 from hooks.common.advice import Advice, Message
 from hooks.common.advice.remedies import CONFIRM
@@ -56,6 +56,8 @@ def waits_for_approval(obj: ObjectView) -> bool:
 
 def consent_annotations(advice: Advice) -> list[Annotation]:
     """Returns the annotations of advice that gives a consent, and nothing for other advice."""
+    if advice.name == REVOKE_ACCESS.name:
+        return list(_read_annotations(advice, {cloud_keys.DELETE_POLICY}))
     return [] if advice.name in _KEEPING_ADVICE else list(_read_annotations(advice, _CONSENT_KEYS))
 
 

@@ -6,7 +6,6 @@ volume that was deleted earlier, or the obstacle may pass, as when the cloud is 
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from hooks.aruba.engine.observe.deletion.dependents import CONFIRMATION_REQUIRED
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import DELETE_POLICY
 from hooks.aruba.planning import FinalStatus, ShadowObjects
@@ -14,6 +13,7 @@ from hooks.cli.connection.cluster import path_name
 from hooks.cli.previews.output import Highlight, Risk
 from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import dig
+from hooks.common.kube_types.tool_keys import CONFIRMATION_REQUIRED
 from hooks.common.text import list_first
 
 

@@ -30,7 +30,11 @@ class Remedy:
     annotations: Mapping[str, str | None] = field(default_factory=dict)
     """Instead of `command`: the annotations to set on the subject. None removes one, and an empty value is skipped."""
     once: bool = False
-    """The annotations are an instruction for this moment, and do not belong in a manifest."""
+    """The annotations are an instruction for this moment, and do not belong in a manifest.
+
+    Otherwise they go only into the source of the tool that applies the subject. An annotation that was also set by
+    hand would outlast its removal from that source.
+    """
     edits_spec: bool = False
     """`command` is a `kubectl patch` of the subject that ends with the patch.
 
@@ -64,12 +68,15 @@ class Remedy:
             wanted = ((key.format_map(values), new and new.format_map(values)) for key, new in self.annotations.items())
             changes = {key: new for key, new in wanted if new or (new is None and key in subject.annotations)}
             steps += self._manifest_steps(subject, changes)
-            flags = () if self._is_put_into_source(subject) else subject.applier.kubectl_flags
-            command = (*_annotate_command(subject, changes, flags), *command)
+            if self._is_put_into_source(subject):
+                changes = {key: new for key, new in changes.items() if new is None}
+            command = (*_annotate_command(subject, changes), *command)
         action = self.action.format_map(values)
+        before = ", ".join(filter(None, steps))
         if command:
-            before = ", ".join(filter(None, steps))
             action = f"{action}, {before}, and run" if before else f"{action}, run"
+        elif self.annotations and before:
+            action = f"{action}, {before}"
         return Advice(self.name, action, command, self.destroys_data)
 
     @property
@@ -85,9 +92,9 @@ class Remedy:
         return _follows_source(subject) and not self.once and subject.applier.tool is not Tool.HELM
 
     def _manifest_steps(self, subject: Subject, changes: Mapping[str, str | None]) -> Iterator[str]:
-        """Yields what to change in the manifests, without which their next apply would undo the command.
+        """Yields what to change in the manifests.
 
-        The command is needed too: it works at once, and also if somebody has set the annotation on the live object.
+        A removal needs the command too, because somebody may have set the annotation on the live object.
         """
         tool, place = subject.applier.tool, subject.applier.manifests
         if not _follows_source(subject):
@@ -120,10 +127,10 @@ def _words(template: str, values: Mapping[str, object]) -> Iterator[str]:
         yield from whole if isinstance(whole, tuple) else (word.format_map(values),)
 
 
-def _annotate_command(
-    subject: Subject, changes: Mapping[str, str | None], set_flags: tuple[str, ...]
-) -> tuple[str, ...]:
+def _annotate_command(subject: Subject, changes: Mapping[str, str | None]) -> tuple[str, ...]:
+    if not changes:
+        return ()
     words = (f"{key}-" if new is None else f"{key}={new}" for key, new in changes.items())
     sets = any(new is not None for new in changes.values())
-    flags = ("--overwrite", *set_flags) if sets else ()
+    flags = ("--overwrite", *subject.applier.kubectl_flags) if sets else ()
     return ("kubectl", "annotate", *subject.arguments, *flags, *words)

@@ -418,6 +418,12 @@ async def edited_adopted_rule(system):
     return "SecurityRule"
 
 
+async def deleted_adopted_rule(system):
+    await adopt_subject(system, "SecurityRule")
+    await system.delete("SecurityRule", kinds.name("SecurityRule"))
+    return "SecurityRule"
+
+
 async def replaced_without_proof(system):
     """The annotation `replaced` is forged: it names a rule that this object has never owned."""
     await kinds.create_subject(system, "SecurityRule")
@@ -538,6 +544,8 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
         will_keep_resource,
         environ=FAST_POLLING,
     ),
+    CloudCase(KEEP, "adopted rule", deleted_adopted_rule, is_gone),
+    deleting_case(remedies.REVOKE_ACCESS, "adopted rule", deleted_adopted_rule, "SecurityRule"),
     deleting_case(DELETE, "protected owner", adopting.owner_is_protected, "Subnet"),
     deleting_case(DELETE, "waits for its owner", deleting.is_deleted_with_its_owner, "Subnet"),
     deleting_case(DELETE, "waits for its source", deleting.is_deleted_with_its_source, "Backup", kinds=BACKUP_KINDS),

@@ -553,3 +553,46 @@ async def test_the_choice_to_delete_is_indented_like_the_others_and_mentions_onl
         await system.until_reason(kind, "shop", "DeletionBlocked")
         await run_command(system, f"why {kind.lower()}/shop")
         assert capsys.readouterr().out.splitlines()[-2] == f"  To delete {kind} default/shop{data}, run:"
+
+
+@pytest.mark.quick
+async def test_data_asks_if_the_owner_of_its_owner_is_protected_and_one_answer_covers_its_contents():
+    async with running_system(kinds=["KMSKey", "VPC"]) as system:
+        vpc = shop.network()[1]
+        await shop.apply_and_wait(system, PROJECT, vpc, *shop.key_store())
+        await system.annotate("Project", "shop", deletion_protection="true")
+        await system.delete_and_wait("VPC", "shop")  # it holds no data
+        await system.delete("KMSKey", "shop")
+        await asyncio.sleep(120)
+        assert "inside Project default/shop, which is protected" in (await system.status("KMSKey", "shop"))["message"]
+        await system.delete("KMS", "shop")
+        await asyncio.sleep(120)
+        assert len(await shop.resource_ids(system, "KMS", "KMSKey")) == 2
+        await system.annotate("KMS", "shop", allow_delete="shop")
+        await system.until_gone("KMS", "shop")
+        assert not await shop.resource_ids(system, "KMS", "KMSKey")
+
+
+@pytest.mark.quick
+async def test_confirm_answers_for_a_volume_and_its_backup_in_a_protected_project():
+    async with running_system(kinds=["Backup"]) as system:
+        await shop.apply_and_wait(system, PROJECT, VOLUME, BACKUP)
+        await system.annotate("Project", "shop", deletion_protection="true")
+        await shop.delete_objects(system, [BACKUP, VOLUME])
+        await assert_nothing_is_deleted(system)
+        await run_command(system, "confirm blockstorage/shop --yes")
+        await system.until_gone("BlockStorage", "shop")
+        assert not await shop.resource_ids(system, "BlockStorage", "Backup")
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize(("state", "asks"), [("Disabled", True), ("Failed", False)])
+async def test_a_kept_backup_counts_as_data_while_it_is_disabled(state, asks):
+    async with running_system(kinds=["Backup"]) as system:
+        await shop.apply_and_wait(system, PROJECT, VOLUME, shop.renamed(BACKUP, "last", delete_policy="orphan"))
+        await system.delete_and_wait("Backup", "last")
+        [backup] = await system.resources("Backup")
+        await system.admin("POST", f"resources/{backup['id']}", {"state": state})
+        await system.delete("BlockStorage", "shop")
+        await asyncio.sleep(60)
+        assert bool(await system.calls(method="DELETE")) != asks

@@ -447,3 +447,13 @@ async def test_schedules_of_two_namespaces_can_have_the_same_name_in_one_project
         await run_on_july_days(system, 2)
         prefix = namespace_digest("dev")  # for a copy whose Project is in another Namespace
         assert await cloud_names(system) == [f"{prefix}-{copy_name(2)}", copy_name(2)]
+
+
+@pytest.mark.quick
+async def test_the_retention_continues_in_a_protected_project():
+    async with running_system() as system:
+        await create_schedule(system, schedule(keep=1))
+        await system.annotate("Project", "shop", deletion_protection="true")
+        await run_on_july_days(system, 2, 3)
+        await system.until_gone("Backup", copy_name(2))
+        assert await cloud_names(system) == copy_names_of_days(3)

@@ -26,6 +26,7 @@ HIDDEN = "the explanation is hidden, because it may quote a secret"
         ({"error": {"reason": "NO_CAPACITY"}}, True, "NO_CAPACITY"),
         ({"error": {"reason": "BadKey", "message": "The key open sesame is weak"}}, True, f"BadKey, {HIDDEN}"),
         ({"error": {"reason": "Xk29!pw"}}, True, HIDDEN),
+        ({"failureReason": "hunter2 is weak", "disableStatusInfo": {"reasons": ["hunter2"]}}, True, HIDDEN),
         ({"error": {"message": "long " * 1000}}, False, ("long " * 1000)[: MAX_REASON_LENGTH - 1].rstrip() + "…"),
     ],
 )

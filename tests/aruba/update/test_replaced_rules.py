@@ -235,7 +235,7 @@ async def test_the_old_rule_is_deleted_first_if_its_port_blocks_the_new_rule(the
 
 async def test_after_the_old_rule_is_deleted_the_create_is_retried_each_minute_and_a_revert_works() -> None:
     async with running_rule(deleted_first=1, oneRulePerPort=True) as (system, old_id):
-        await system.inject_faults({"match": RULE_CREATES, "then": refusal(400, field="Unknown")})
+        await system.inject_faults({"match": RULE_CREATES, "then": refusal(400, field="Port")})
         await edit(system, target=NARROW_TARGET)
         await asyncio.sleep(900)
         assert await system.replace(kinds.subject("SecurityRule", target={"type": "Ip"} | NARROW_TARGET)) == 200
@@ -260,8 +260,9 @@ async def test_after_the_old_rule_is_deleted_the_create_is_retried_each_minute_a
         ({"target": NARROW_TARGET}, refusal(400, field="Target.Value")),
         ({"port": 443}, refusal(400, field="Port")),
         ({"target": NARROW_TARGET}, refusal(400, title="Quota exceeded")),
+        pytest.param({"target": NARROW_TARGET}, refusal(400, field="Priority"), marks=pytest.mark.quick),
     ],
-    ids=["billing", "busy", "forbidden", "invalid target", "another port", "quota"],
+    ids=["billing", "busy", "forbidden", "invalid target", "another port", "quota", "unknown member"],
 )
 async def test_a_create_refused_without_a_port_conflict_keeps_the_old_rule(spec: Object, then: Object) -> None:
     async with running_rule(oneRulePerPort=True) as (system, old_id):

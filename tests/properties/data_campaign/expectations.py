@@ -9,7 +9,13 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from tests.properties.data_campaign.repository import DATABASE_LOGIN_KINDS, KINDS_INSIDE_SERVICE, Entry, Repository
+from tests.properties.data_campaign.repository import (
+    DATA_KINDS,
+    DATABASE_LOGIN_KINDS,
+    KINDS_INSIDE_SERVICE,
+    Entry,
+    Repository,
+)
 
 
 @dataclass
@@ -41,7 +47,7 @@ class Removal:
         owners = self.git.owners(entry)
         deleted_owners = [owner for owner in owners if owner in self.deleted]
         if self._is_guarded_content(entry):
-            return f"{owners[0]} is protected, orphaned or without its object"
+            return f"{owners[0]} or its owner is protected, orphaned or without its object"
         for owner in deleted_owners:
             if self._guards_its_tree(owner) and not (self.forced in owners and entry.kind in DATABASE_LOGIN_KINDS):
                 return f"it was deleted together with {owner}, which is protected or orphaned"
@@ -104,10 +110,12 @@ class Removal:
         return self._is_protected(entry) or suspended
 
     def _is_guarded_content(self, entry: Entry) -> bool:
-        if entry.kind not in KINDS_INSIDE_SERVICE or self.is_confirmed(entry):
+        if entry.kind not in DATA_KINDS or self.is_confirmed(entry):
             return False
-        container = self.git.owners(entry)[0]
-        return self._is_protected(container) or self._is_orphaned(container) or container is self.forced
+        owners = self.git.owners(entry)
+        if any(map(self._is_protected, owners)):
+            return True
+        return entry.kind in KINDS_INSIDE_SERVICE and (self._is_orphaned(owners[0]) or owners[0] is self.forced)
 
     def _guards_its_tree(self, owner: Entry) -> bool:
         return self._is_protected(owner) or self._is_orphaned(owner) or self._is_guarded_content(owner)

@@ -13,7 +13,8 @@ NEEDED_COPY = "destroyed .* newer copies and keep is"
 _SEEDS_BY_GUARD = {
     "check_own_protection": (341, "destroyed .* it is protected"),
     "check_deletion_delay": (592, STILL_WANTED),
-    "check_data_of_kept_owner": (60, OWNER_IS_GUARDED),
+    "check_data_of_protected_owner": (1, OWNER_IS_GUARDED),
+    "check_data_of_orphaned_owner": (60, OWNER_IS_GUARDED),
     "check_data_of_unknown_owner": (602, OWNER_IS_GUARDED),
     "check_deleted_with_kept_owner": (764, DELETED_WITH_OWNER),
     "check_kept_owner_delay": (19, DELETED_WITH_OWNER),
@@ -43,6 +44,9 @@ FAULTS = {
 }
 FAULTS["a tool's prune is a consent"] = PlantedFault(
     "aruba.engine.decide.confirmation:lacks_confirmation", always(False), 4, "^destroyed .* nobody has answered"
+)
+FAULTS["an adopted permission is kept silently"] = PlantedFault(
+    "aruba.engine.decide.deletion_guards:check_kept_access", always(()), 2, "^wrong status: .* ConfirmationRequired"
 )
 SCHEDULE_FAULTS = {
     "a copy of any source counts": PlantedFault(

@@ -8,6 +8,7 @@ from hooks.common.clock import seeded_random
 from tests.properties.campaign import rebuild
 from tests.properties.campaign.plan import Plan
 from tests.properties.data_campaign import (
+    adopted_access,
     console,
     database_restore,
     removals,
@@ -40,8 +41,14 @@ def draw_plan(seed: int) -> Plan:
     rng = seeded_random(seed + 2**35)  # the offset gives the plan its own random numbers
     [stack] = rng.choices(list(STACKS), list(STACKS.values()))
     faults = rng.choices(list(FAULTS), list(FAULTS.values()), k=rng.choice((1, 2, 3)))
+    if removes_adopted_access(seed):
+        return Plan(rng.choice(adopted_access.STACKS), tuple(faults), ())
     [count] = rng.choices((0, 1, 2, 3), weights=(35, 45, 16, 4))
     return Plan(stack, tuple(faults), tuple(rng.choices(list(EPISODES), list(EPISODES.values()), k=count)))
+
+
+def removes_adopted_access(seed: int) -> bool:
+    return seed % 32 in (2, 5, 23)
 
 
 def other_variant(seed: int) -> ModuleType | None:
@@ -60,6 +67,9 @@ async def run_seed(seed: int) -> Result:
 
 async def _scenario(harness: DataHarness) -> None:
     await harness.install()
+    if removes_adopted_access(harness.result.seed):
+        await harness.run_episode("remove_adopted_access", adopted_access)
+        return
     if "volume" in harness.git.entries and harness.sometimes(0.15):
         await console.create_and_adopt_volume(harness)
     has_restore = "dump" in harness.git.entries

@@ -40,6 +40,8 @@ async def prepare(harness: DataHarness) -> Prune:
         situations[_inside_a_guarded_container] = 3
     if ENDANGERED_ROLES.keys() & git.entries.keys():
         situations[_what_may_take_a_kept_resource] = 1
+    if harness.result.seed % 32 in (1, 12):
+        situations = {_inside_a_protected_project: 1}
     prune = await harness.rng.choices(list(situations), list(situations.values()))[0](harness)
     await _annotate_contents(harness, prune.objects)
     return prune
@@ -108,6 +110,14 @@ async def _inside_a_guarded_container(harness: DataHarness) -> Prune:
     inside = harness.git.subtree(container)[1:]  # without the container itself
     access = [entry for entry in inside if entry.kind in DATABASE_LOGIN_KINDS]
     return _in_any_order(harness, harness.rng.choice((inside, access, [harness.rng.choice(inside)])) or inside)
+
+
+async def _inside_a_protected_project(harness: DataHarness) -> Prune:
+    """Deletes any objects but the Project, as when admission has refused the deletion of that one."""
+    project, *inside = harness.git.managed()
+    await harness.annotate(project, PROTECT)
+    some = [entry for entry in _choose_objects(harness) if entry is not project]
+    return _in_any_order(harness, some or inside)
 
 
 async def _what_may_take_a_kept_resource(harness: DataHarness) -> Prune:

@@ -1,4 +1,4 @@
-"""A last episode in which Flux, Argo CD or Helm deletes the objects. No data may be destroyed before the answer."""
+"""A last episode in which a tool deletes the objects. No data may be destroyed before the answer."""
 
 from __future__ import annotations
 
@@ -16,11 +16,14 @@ from tests.properties.data_campaign.removals import find_leftover, set_expectati
 from tests.properties.data_campaign.repository import DATA_KINDS, Change
 from tests.support.checks import condition
 from tests.support.cloud_commands import run_command
+from tests.support.component.user import User
 
 TOOL_MARKS = (
     {"labels": {"kustomize.toolkit.fluxcd.io/name": "apps", "kustomize.toolkit.fluxcd.io/namespace": "flux-system"}},
     {"annotations": {"argocd.argoproj.io/tracking-id": "shop:"}},
     {"annotations": {"meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "shop"}},
+    {"labels": {"applyset.kubernetes.io/part-of": "applyset-shop-v1"}},
+    None,  # only the field manager shows the tool
 )
 
 
@@ -29,7 +32,10 @@ async def prune_by_tool(harness: DataHarness) -> None:
     mark = harness.rng.choice(TOOL_MARKS)
     harness.log(f"a tool has applied all objects: {mark}")
     for entry in git.managed():
-        await cluster.patch(cluster.url(git.manifest(entry)), {"metadata": mark})
+        if mark:
+            await cluster.patch(cluster.url(git.manifest(entry)), {"metadata": mark})
+        else:
+            await User(cluster.system.kube, cluster.system.clock, manager="Terraform").apply(git.manifest(entry))
     removal = Removal(git, prune.objects, at_once=not prune.seconds)
     _expect_only_consented_losses(harness, removal)
     async with cluster.with_faults(harness.rng.choice((10.0, 40.0))):

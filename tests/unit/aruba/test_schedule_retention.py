@@ -15,7 +15,7 @@ from hooks.aruba.schedules.decide import (
     release_annotations,
     surplus_copies,
 )
-from hooks.aruba.schedules.observe import CloudCopies, CloudCopy, CopyState, ScheduledCopy, ScheduleFacts
+from hooks.aruba.schedules.observe import CloudCopies, CloudCopy, CopyState, ScheduledCopy, ScheduleFacts, _state_of
 from hooks.aruba.schedules.schedule import read_schedule
 from hooks.common.times import format_time
 from hooks.common.webhook_api.requests import Parent
@@ -215,3 +215,9 @@ def test_all_restored_copies_that_had_outlived_the_retention_are_found():
 def test_a_run_after_the_restore_does_not_release_a_restored_copy_while_the_cloud_cannot_be_listed():
     old = copy(3, restored=True)
     assert reason_to_keep(old, facts(copy(0), copy(1), old, cloud=CloudCopies(is_unread=True)))
+
+
+@pytest.mark.parametrize(("state", "expected"), [("Failed", CopyState.FAILED), ("Disabled", CopyState.UNKNOWN)])
+def test_a_copy_of_a_suspended_account_may_have_data(state, expected):
+    raw = obj("Backup") | {"status": {"phase": "Failed", "resourceID": "backup-id", "cloudState": state}}
+    assert _state_of(wrap_object(CATALOG["Backup"], raw)) is expected

@@ -7,8 +7,8 @@ replaced resources have the values in `Replace.unique`. An object waits for the 
 unless they wait in a circle (protocol §16.2).
 
 Another refusal, an edit or a reference that is not ready restarts the time until an obstacle is deleted. A refusal that
-names another member, such as the target, deletes nothing. Nor does one without a member, unless its text suggests a
-duplicate. After the DELETE, the create is repeated at least every minute.
+names another member, such as the target, deletes nothing. Nor does any other, unless it is a conflict or its text
+suggests a duplicate. After the DELETE, the create is repeated at least every minute.
 """
 
 import re
@@ -80,7 +80,7 @@ class RefusedReplacement:
             return self._name_missing_members(own)
         if obstacle.own is None or (self._records[obstacle.own.id.lower()].deleted_at and obstacle.own not in ready):
             return self._explain(f"{obstacle.text}, so the operator waits until it is deleted")
-        if grace_period == DELETE_FIRST_IF_UNCLEAR_AFTER and not _MENTIONS_DUPLICATE.search(refusal.text):
+        if refusal.cause is not Cause.CONFLICT and not _MENTIONS_DUPLICATE.search(refusal.text):
             advice = (
                 f"{obstacle.text}, but the cloud does not say that it is in the way. If it is, delete it in the cloud"
             )

@@ -6,6 +6,8 @@ before it deletes an object. With the setting `confirm-deletion`, deletions by h
 
 One confirmation covers a whole deletion: an owner asks for all the data inside it, and its children then do not ask.
 A confirmation with a list covers only the listed data, whoever has applied the objects.
+
+An adopted firewall rule or grant asks too, because neither keeping nor deleting it is safe.
 """
 
 from collections.abc import Iterable, Iterator
@@ -17,22 +19,23 @@ from hooks.aruba.engine.observe.deletion.deleted_together import (
     has_passed_guards,
     outermost_deleting,
 )
-from hooks.aruba.engine.observe.deletion.dependents import CONFIRMATION_REQUIRED
 from hooks.aruba.engine.observe.deletion.facts import DeletionFacts
 from hooks.aruba.engine.observe.shared_advice import advise_undelete
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.model.annotations import PROTECTION
+from hooks.aruba.model.remedies import REVOKE_ACCESS
 from hooks.aruba.model.status_text import PLUGIN, command_words
+from hooks.common.advice import Advice
 from hooks.common.advice.remedies import CONFIRM
 from hooks.common.kube_types.confirmed_data import LIMITS_ALLOW_DELETE
-from hooks.common.kube_types.tool_keys import DELETION_CONFIRMED
+from hooks.common.kube_types.tool_keys import CONFIRMATION_REQUIRED, DELETION_CONFIRMED
 from hooks.common.text import list_first
 
 
 def check_confirmation(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     chain = deleting_chain(ctx)
-    if ctx.previous.delete_accepted or _is_expired_copy(ctx.as_object) or any(map(_confirms_everything, chain)):
+    if ctx.previous.delete_accepted or is_expired_copy(ctx.as_object) or any(map(_confirms_everything, chain)):
         return
     lost = find_lost_data(ctx, facts)
     limit = find_confirmed_data(ctx)
@@ -46,10 +49,21 @@ def check_confirmation(ctx: Context, facts: DeletionFacts) -> Iterator[Objection
     else:
         return
     if lost:
-        confirm = CONFIRM.advise(plugin=PLUGIN, object=command_words(str(ctx.kind), ctx.parent.metadata))
-        undelete = advise_undelete(ctx, outermost_deleting(ctx))
         cause = f"{cause} {list_first(list(map(str, lost)))}"
-        yield ask_consent(ctx, cause, ctx.as_object, confirm, *undelete, reason=CONFIRMATION_REQUIRED)
+        yield ask_consent(ctx, cause, ctx.as_object, *_advise_answering(ctx), reason=CONFIRMATION_REQUIRED)
+
+
+def check_kept_access(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    """Asks whether to revoke or to keep an adopted permission. Another object that asks for it is to get it."""
+    if ctx.may_leave_access and facts.may_exist and not facts.claims:
+        cause = f"it needs a decision, because this adopted {ctx.kind} still allows {ctx.kind.allows} if it is kept"
+        advice = (*_advise_answering(ctx), REVOKE_ACCESS.advise(ctx.subject))
+        yield Objection(cause, reason=CONFIRMATION_REQUIRED, advice=advice, needs_consent=True)
+
+
+def _advise_answering(ctx: Context) -> tuple[Advice, ...]:
+    confirm = CONFIRM.advise(plugin=PLUGIN, object=command_words(str(ctx.kind), ctx.parent.metadata))
+    return confirm, *advise_undelete(ctx, outermost_deleting(ctx))
 
 
 def lacks_confirmation(ctx: Context, lost: Iterable[OtherObject] = ()) -> bool:
@@ -97,6 +111,6 @@ def _confirms_everything(other: OtherObject) -> bool:
     return other.allows_deletion and LIMITS_ALLOW_DELETE not in limit.entries
 
 
-def _is_expired_copy(copy: OtherObject) -> bool:
+def is_expired_copy(copy: OtherObject) -> bool:
     """Whether a schedule's retention deletes the copy, which it marks in this way."""
     return bool(copy.schedule) and copy.annotation(PROTECTION) == "false"

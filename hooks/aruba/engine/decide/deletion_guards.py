@@ -20,7 +20,7 @@ is the consent to remove a node pool, to detach, to replace a rule, and to resiz
 
 from collections.abc import Iterator
 
-from hooks.aruba.engine.decide.confirmation import check_confirmation
+from hooks.aruba.engine.decide.confirmation import check_confirmation, check_kept_access, is_expired_copy
 from hooks.aruba.engine.decide.objections import DELAYED, Objection, ObjectionEffect, ask_consent, wait_for
 from hooks.aruba.engine.decide.reverted_prunes import check_back_in_source
 from hooks.aruba.engine.observe.deletion.claimants import ClaimBasis, ResourceClaim
@@ -58,7 +58,7 @@ def find_objections(ctx: Context, facts: DeletionFacts) -> tuple[Objection, ...]
     objections = tuple(dict.fromkeys(objection for guard in guards for objection in guard(ctx, facts)))
     if any(objection.is_shown_by_cloud for objection in objections):  # `confirm` could not tell that it remains
         objections = tuple(_without_consent(objection, ctx) for objection in objections)
-    return objections or tuple(check_confirmation(ctx, facts))
+    return objections or (*check_confirmation(ctx, facts), *check_kept_access(ctx, facts))
 
 
 def _would_destroy(ctx: Context, facts: DeletionFacts) -> bool:
@@ -92,18 +92,29 @@ def check_deletion_delay(ctx: Context, facts: DeletionFacts) -> Iterator[Objecti
         yield Objection("a new object may still take over the resource", ObjectionEffect.DELAY, DELAYED, until)
 
 
-def check_data_of_kept_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
-    """Applies the policy of a protected or orphaned server to its databases and keys, in any order of deletion.
+def check_data_of_protected_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    """Asks before data is deleted anywhere below a protected owner, whose own deletion admission would refuse.
 
-    While such a deletion waits, the objects below it wait too, such as the grants of a database.
-
-    A protected server is worthless without its databases. Other contents follow their owner only if the owner is
-    deleted too: it must be possible to revoke a user, and a protected Project must not freeze everything in it.
+    A server asks for its databases, and while it waits, the objects below it wait too. What holds no data follows its
+    owner only if the owner is deleted too: it must be possible to revoke a user, or to replace a network.
     """
+    deletes_anything = facts.deletes_resource or bool(_losing(facts))
+    if is_expired_copy(ctx.as_object) or not (deletes_anything and _owner_policies_apply(ctx, facts)):
+        return
+    chain = [*(owner.object for owner in ctx.ancestors), ctx.as_object]
+    for position, owner in enumerate(ctx.ancestors):
+        data = [inner for inner in chain[position + 1 :] if inner.deleting and inner.kind.holds_data]
+        is_allowed = any(inner.allows_deletion for inner in data)
+        if owner.policies.protected and data and not is_allowed:
+            yield _ask_for_protected_owner(ctx, owner, data[0])
+
+
+def check_data_of_orphaned_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    """Keeps the databases and keys of an orphaned server, and the objects below them, in any order of deletion."""
     chain = [*(owner.object for owner in ctx.ancestors), ctx.as_object]
     for owner, inner in zip(ctx.ancestors, chain[1:], strict=True):
-        if owner.keeps_resource and inner.deleting and _is_data_of(inner, owner) and _owner_policies_apply(ctx, facts):
-            yield _inherit_owner_policy(ctx, owner, inner)
+        if owner.orphans and inner.deleting and _is_data_of(inner, owner) and _owner_policies_apply(ctx, facts):
+            yield _inherit_orphan_policy(owner)
 
 
 def check_data_of_unknown_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
@@ -123,8 +134,12 @@ def check_data_of_unknown_owner(ctx: Context, facts: DeletionFacts) -> Iterator[
 def check_deleted_with_kept_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     """Applies the policy of a protected or orphaned owner to everything that is deleted together with it."""
     for owner in ctx.ancestors:
-        if owner.keeps_resource and owner.deleted_at is not None and _owner_policies_apply(ctx, facts):
-            yield _inherit_owner_policy(ctx, owner, ctx.as_object)
+        if owner.deleted_at is None or not _owner_policies_apply(ctx, facts):
+            continue
+        if owner.orphans:
+            yield _inherit_orphan_policy(owner)
+        elif owner.policies.protected:
+            yield _ask_for_protected_owner(ctx, owner, ctx.as_object)
 
 
 def check_kept_owner_delay(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
@@ -196,12 +211,12 @@ def _is_data_of(inner: OtherObject, owner: Ancestor) -> bool:
     return inner.kind.holds_data and owner.object.kind.holds_data and not inner.allows_deletion
 
 
-def _inherit_owner_policy(ctx: Context, owner: Ancestor, inner: OtherObject) -> Objection:
-    if owner.orphans:
-        remark = owner.policies.invalid_remark(DELETE_POLICY)
-        return Objection(
-            f"it is inside {owner.object}, whose {DELETE_POLICY} is orphan{remark}", ObjectionEffect.ORPHAN
-        )
+def _inherit_orphan_policy(owner: Ancestor) -> Objection:
+    remark = owner.policies.invalid_remark(DELETE_POLICY)
+    return Objection(f"it is inside {owner.object}, whose {DELETE_POLICY} is orphan{remark}", ObjectionEffect.ORPHAN)
+
+
+def _ask_for_protected_owner(ctx: Context, owner: Ancestor, inner: OtherObject) -> Objection:
     cause = f"it is inside {owner.object}, which is protected{owner.policies.invalid_remark(PROTECTION)}"
     return ask_consent(ctx, cause, inner)
 
@@ -413,7 +428,8 @@ GUARDS = (
     check_tenant,
     check_own_protection,
     check_deletion_delay,
-    check_data_of_kept_owner,
+    check_data_of_protected_owner,
+    check_data_of_orphaned_owner,
     check_data_of_unknown_owner,
     check_deleted_with_kept_owner,
     check_kept_owner_delay,

@@ -320,6 +320,18 @@ class Context:
         return self.kind.collection.drops_tags or "tags" in self.previous.hidden_fields
 
     @property
+    def may_leave_access(self) -> bool:
+        """Whether the deletion would keep a permission only because it was adopted, while all its owners remain.
+
+        If an owner is deleted too, somebody hands the whole stack back, and that must go on working.
+        """
+        is_kept_by_default = self.goal is Goal.ORPHAN and self.policies.deletion != "orphan"
+        is_managed = not (self.policies.observing or self.only_observes)
+        owners_remain = bool(self.ancestors) and self.ancestors[-1].verified
+        owners_remain = owners_remain and not any(owner.deleted_at for owner in self.ancestors)
+        return bool(self.kind.allows) and is_kept_by_default and is_managed and owners_remain
+
+    @property
     def overdue(self) -> bool:
         """Whether the phase has lasted longer than its timeout."""
         return self.previous.phase_start is not None and self.now - self.previous.phase_start > self.timeout

@@ -8,7 +8,7 @@ from hooks.aruba.engine.decide.objections import DELAYED, ObjectionEffect
 from hooks.aruba.engine.decide.reverted_prunes import PAUSED
 from hooks.aruba.engine.decide.step import MAX_RESEND_BACKOFF, Step
 from hooks.aruba.engine.observe.deletion.deleted_together import awaited_owner, outermost_deleting
-from hooks.aruba.engine.observe.deletion.dependents import CONFIRMATION_REQUIRED, WAITING_FOR_OWNER, DependentState
+from hooks.aruba.engine.observe.deletion.dependents import WAITING_FOR_OWNER, DependentState
 from hooks.aruba.engine.observe.deletion.facts import deletion_requested_at
 from hooks.aruba.engine.observe.lookup.invocation import RUNNING
 from hooks.aruba.engine.observe.observation import ResourceState
@@ -37,6 +37,7 @@ from hooks.common.advice import Advice, Message, Tool
 from hooks.common.advice.remedies import advise_deleting_copies
 from hooks.common.advice.responses import without_traces
 from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.tool_keys import CONFIRMATION_REQUIRED
 from hooks.common.reconcile import requeue
 from hooks.common.reconcile.requeue import retry_kubernetes
 from hooks.common.text import MAX_LISTED, list_first

@@ -96,8 +96,10 @@ def _has_lost_resource(assessment: Assessment) -> bool:
 def _release_event(assessment: Assessment) -> PassEvent:
     previous, text = assessment.previous, f"Released this object; {describe_release(assessment.previous)}"
     is_ours = bool(previous.resource_id) and assessment.situation.resource is not ResourceState.NOT_OURS
-    warning = assessment.kind.warning_if_kept if is_ours and not previous.delete_accepted else ""
-    return PassEvent(bool(warning), "Released", f"{text}. {warning}" if warning else text)
+    if assessment.kind.allows and is_ours and not previous.delete_accepted:
+        warning = f"It still allows {assessment.kind.allows}: to stop that, delete it in the cloud"
+        return PassEvent(True, "Released", f"{text}. {warning}")
+    return PassEvent(False, "Released", text)
 
 
 def describe_release(previous: PreviousStatus) -> str:

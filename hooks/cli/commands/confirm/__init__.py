@@ -12,6 +12,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from functools import partial
 
+from hooks.aruba.model.remedies import REVOKE_ACCESS
 from hooks.cli.commands.confirm.delay import may_ask_soon, wait_for_questions
 from hooks.cli.commands.confirm.output import print_answer, print_review, print_reviews_as_json, print_waiting
 from hooks.cli.commands.confirm.release import approve, has_gated_release, review_release
@@ -19,9 +20,10 @@ from hooks.cli.commands.confirm.review import Answer, Change, Review, advised_co
 from hooks.cli.objects.arguments import describe_scope, report_errors, run_with_objects
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.consents import is_waiting, waits_for_approval
+from hooks.cli.objects.inventory import inventory_of
 from hooks.cli.objects.lookup import find_named_objects, list_installed
 from hooks.cli.objects.object_client import FIELD_MANAGER, CommandError, ObjectClient
-from hooks.cli.objects.views import ObjectView
+from hooks.cli.objects.views import ObjectKey, ObjectView
 from hooks.cli.output.formatting import print_message
 from hooks.common.kube_types.objects import Raw
 from hooks.component.model.names import APPROVE
@@ -135,6 +137,8 @@ async def _review_and_print(objects: ObjectClient, namespace: str, args: Namespa
         selected = await _find_objects(reader, namespace, args)
     if args.all:
         selected = [obj for obj in selected if is_waiting(obj)]
+    else:
+        selected = [asking for obj in selected for asking in await _find_asking(reader, obj) or [obj]]
     if not selected:
         raise CommandError(f"nothing waits for a confirmation {describe_scope(namespace)}")
     reviews = [await _review_with_plan(reader, obj, args) for obj in selected]
@@ -142,6 +146,21 @@ async def _review_and_print(objects: ObjectClient, namespace: str, args: Namespa
         for review in reviews:
             print_review(review, args)
     return reviews
+
+
+async def _find_asking(reader: CachedReader, obj: ObjectView, path: Sequence[ObjectKey] = ()) -> list[ObjectView]:
+    """Returns the adopted rules and grants that ask for a Component or its children. Its own questions come first."""
+    if any(advice.name == REVOKE_ACCESS.name for advice in obj.message.advice):
+        return [obj]
+    if not obj.key.is_component or is_waiting(obj) or has_gated_release(obj):
+        return []
+    asking = []
+    for entry in inventory_of(obj):
+        may_ask = entry.key.is_component or reader.objects.catalog.get(entry.key.kind)
+        inner = await reader.get_view(entry.key) if may_ask and entry.started and not entry.ready else None
+        if isinstance(inner, ObjectView) and inner.key not in path:
+            asking += await _find_asking(reader, inner, (*path, obj.key))
+    return asking
 
 
 async def _review_with_plan(reader: CachedReader, obj: ObjectView, args: Namespace) -> Review:

@@ -73,7 +73,7 @@ def _print_release(review: Review, release: ReleaseReview, args: Namespace) -> N
 
 def _describe_consent(advice: Advice, review: Review) -> str:
     """The operator's advice warns of data that may exist. The review has looked for that data."""
-    if _destroys_nothing(review):
+    if advice.destroys_data and _destroys_nothing(review):
         return "To continue the deletion, confirm."
     return f"{advice.action.removesuffix('run')}confirm."
 

@@ -5,7 +5,6 @@ from enum import StrEnum
 from types import MappingProxyType
 from typing import NamedTuple
 
-from hooks.aruba.engine.observe.deletion.dependents import CONFIRMATION_REQUIRED
 from hooks.aruba.model.annotations import ALLOW_DELETE, DELETE_POLICY, INSTALLATION
 from hooks.cli.commands.confirm.cloud import find_cloud_losses
 from hooks.cli.commands.confirm.component import KEEP_PREFIX, find_component_losses, is_unlisted_token
@@ -18,7 +17,7 @@ from hooks.cli.previews.output import PlanReport
 from hooks.cli.remedies import EXPLAIN
 from hooks.common.kube_types.confirmed_data import LIMITS_ALLOW_DELETE, ConfirmedData
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.tool_keys import CONFIRMED_DATA, DELETION_CONFIRMED
+from hooks.common.kube_types.tool_keys import CONFIRMATION_REQUIRED, CONFIRMED_DATA, DELETION_CONFIRMED
 from hooks.component.model.advisor import split_tokens
 from hooks.component.model.names import CONFIRM
 from hooks.component.model.policies import DeletePolicy

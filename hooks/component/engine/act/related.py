@@ -22,6 +22,7 @@ from hooks.component.engine.decide.rollback.irreversible import RollbackManifest
 from hooks.component.engine.decide.steps import Plan, RelatedState, Snapshot, WriteAction
 from hooks.component.engine.decide.volumes.volume_growth import VolumeGrowth, needs_growth_check
 from hooks.component.engine.observe.concurrency import gather_or_fail
+from hooks.component.engine.observe.leaving_parents import find_leaving_with_parent
 from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
 from hooks.component.engine.observe.relations import Relatives
 from hooks.component.engine.observe.relatives import add_peers, list_kinds, read_relatives
@@ -93,6 +94,10 @@ class RelatedReader:
         related = RelatedState(config, targets, pvcs_awaiting_pod, unschedulable, remains=remains, relatives=relatives)
         cleared = await self._find_cleared(plan, snapshot)
         related = related._replace(cleared=cleared, pod_causes=await self._find_pod_causes(plan, snapshot))
+        unneeded = {item.key for item in plan.inventory if item.since} if plan else set()
+        kinds, cluster = snapshot.policies.kinds, snapshot.owner.cluster
+        leaving = await find_leaving_with_parent(unneeded, snapshot.live, kinds, cluster, self._get)
+        related = related._replace(leaving_with_parent=leaving)
         growth = await self._check_growth(growing, snapshot._replace(related=related))
         return related._replace(growth=growth)
 

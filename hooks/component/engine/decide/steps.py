@@ -80,6 +80,8 @@ class RelatedState(NamedTuple):
     """The dropped children and Namespaces whose contents need no confirmation, each with the data it may delete."""
     pod_causes: Mapping[Key, str] = MappingProxyType({})
     """What its Pods say about a workload that has failed, or that has not been ready for a while."""
+    leaving_with_parent: frozenset[Key] = frozenset()
+    """The deleted objects that ask whether to keep their resource, and whose parent is being removed too."""
 
 
 NOTHING_RELATED = RelatedState()

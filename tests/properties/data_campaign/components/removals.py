@@ -22,6 +22,7 @@ from tests.properties.data_campaign.repository import (
     Entry,
 )
 from tests.properties.driver.result import ViolationError
+from tests.support.checks import whole_message
 from tests.support.component.commands import Commands
 
 STOPPED_REASON = "the deletion has stopped"
@@ -45,6 +46,7 @@ async def prune(harness: ComponentsHarness) -> None:
         return harness.status(name).get("state") == "Error"
 
     async def find_problem() -> str | None:
+        await _answer_for_protected_project(harness, removal)
         if (obstacle or may_stop) and has_stopped():
             return None
         return _not_stopped(harness, name, obstacle) if obstacle else harness.find_unapplied(name)
@@ -138,6 +140,7 @@ async def _deletion(harness: ComponentsHarness, names: list[str]) -> AsyncIterat
         yield
 
     async def find_problem() -> str | None:
+        await _answer_for_protected_project(harness, removal)
         gone = [name for name in names if not harness.component(name)]
         if gone != names:
             left = (entry for name in gone for entry in git.inside(name))
@@ -176,8 +179,25 @@ def _set_expectations(harness: ComponentsHarness, removal: ComponentRemoval, obs
     for entry in harness.git.resources():
         if reason := obstacles.get(entry) or removal.reason_to_stay(entry):
             harness.observer.record_reason_to_stay(entry, reason)
+        elif _is_data_of_protected_project(harness, entry):
+            harness.observer.record_reason_to_stay(entry, "its Project is protected, and nobody has answered")
         else:
             harness.observer.allow_deletion(entry)
+
+
+def _is_data_of_protected_project(harness: ComponentsHarness, entry: Entry) -> bool:
+    git = harness.git
+    return entry.kind in DATA_KINDS and bool(git.policy(git.owners(entry)[-1], "deletion-protection"))
+
+
+async def _answer_for_protected_project(harness: ComponentsHarness, removal: ComponentRemoval) -> None:
+    """Allows the deletion of the data that asks because of its Project, with the data inside it."""
+    for entry in (entry for entry in removal.deleted if _is_data_of_protected_project(harness, entry)):
+        message = whole_message((harness.live(entry) or {}).get("status", {}))
+        if "which is protected" in message and f"allow-delete={entry.name}" in message:
+            for part in harness.git.subtree(entry):
+                harness.observer.allow_deletion(part)
+            await harness.cluster.annotate(harness.git.manifest(entry), {"allow-delete": entry.name})
 
 
 async def _check_nothing_deleted(harness: ComponentsHarness, entries: list[Entry], since: int) -> None:

@@ -17,14 +17,13 @@ from hooks.common.deadline import Deadline
 from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.tool_keys import CONFIRMATION_REQUIRED
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.reconcile.requeue import MAX_WAIT
 from hooks.common.webhook_api.controller import finalizer_name
 from hooks.common.webhook_api.requests import Related
 
 WAITING_FOR_OWNER = "WaitingForOwner"
-CONFIRMATION_REQUIRED = "ConfirmationRequired"
-"""The reason of a deletion that waits only for the answer to its question about data (`decide.confirmation`)."""
 
 
 class DependentState(Enum):

@@ -13,13 +13,11 @@ from hooks.aruba.model.failure import Failure, incomplete_list
 from hooks.aruba.model.kind import Holder
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.ports import CloudPort
-from hooks.aruba.model.states import StateClass, States, classify_state
+from hooks.aruba.model.states import StateClass, States, classify_state, has_no_data
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import raw_at
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
-
-_WITHOUT_DATA = (StateClass.FAILED, StateClass.DELETING, StateClass.GONE)
 
 
 class Hold(NamedTuple):
@@ -103,20 +101,21 @@ def _depends_on(row: Live, holder: Holder, uri: str, allows_deletion: bool) -> b
     if holder.parent:
         expected[holder.parent] = last_segment(uri.rsplit("/", 2)[0])
     # Nothing but this check protects the copy, so one that does not show its source counts too.
-    return state not in _WITHOUT_DATA and all(_source_of(row, name) in ("", value) for name, value in expected.items())
+    may_be_own = all(_source_of(row, name) in ("", value) for name, value in expected.items())
+    return may_be_own and not has_no_data(row.state)
 
 
 def _later_increments(holder: Holder, own_id: str, rows: Sequence[Live]) -> list[Live]:
     assert holder.increments is not None, "only such a holder has a chain"
     member, incremental = holder.increments
     own = next((row for row in rows if row.id.lower() == own_id), None)
-    if own is None or classify_state(States.SHOWN, own.state) in _WITHOUT_DATA:
+    if own is None or has_no_data(own.state):
         return []
     source, links = _source_of(own, holder.by), {}
     for row in rows:
         state, row_source = classify_state(States.SHOWN, row.state), _source_of(row, holder.by)
         is_increment = str(row.get(member)).lower() == incremental.lower()
-        if state not in _WITHOUT_DATA and (row_source == source or not (source and row_source)):
+        if not has_no_data(row.state) and (row_source == source or not (source and row_source)):
             complete = state is StateClass.READY and bool(source and row_source and row.get(member))
             links[ChainLink(row.id.lower(), parse_time(row.meta("creationDate")), is_increment, complete)] = row
     return [links[link] for link in later_increments(own_id, links)]

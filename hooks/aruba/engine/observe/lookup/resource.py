@@ -124,7 +124,8 @@ def _should_skip_lookup(ctx: Context) -> bool:
     An existing resource is looked up also while its spec is invalid, so that the status shows its true state. This
     needs the recorded tenant, because the one in the spec may be wrong.
     """
-    if ctx.goal in (Goal.RELEASE, Goal.ORPHAN) or ctx.policies.suspended or ctx.history is History.DELETED:
+    is_released = ctx.goal in (Goal.RELEASE, Goal.ORPHAN) and not ctx.may_leave_access
+    if is_released or ctx.policies.suspended or ctx.history is History.DELETED:
         return True
     if ctx.move.handed_over:
         return True

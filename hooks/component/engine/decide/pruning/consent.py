@@ -54,6 +54,12 @@ def annotate_after_deletion(live: Raw, policies: DeletePolicies) -> Annotations:
     return _changed(live, {DELETION_CONFIRMED: live["metadata"]["uid"], CONFIRMED_DATA: confirmed_data})
 
 
+def annotate_as_orphan(live: Raw, policies: DeletePolicies) -> Annotations:
+    """Returns the annotations that tell another operator to keep the resource of its object."""
+    switches = (switch for switch in policies.kinds[Key.of(live)[:2]].orphanedBy if switch.inherited)
+    return _changed(live, {switch.annotation: switch.on for switch in switches if switch.annotation})
+
+
 def _may_ask(live: Raw, policies: DeletePolicies) -> bool:
     key = Key.of(live)
     return is_custom(key) and policies.kinds[key[:2]].data

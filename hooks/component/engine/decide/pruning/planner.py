@@ -14,6 +14,7 @@ from hooks.component.engine.decide.plan_builder import PlanBuilder
 from hooks.component.engine.decide.pruning.consent import (
     Annotations,
     annotate_after_deletion,
+    annotate_as_orphan,
     annotate_before_deletion,
     describe_unlisted,
     unlisted_tokens,
@@ -142,6 +143,10 @@ class PrunePlanner(PlanBuilder):
         The second kind follows the deletion. It keeps a child Component or another operator from asking again.
         """
         policies = self._snapshot.policies
+        for key in sorted(self._snapshot.related.leaving_with_parent):
+            live = self._snapshot.live[key]
+            if annotations := annotate_as_orphan(live, policies):
+                yield _annotate(self._records[key], live, annotations)
         if not (policies.tokens or policies.is_deletion_confirmed):
             return
         for item in (item for item in unneeded if item.key in self._deletions.objects):

@@ -8,11 +8,10 @@ import pytest
 from hooks.aruba.engine.decide.objections import ObjectionEffect
 from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.observe.deletion.claimants import MIN_OBJECTS_TO_CACHE, ClaimCandidates
-from hooks.aruba.engine.observe.deletion.dependents import CONFIRMATION_REQUIRED
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.model.annotations import SCHEDULE_LABEL
-from hooks.common.kube_types.tool_keys import DELETION_CONFIRMED
+from hooks.common.kube_types.tool_keys import CONFIRMATION_REQUIRED, DELETION_CONFIRMED
 from tests.unit.aruba.engine.builders import CATALOG, NOW, time_ago
 from tests.unit.aruba.engine.deletions import (
     ALLOWED,
@@ -159,11 +158,18 @@ async def test_everything_inside_a_deleted_owner_inherits_its_policy(policy, eff
     assert await decision(deleted("Subnet", ALLOWED), *owners) is Step.DELETE
 
 
-async def test_a_deletion_inside_a_kept_owner_waits_for_the_rest_of_a_prune():
+@pytest.mark.parametrize(("policy", "kind"), [(PROTECTED, "VPC"), (ORPHANED, "BlockStorage")])
+async def test_a_deletion_inside_a_kept_owner_waits_for_the_rest_of_a_prune(policy, kind):
+    project = obj("Project", policy)
+    assert await decision(deleted(kind, ago=29), project) is DELAY
+    assert await decision(deleted(kind, ago=30), project) is Step.DELETE
+    assert await decision(deleted(kind, ALLOWED, ago=29), project) is Step.DELETE
+
+
+async def test_data_inside_a_protected_project_asks_however_long_it_waits():
     project = obj("Project", PROTECTED)
-    assert await decision(deleted("BlockStorage", ago=29), project) is DELAY
-    assert await decision(deleted("BlockStorage", ago=30), project) is Step.DELETE
-    assert await decision(deleted("BlockStorage", ALLOWED, ago=29), project) is Step.DELETE
+    assert await decision(deleted("BlockStorage", ago=3600), project) is BLOCK
+    assert await decision(deleted("BlockStorage", ALLOWED), project) is Step.DELETE
 
 
 async def test_an_object_without_data_does_not_inherit_the_protection_of_a_server_that_remains():
@@ -431,7 +437,7 @@ async def test_a_registry_needs_consent_if_its_volume_or_a_copy_of_it_must_be_ke
 
 async def test_a_registry_is_deleted_if_only_unrelated_objects_are_protected():
     unrelated = refer(obj("Snapshot", PROTECTED), "volumeReference", "another")
-    assert await decision(registry(), obj("Project", PROTECTED), obj("BlockStorage"), unrelated) is Step.DELETE
+    assert await decision(registry(), obj("Project"), obj("BlockStorage"), unrelated) is Step.DELETE
 
 
 async def test_an_adopted_copy_of_its_volume_does_not_block_a_registry():
