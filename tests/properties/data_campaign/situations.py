@@ -113,9 +113,15 @@ async def _inside_a_guarded_container(harness: DataHarness) -> Prune:
 
 
 async def _inside_a_protected_project(harness: DataHarness) -> Prune:
-    """Deletes any objects but the Project, as when admission has refused the deletion of that one."""
+    """Deletes any objects but the Project, as when admission has refused the deletion of that one.
+
+    Without admission, the Project may be deleted first, and long before the rest.
+    """
     project, *inside = harness.git.managed()
     await harness.annotate(project, PROTECT)
+    if harness.sometimes(0.3):
+        without_data = [entry for entry in inside if entry.kind not in DATA_KINDS]
+        return Prune([project, *(without_data or inside)], 3 * SLOW_PRUNE)
     some = [entry for entry in _choose_objects(harness) if entry is not project]
     return _in_any_order(harness, some or inside)
 
