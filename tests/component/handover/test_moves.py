@@ -17,6 +17,13 @@ from tests.support.component.upgrades import PVC, pod_mounting, workload
 from tests.support.component.user import config_map
 
 MOVED = claim("data"), workload("db", pod_mounting("data")), config_map("settings")
+LOGIN = """
+apiVersion: v1
+kind: Secret
+metadata: {name: {{ print "log" "in" }} }
+stringData: {password: "{{ randAlphaNum 24 }}"}
+"""
+NO_VALUES = {"values.yaml": "e30="}
 CHILDREN = {"apps": ("left", "right"), "left": ("inner",), "right": (), "inner": ()}
 
 
@@ -147,11 +154,10 @@ async def test_objects_move_to_a_component_in_another_namespace(tmp_path):
     "obstacle",
     [
         {"extra": {"right": ("kind: [broken",)}},
-        {"right": {"path": "rihgt"}},
         {"right": {"suspend": True}},
         {"right": {"dependencies": [{"name": "missing"}]}},
     ],
-    ids=["invalid-file", "mistyped-path", "suspended", "unmet-dependency"],
+    ids=["invalid-file", "suspended", "unmet-dependency"],
 )
 async def test_objects_are_kept_for_a_component_that_cannot_take_them_yet_and_others_are_pruned(tmp_path, obstacle):
     async with git_team(tmp_path, repository("left", extra={"left": (config_map("retired"),)})) as team:
@@ -299,6 +305,41 @@ async def test_a_workload_waits_for_a_chart_in_a_later_wave_whose_new_input_is_l
         uids = moved_uids(await team.uids())
         files = move_to_late_chart(valuesFrom=[{"name": "input"}])
         await team.flux.publish(REPOSITORY.name, pack(team.root | files))
-        await asyncio.sleep(28)
+        await asyncio.sleep(15 * 60)
         assert moved_uids(await team.uids()) == uids
-        await team.user.until_gone("Deployment", "db")
+        assert (await team.states())["left"] == "Ready"
+        await team.user.apply({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "input"}, "data": NO_VALUES})
+        await asyncio.sleep(120)
+        assert (set((await team.states()).values()), moved_uids(await team.uids())) == ({"Ready"}, uids)
+
+
+@pytest.mark.quick
+async def test_everything_is_kept_for_a_component_whose_new_spec_is_wrong(tmp_path):
+    async with git_team(tmp_path, repository("left", extra={"left": (config_map("retired"),)})) as team:
+        mistyped = repository("right", right={"path": "rihgt"})
+        assert (await team.plan(mistyped)).verbs["retired"] == "hold"
+        await team.merge(mistyped)
+        assert await team.user.get("ConfigMap", "retired")
+        await team.merge(repository("right"))
+        assert await team.user.get("ConfigMap", "retired") is None
+
+
+@pytest.mark.quick
+@pytest.mark.prune_automatic
+@pytest.mark.parametrize("removed", [(), ("inner",)], ids=["dropped", "in-a-dropped-child"])
+async def test_a_generated_password_is_kept_for_a_broken_chart_until_it_takes_it(tmp_path, removed):
+    def chart(name, *templates):
+        text = "\n---\n".join((config_map(f"base-{name}"), *templates))
+        return {f"{name}/Chart.yaml": f"name: {name}\nversion: 1.0.0\n", f"{name}/templates/all.yaml": text}
+
+    def files(inner=(), right=(), without=()):
+        plain = {name: text for name, text in repository("", without=without).items() if name[:4] in ("apps", "left")}
+        return plain | chart("inner", *inner) | chart("right", *right)
+
+    async with git_team(tmp_path, files(inner=[LOGIN])) as team:
+        password = (await team.user.live("Secret", "login"))["data"]
+        await team.merge(files(right=[LOGIN, '{{ fail "broken" }}'], without=removed))
+        assert "is kept until Component default/right has" in await team.message("left" if removed else "inner")
+        await team.merge(files(right=[LOGIN], without=removed))
+        assert (await team.user.live("Secret", "login"))["data"] == password
+        assert "login" in {item["name"] for item in (await team.status("right"))["inventory"]}

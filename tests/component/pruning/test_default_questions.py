@@ -7,7 +7,7 @@ import yaml
 
 from hooks.cli.bundles.bundle import PackedFiles
 from hooks.common.kube_types.tool_keys import APPLY_SET, FLUX_KUSTOMIZATION, HELM_RELEASE
-from hooks.component.model.names import PRUNE
+from hooks.component.model.names import PRUNE, ROLLBACK
 from tests.support.component.app import WIDGET_GROUP, manifest, widget
 from tests.support.component.cloud_objects import NETWORK, PROJECT, dbaas, disk, running_both_operators
 from tests.support.component.commands import Commands
@@ -69,10 +69,31 @@ async def test_a_written_delete_policy_is_a_consent_unless_the_user_has_chosen_q
 
 
 @pytest.mark.quick
-async def test_a_policy_that_asks_for_confirmations_asks_about_every_namespace(user):
-    await user.install(BASE, manifest("Namespace", "empty"), profile="recommended-v1")
+async def test_a_policy_that_asks_for_confirmations_asks_only_about_a_namespace_with_data(user):
+    namespaces = manifest("Namespace", "empty"), manifest("Namespace", "team")
+    await user.install(BASE, *namespaces, config_map("c", "empty"), profile="recommended-v1")
+    by_hand = yaml.safe_load(claim("by-hand", delete_policy="delete"))
+    by_hand["metadata"]["namespace"] = "team"
+    await user.apply(by_hand)
+    await user.set_manifests(BASE, namespaces[1])
+    assert (await question(user), await user.get("Namespace", "empty")) == ([], None)
     await user.set_manifests(BASE)
-    assert await question(user) == ["Namespace/empty"]
+    assert await question(user) == ["Namespace/team"]
+
+
+@pytest.mark.quick
+async def test_a_rollback_asks_only_about_a_namespace_with_data_even_if_that_has_a_consent(user):
+    await user.install(BASE, rollback={"history": 5})
+    await user.install(BASE, manifest("Namespace", "empty"), as_revision=2, rollback={"history": 5})
+    await Commands(user)("component rollback app")
+    assert (await question(user), await user.get("Namespace", "empty")) == ([], None)
+    await user.set_manifests(BASE, manifest("Namespace", "team"))
+    await asyncio.sleep(60)
+    by_hand = yaml.safe_load(claim("by-hand", delete_policy="delete"))
+    by_hand["metadata"]["namespace"] = "team"
+    await user.apply(by_hand)
+    await user.annotate("Component", "app", {ROLLBACK: "1"})
+    assert await question(user) == ["Namespace/team"]
 
 
 @pytest.mark.parametrize("prune", [pytest.param("", marks=pytest.mark.quick), "confirm-deletion"])
@@ -81,7 +102,7 @@ async def test_containers_without_data_are_pruned_without_a_question(prune):
         user = cluster.user()
         await user.apply(blueprint("child", config_map("a"), child("inner")), blueprint("inner", config_map("b")))
         database = with_metadata(database_stateful_set(), "annotations", **{"simulated/ready-after": "1s"})
-        namespace = () if prune else (manifest("Namespace", "empty"), config_map("c", "empty"))
+        namespace = manifest("Namespace", "empty"), config_map("c", "empty")
         await user.install(BASE, child(), *namespace, database, crd_manifest(WIDGET_GROUP), widget("w"))
         await user.set_manifests(BASE)
         await asyncio.sleep(60)

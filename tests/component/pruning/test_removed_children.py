@@ -101,6 +101,25 @@ async def test_a_consent_in_advance_does_not_cover_other_data_in_the_namespace_o
     await user.until_gone("Namespace", "red")
 
 
+async def test_deleting_a_parent_asks_about_other_data_in_the_namespace_of_a_tenant(user):
+    await user.install(OWN, *tenant())
+    await add_volume_by_hand(user)
+    await user.delete("Component", "app")
+    await asyncio.sleep(120)
+    assert f"because it would delete {PVC} red/by-hand with the data" in await user.message()
+    assert await user.get(PVC, "uploads", "red")
+    assert await user.get("ConfigMap", "own")
+    assert "red/by-hand" in await Commands(user)("component confirm app --yes")
+    await user.until_gone("Component", "app")
+    assert await user.get("Namespace", "red") is None
+
+
+async def test_deleting_a_parent_by_hand_covers_the_data_that_its_children_have_applied(user):
+    await user.install(OWN, *tenant())
+    await user.delete("Component", "app")
+    await user.until_gone("Namespace", "red")
+
+
 async def test_a_confirmed_namespace_is_deleted_after_the_child_that_was_removed_with_it():
     async with running_components() as cluster:
         user = cluster.user()
@@ -141,6 +160,7 @@ async def test_the_status_names_a_namespace_that_is_kept_until_the_next_upgrade(
 async def test_the_status_names_a_confirmed_namespace_that_is_kept(user):
     await user.install(OWN, RED)
     await user.apply(config_map("protected", "red", delete_policy="orphan"))
+    await add_volume_by_hand(user)
     await user.annotate("Component", "app", {PRUNE: "confirm-data"})
     await user.set_manifests(OWN)
     await user.until_status("Ready", "need your confirmation")

@@ -4,7 +4,7 @@ A seed fails if:
 
 - An object is deleted while another object of its Component has not been ready, unless it is one of the exceptions in
   docs/reference/component-operator/annotations.md#delete-order. It also fails if an exception waits.
-- A wanted object is deleted. A workload may be created again if its taker lacks an input, or the webhooks are killed.
+- A wanted object is deleted. A workload may be created again if its taker is suspended.
 - Data is deleted without a consent, or an object is deleted while the child or Namespace that was removed with it waits
   for an answer.
 - Something stays stuck, or is left behind. A Namespace with a protected object may remain if the status names it.
@@ -108,9 +108,8 @@ class Checker:
             yield "before the child that was removed with it"
 
     def _may_be_created_again(self, key: str) -> bool:
-        """Only an object with data waits without a limit for a Component that might take it."""
-        is_late = bool(self.commit.kill_at_write) or Obstacle.INPUT in self.obstacles()
-        return is_late and kind_of(key) == "Deployment"
+        """Only data and generated passwords are kept for a suspended Component that might take them."""
+        return Obstacle.SUSPENSION in self.obstacles() and kind_of(key) == "Deployment"
 
     def _find_unready(self, removed: str) -> set[str]:
         """Returns the objects of the same Component that have not yet been ready with their manifests."""

@@ -29,8 +29,8 @@ FAULTS = {
         f"{_PRUNING}.planner:PrunePlanner._is_newly_kept_namespace", always(False), 20, "Namespace/red is left behind"
     ),
     "a clock decides about a volume": PlantedFault(
-        f"{_PRUNING}.inventory_verdicts:_loses_unconfirmed_data",
-        always(False),
+        f"{_PRUNING}.inventory_verdicts:_find_undecided_taker",
+        always(""),
         35,
         "shop-data was deleted although it is wanted",
     ),

@@ -41,6 +41,7 @@ class Obstacle(StrEnum):
     IMAGE = "a bad image"
     QUOTA = "a quota of the cloud"
     INPUT = "a missing Secret"
+    SUSPENSION = "spec.suspend"
 
 
 class Entry(NamedTuple):

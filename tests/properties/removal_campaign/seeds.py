@@ -177,8 +177,7 @@ class Team:
             actions = {change["action"] for change in own if "waits until" not in str(change["remarks"])}
             said = "; ".join(f"{change['action']} {change['remarks']}" for change in own) or "nothing"
             if key in checker.deleted:
-                is_unforeseeable = key in checker.wanted and checker.commit.kill_at_write
-                if "delete" not in actions and not is_unforeseeable and owner_of(old) != NOBODY:
+                if "delete" not in actions and owner_of(old) != NOBODY:
                     yield f"{key} was deleted, but the plan says {said}"
             elif "delete" in actions:
                 if is_foreseeable and is_fully_planned:

@@ -2,10 +2,10 @@
 
 - `unready`: One leaves a workload stuck, or a server or firewall rule refused by a quota. The next removes its
   predecessor, a login, a rule or something unrelated.
-- `move`: A volume and a workload with computed names move to a new or existing chart, in any wave. That chart may be
-  slow or lack an input, the giver may get a new spec, or the webhooks are killed.
-- `tenant`: A Namespace, its NetworkPolicy and a child are removed. The user confirms, keeps, restores them, or does not
-  answer.
+- `move`: A volume, a workload and a generated password with computed names move to a new or existing chart, in any
+  wave. That chart may be slow, suspended or lack an input, the giver may get a new spec, or the webhooks are killed.
+- `tenant`: A Namespace, its NetworkPolicy and a child are removed, or their parent is. The user confirms, keeps,
+  restores them, or does not answer.
 - `bootstrap`: The root's manifest is edited, and moves between its own folder, a child's folder and no Component.
 """
 
@@ -26,6 +26,7 @@ from tests.properties.removal_campaign.repository import (
     child,
     core_object,
     moved,
+    name_of,
     owned_by,
     volume,
     with_spec,
@@ -42,7 +43,8 @@ PROTECTED = "ConfigMap/protected"
 """An object of the user that keeps its Namespace from being deleted."""
 SLOW = "50s"
 """Longer than a Component waits for another one to read a commit."""
-GIVER, TAKER, APP, SYSTEM = (f"Component/{name}" for name in ("giver", "taker", "app", "system"))
+PASSWORD = core_object("Secret", "shop-login", stringData={"password": "{{ randAlphaNum 24 }}"})
+GIVER, TAKER, APP, SYSTEM, TENANTS = (f"Component/{name}" for name in ("giver", "taker", "app", "system", "tenants"))
 
 
 class Commit(NamedTuple):
@@ -81,7 +83,11 @@ def draw_history(seed: int) -> History:
     story = rng.choices(list(STORIES), list(STORIES.values()))[0]
     policy = rng.choice(POLICIES)
     root = child("root", policy, owner=rng.choice((NOBODY, NOBODY, ROOT)))
-    return History(story.__name__, policy, tuple(story(rng, root, policy)))
+    steps = tuple(story(rng, root, policy))
+    is_restored = isinstance(steps[-1], Commit)
+    if story is tenant and not is_restored and rng.random() < 0.3:
+        steps = tuple(_with_parent_of_tenant(step, policy) for step in steps)
+    return History(story.__name__, policy, steps)
 
 
 def unready(rng: Random, first: Repository, policy: str) -> Iterator[Step]:
@@ -165,9 +171,17 @@ def move(rng: Random, first: Repository, policy: str) -> Iterator[Step]:
     if GIVER in second and rng.random() < 0.2:
         second = with_spec(second, GIVER, timeout="61m")
         delay += ", and a new spec of the giver"
+    if rng.random() < 0.6:
+        first |= owned_by(GIVER, PASSWORD)
+        second |= owned_by(TAKER, PASSWORD)
 
     yield Commit("install", first)
     title = f"move to {'a new' if is_new else 'an existing'} {taker[TAKER].form} in wave {taker_wave}, with {delay}"
+    if delay == "no delay" and rng.random() < 0.7:
+        suspended = with_spec(second, TAKER, suspend=True)
+        suspended[TAKER] = suspended[TAKER]._replace(obstacle=Obstacle.SUSPENSION)
+        yield Commit(f"{title}, but suspend it", suspended)
+        title = "resume it"
     yield Commit(title, second, kill_at_write=kill_at_write)
     if second[TAKER].obstacle:
         yield Obstacle.INPUT
@@ -205,6 +219,15 @@ def tenant(rng: Random, others: Repository, policy: str) -> Iterator[Step]:
         others = without(others, "ConfigMap/unrelated") | owned_by(ROOT, workload("gateway"))
         yield Commit("continue with other work", others)
     yield rng.choice((Answer.YES, Answer.YES, Answer.KEEP, Answer.NONE, Commit("restore the tenant", others | red)))
+
+
+def _with_parent_of_tenant(step: Step, policy: str) -> Step:
+    """Gives the tenant to a Component of its own, which the root then deletes in place of the tenant."""
+    if not isinstance(step, Commit) or "Namespace/red" not in step.repository:
+        return step
+    of_root = (key for key, entry in step.repository.items() if entry.owner == ROOT)
+    of_tenant = [key for key in of_root if name_of(key) in ("red", "shared")]
+    return step._replace(repository=moved(step.repository | child("tenants", policy), TENANTS, *of_tenant))
 
 
 def bootstrap(rng: Random, repository: Repository, policy: str) -> Iterator[Step]:

@@ -8,7 +8,7 @@ from hooks.common.text import list_first
 from hooks.component.controllers.deletion.terminating_namespace import read_terminating_namespace
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.cascade import Propagation, can_lose_data
-from hooks.component.engine.act.deletion_checks import find_data
+from hooks.component.engine.act.deletion_checks import Consent, find_data, has_tenants
 from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.pruning.advance_consent import allows_deletion_of_data
 from hooks.component.engine.decide.pruning.keep_or_delete import has_hooks_to_run
@@ -30,6 +30,8 @@ class Question(Enum):
     """The setting or the annotation `prune` is `confirm-deletion`."""
     MAY_BE_PRUNED = auto()
     """A tool has applied the Component or its terminating Namespace, and may only miss the manifest."""
+    HAS_TENANTS = auto()
+    """The Namespaces of the children may contain data that no Component has applied."""
 
 
 async def await_confirmation(
@@ -42,9 +44,8 @@ async def await_confirmation(
     question = _find_question(propagation, component, terminating)
     if question is None:
         return None
-    accepts_consents = question is Question.MAY_BE_PRUNED and component.prune_policy is None
-    access = rollout.client, rollout.kube, rollout.deadline
-    data = await find_data(component, *access, accepts_consents=accepts_consents)
+    consent = _find_consent(question, component)
+    data = await find_data(component, consent, rollout.client, rollout.kube, rollout.deadline)
     if terminating:
         data = [key for key in data if not _is_in_own_namespace(key, component)]
     effects = [f"delete {list_first(list(map(str, data)))} with the data"] if data else []
@@ -75,7 +76,14 @@ def _find_question(propagation: Propagation, component: Component, terminating: 
     may_be_pruned = any(Applier.of(obj["metadata"]).prunes_without_asking for obj in deleted)
     if may_be_pruned and not allows_deletion_of_data(component.raw, component.default_prune):
         return Question.MAY_BE_PRUNED
-    return None
+    return Question.HAS_TENANTS if has_tenants(component) else None
+
+
+def _find_consent(question: Question, component: Component) -> Consent:
+    if question is Question.HAS_TENANTS:
+        return Consent.APPLIED
+    accepts_consents = question is Question.MAY_BE_PRUNED and component.prune_policy is None
+    return Consent.IN_ADVANCE if accepts_consents else Consent.NOTHING
 
 
 def _is_in_own_namespace(key: Key, component: Component) -> bool:

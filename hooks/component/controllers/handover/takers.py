@@ -1,6 +1,7 @@
 """Reads the Components that may take over dropped objects."""
 
 from collections.abc import Collection, Mapping
+from itertools import starmap
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw, dig
@@ -12,7 +13,7 @@ from hooks.component.engine.decide.handover.takers import Takers, find_claims, f
 from hooks.component.engine.decide.other_components.dependencies import ComponentName, qualified_source
 from hooks.component.engine.read.component import Component
 from hooks.component.model.descriptions import may_hold_data
-from hooks.component.model.kinds import COMPONENT_KIND
+from hooks.component.model.kinds import COMPONENT_KIND, SECRET
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Key
 from hooks.component.render.manifest_search import find_manifests, normal_folder, read_documents
@@ -46,24 +47,28 @@ class TakerReader:
         artifact = self._source.status.artifact
         components = await self._list_components()
         peers = find_peers(self._giver.raw, components, artifact.digest if artifact else None)
-        takers = Takers({}, tuple(map(ComponentName.of, peers.reading)), peers.has_other_sources)
+        passwords = frozenset(key for key in dropped if _may_be_password(key, self._giver.raw))
+        takers = Takers({}, tuple(map(ComponentName.of, peers.reading)), peers.has_other_sources, passwords=passwords)
+        if peers.late:
+            takers = takers._replace(for_late=_describe_wait(peers.late[0]))
         if not (peers.undecided or any(map(unwritten_entries, peers.all))):
             return takers
         contents = {key: await self._read_contents(key, live) for key, live in dropped.items()}
+        passwords |= {key for key, parts in contents.items() if any(starmap(_may_be_password, parts.items()))}
         source = qualified_source(self._giver.raw)
         used_folders = {_folder_of(raw) for raw in components if qualified_source(raw) == source}
         claims: dict[Key, str] = {}
         possible: dict[Key, str] = {}
         with_data = [key for key, parts in contents.items() if any(map(_may_be_data, parts))]
         for peer in peers.undecided:
-            reason = f"until Component {ComponentName.of(peer)} has applied this source, which may move it there"
+            reason = _describe_wait(peer)
             wanted = contents if peer in peers.creating else await self._search_files(contents, peer, used_folders)
             claims |= dict.fromkeys(wanted, reason)
-            possible |= dict.fromkeys(with_data, reason)
+            possible |= dict.fromkeys((*with_data, *passwords), reason)
         for key, part, peer in find_claims(contents, peers.all):
             self._claimants[ComponentName.of(peer)] = peer
             claims[key] = f"until Component {ComponentName.of(peer)} has taken {'it' if part == key else part} over"
-        return takers._replace(claims=claims, possible=possible)
+        return takers._replace(claims=claims, possible=possible, passwords=passwords)
 
     async def _list_components(self) -> list[Raw]:
         kube, plural = self._ports.kube, COMPONENT.plural
@@ -71,12 +76,13 @@ class TakerReader:
             return list(checked(await kube.list_objects(plural, "", self._deadline)))
         return list(checked(await kube.list_in_namespace(plural, self._giver.namespace, "", self._deadline)))
 
-    async def _read_contents(self, key: Key, live: Raw) -> set[Key]:
-        """Returns the key, and for a child Component those of all objects below it."""
-        contents, pending = {key}, [live] if key[:2] == COMPONENT_KIND else []
+    async def _read_contents(self, key: Key, live: Raw) -> dict[Key, Raw]:
+        """Returns the key, and for a child Component those of all objects below it, each with its Component."""
+        contents, pending = {key: self._giver.raw}, [live] if key[:2] == COMPONENT_KIND else []
         while pending:
-            for part in needed_objects(pending.pop()) - contents:
-                contents.add(part)
+            holder = pending.pop()
+            for part in needed_objects(holder) - contents.keys():
+                contents[part] = holder
                 if part[:2] == COMPONENT_KIND and (child := await self._get(ComponentName(part.namespace, part.name))):
                     pending.append(child)
         return contents
@@ -100,6 +106,15 @@ class TakerReader:
         if name.namespace != self._giver.namespace and not allows_other_namespaces(self._ports):
             return None
         return checked(await self._ports.kube.get_shared(COMPONENT.plural, *name, self._deadline))
+
+
+def _describe_wait(peer: Raw) -> str:
+    return f"until Component {ComponentName.of(peer)} has applied this source, which may move it there"
+
+
+def _may_be_password(key: Key, component: Raw) -> bool:
+    """Only a Component whose templates have generated values has the fingerprint of their key."""
+    return key[:2] == SECRET and bool(dig(component, "status", "keyFingerprint"))
 
 
 def _may_be_data(key: Key) -> bool:

@@ -10,6 +10,7 @@ from hooks.component.engine.act.deletion_preview import DeletedObject, DeletionP
 from hooks.component.engine.decide.pruning.advance_consent import has_advance_consent
 from hooks.component.engine.decide.pruning.inventory_verdicts import find_verdicts
 from hooks.component.engine.decide.pruning.keep_or_delete import Verdict, consent_token
+from hooks.component.engine.decide.rules import Ask
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.model.kinds import COMPONENT_KIND, NAMESPACE, PROJECT
 from hooks.component.model.status import Item, Key
@@ -18,21 +19,18 @@ from hooks.component.model.status import Item, Key
 async def find_cleared(
     inventory: Iterable[Item], snapshot: Snapshot, access: PreviewAccess
 ) -> dict[Key, ConfirmedData]:
-    """Returns the dropped children and Namespaces that need no confirmation, each with the data that it may delete.
-
-    With a policy that asks for confirmations, a Namespace always asks, because it takes along what people put into it.
-    """
+    """Returns the dropped children and Namespaces that need no confirmation, each with the data that it may delete."""
     inventory = list(inventory)
     verdicts = find_verdicts((item for item in inventory if item.since), snapshot)
     asking = [key for key, verdict in verdicts.items() if verdict is Verdict.AFTER_CONSENT]
-    kinds = (COMPONENT_KIND,) if snapshot.policies.confirms_pruning else (COMPONENT_KIND, NAMESPACE)
-    containers = [key for key in asking if key[:2] in kinds]
+    containers = [key for key in asking if key[:2] in (COMPONENT_KIND, NAMESPACE)]
     if not containers:
         return {}
     tokens = snapshot.policies.tokens | {consent_token(snapshot.live[key]) for key in asking}
     confirmed = snapshot._replace(policies=snapshot.policies._replace(tokens=tokens))
     preview = await preview_snapshot(inventory, confirmed, access)
-    at_risk = {obj.root for obj in find_data_at_risk(preview, accepts_consents=snapshot.policies.has_default_prune)}
+    accepts_consents = snapshot.policies.has_default_prune and Ask.ALL_DATA not in snapshot.rules.ask
+    at_risk = {obj.root for obj in find_data_at_risk(preview, accepts_consents=accepts_consents)}
     return {key: _list_data(preview, key) for key in containers if key not in at_risk}
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from enum import Enum, auto
 
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
@@ -25,18 +26,36 @@ from hooks.component.model.status import Item, Key
 from hooks.kube.dynamic import ClusterClient
 
 
-async def find_data(
-    component: Component, client: ClusterClient, kube: OwnCluster, deadline: Deadline, *, accepts_consents: bool = False
-) -> list[Key]:
-    """Returns the objects at any depth whose data the deletion of the Component would destroy.
+class Consent(Enum):
+    """The data that a deletion may destroy without a question."""
 
-    `accepts_consents` leaves out those with a consent in advance. Once the operator has asked, an empty container
-    counts too, so that only a person ends the question.
+    NOTHING = auto()
+    IN_ADVANCE = auto()
+    """The data that has a consent in advance."""
+    APPLIED = auto()
+    """All data that the Component and its children have applied."""
+
+
+def has_tenants(component: Component) -> bool:
+    """Says whether the Component has children and Namespaces. A tenant may have put data there that nobody applies."""
+    return {COMPONENT_KIND, NAMESPACE} <= {item.key[:2] for item in component.status.inventory}
+
+
+async def find_data(
+    component: Component, consent: Consent, client: ClusterClient, kube: OwnCluster, deadline: Deadline
+) -> list[Key]:
+    """Returns the objects at any depth whose data the deletion of the Component would destroy without a consent.
+
+    Once the operator has asked, an empty container counts too, so that only a person ends the question.
     """
     snapshot, resources = await observe_deletion(component, client, kube, deadline)
     access = PreviewAccess(resources, client, deadline)
     preview = await preview_snapshot(component.status.inventory, snapshot, access)
-    found = [obj.key for obj in find_data_at_risk(preview, accepts_consents=accepts_consents)]
+    found = []
+    if consent is not Consent.APPLIED:
+        found += [obj.key for obj in find_data_at_risk(preview, accepts_consents=consent is Consent.IN_ADVANCE)]
+    if has_tenants(component):
+        found += [obj.key for obj in preview.deleted if obj.root[:2] == NAMESPACE and obj.container and obj.loss]
     if not found and deletion_confirmation(component).token in component.status.unconfirmed:
         found = [obj.key for obj in preview.deleted if obj.key[:2] in (CRD, COMPONENT_KIND, NAMESPACE, PROJECT)]
     return list(dict.fromkeys(found))

@@ -14,6 +14,7 @@ from hooks.component.engine.decide.handover.takers import (
     without_replaced,
 )
 from hooks.component.engine.decide.other_components.dependencies import ComponentName
+from hooks.component.engine.decide.steps import DEFAULT_POLICIES
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import DROPPED
 from hooks.component.model.status import Key
@@ -81,6 +82,48 @@ def test_how_far_a_peer_is_with_the_commit(other, expected):
     assert next((state for state, found in states.items() if found), "no peer") == expected
 
 
+def parent(revision, phase="Ready", **status):
+    """Returns the parent of `peer` in its operation 2. It has changed the child in the operation `revision`."""
+    child = record(live("Component", "peer"), since=None, phase=phase, changedIn=revision).model_dump(mode="json")
+    operation = {"processingDigest": "inputs", "revision": 2}
+    return peer("root", status={"inventory": [child], "operation": operation} | status)
+
+
+BROKEN = peer(status=UNRENDERED | {"state": "Error"})
+
+
+@pytest.mark.parametrize(
+    ("others", "late"),
+    [
+        ([peer(status=UNREAD)], ["peer"]),
+        ([BROKEN, parent(1)], []),
+        ([BROKEN, parent(2)], ["peer"]),
+        ([peer(spec={"suspend": True}, status=UNREAD), parent(2)], []),
+        ([parent(1, "ScheduledForApplication", state="Error")], []),
+        ([parent(2, "ScheduledForApplication", state="Error")], ["root"]),
+    ],
+)
+def test_a_peer_is_late_unless_it_is_suspended_or_fails_with_an_older_spec(others, late):
+    assert [raw["metadata"]["name"] for raw in find_peers(GIVER, others, "commit").late] == late
+
+
+@pytest.mark.parametrize(
+    ("giver_changed_in", "phase", "status", "late"),
+    [
+        (2, "Ready", UNRENDERED, ["peer"]),
+        (2, "ScheduledForApplication", {}, ["root"]),
+        (2, "Ready", {}, []),
+        (1, "ScheduledForApplication", UNRENDERED, []),
+    ],
+)
+def test_a_sibling_with_another_source_is_late_if_it_has_changed_with_the_giver(giver_changed_in, phase, status, late):
+    root = parent(2, phase) | {"spec": OTHER_SOURCE}
+    root["status"]["inventory"].append(root["status"]["inventory"][0] | {"name": "app", "changedIn": giver_changed_in})
+    root["status"]["inventory"][1]["phase"] = "Ready"
+    peers = find_peers(GIVER, [root, peer(spec=OTHER_SOURCE, status=status, owner=ROOT)], "commit")
+    assert [raw["metadata"]["name"] for raw in peers.late] == late
+
+
 def test_a_pinned_giver_waits_only_for_the_same_pin_and_for_a_parent_that_may_give_it():
     giver = peer("app", {"revision": "v1"})
     assert not find_peers(giver, [peer(status=UNREAD)], "commit").undecided
@@ -133,6 +176,8 @@ READING = Takers(reading=(ComponentName("home", "peer"),))
         ("ConfigMap", READING, PATIENCE),
         ("Deployment", Takers(has_other_sources=True), OFFER_TIME),
         (PVC, Takers(), OFFER_TIME),
+        ("Secret", Takers(passwords=frozenset({Key.of(live("Secret"))})), OFFER_TIME),
+        ("Secret", Takers(), timedelta()),
         ("Deployment", Takers(), timedelta()),
         ("Component", Takers(), OFFER_TIME),
     ],
@@ -145,6 +190,18 @@ def test_how_long_a_dropped_object_is_offered(kind, takers, wait):
     if wait:
         earlier = plan_after(wait - timedelta(seconds=1))
         assert (earlier.steps, earlier.retry_at > NOW) == ((), True)
+
+
+def test_the_wait_for_a_reader_begins_again_with_each_commit():
+    dropped = record(live("ConfigMap"), since=NOW - 10 * PATIENCE)
+    assert deleted_names(prune(live("ConfigMap"), records=[dropped], takers=READING, upgraded_at=NOW)) == []
+
+
+def test_the_advice_to_keep_data_includes_a_secret_that_waits_for_a_taker():
+    secret = live("Secret", "login")
+    policies = DEFAULT_POLICIES._replace(confirms_pruning=True)
+    takers = Takers(for_late="until it is taken")
+    assert "keep:Secret/home/login" in str(prune(live(PVC, "data"), secret, takers=takers, policies=policies).consent)
 
 
 def test_a_claimed_object_keeps_its_namespace_and_does_not_keep_the_component_from_being_ready():

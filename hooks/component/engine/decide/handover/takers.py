@@ -4,15 +4,17 @@ A Component cannot render the manifests of another one, so it learns of a move i
 
 - The other Component *claims* the object: its status names it as not yet written. The object is kept for it.
 - The other Component has the same source, and is still reading the commit. The pruning waits for that, for `PATIENCE`.
-- The other Component has the same source, and has still to write a child. Everything is kept until it has. A child
-  that was just written may lack an input for a moment, so all undecided Components then count as reading.
+- The other Component has the same source, and has still to write a child. Everything is kept until it has.
+- The other Component has the same source, and is *late*: nothing shows that it cannot render the commit, or the commit
+  has changed its spec. Everything is kept until it has rendered, however long that takes.
 - The other Component has the same source, but cannot render it, or is suspended. The object is kept if its files have
   a manifest of that kind and name. To keep everything would let one broken Component stop all pruning.
 
-A search misses computed names, so no data is deleted without a confirmation while such a Component is undecided.
+A search misses computed names. So while such a Component is undecided, no generated password is deleted, and no data
+without a confirmation.
 
-If the sources differ, nothing shows that the other Component has a new version to read. `inventory_verdicts` then only
-delays the pruning by `OFFER_TIME`.
+If the sources differ, a sibling is late if the parent has changed it together with this Component. Otherwise nothing
+shows that it has a new version to read, and `inventory_verdicts` only delays the pruning by `OFFER_TIME`.
 """
 
 import re
@@ -21,7 +23,6 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.times import parse_time
 from hooks.component.engine.decide.handover.progress import entry_of, is_dropped, pending_change, unwritten_entries
 from hooks.component.engine.decide.other_components.dependencies import (
     ComponentName,
@@ -45,6 +46,7 @@ _GENERATED_NAME = re.compile(r"(.+)-[2456789bcdfghkmt]{10}")
 """The name of a ConfigMap or Secret with the hash that kustomize appends."""
 _SPEC_FIELDS = ("sourceRef", "path", "suspend", "revision", "digest", "kubeConfig")
 _STATUS_FIELDS = ("observedGeneration", "state", "processingDigest", "lastAttemptedDigest", "pendingChange")
+_OPERATION_FIELDS = ("processingDigest", "revision")
 
 
 class Takers(NamedTuple):
@@ -57,7 +59,11 @@ class Takers(NamedTuple):
     has_other_sources: bool = False
     """A parent, child or sibling has another source, which the same commit may have changed."""
     possible: Mapping[Key, str] = MappingProxyType({})
-    """The objects that may hold data, each with the reason why an undecided Component may still take it."""
+    """The objects that may hold data or a password, each with the reason why an undecided Component may take it."""
+    passwords: frozenset[Key] = frozenset()
+    """The Secrets that may have a generated value, and the children with such a Secret. They are kept like data."""
+    for_late: str = ""
+    """If a Component is late, the reason why all objects are kept."""
 
 
 NO_TAKERS = Takers()
@@ -73,6 +79,8 @@ class Peers(NamedTuple):
     """Those of them that are working on it."""
     creating: list[Raw]
     """Those that have still to write a child. That may wait for the giver to be ready, so the giver must not wait."""
+    late: list[Raw]
+    """Those with any source for which everything is kept."""
     has_other_sources: bool
 
 
@@ -86,13 +94,13 @@ def peer_summary(plural: str, component: Raw) -> Raw:
     }
     summary["spec"] |= {name: dig(component, "spec", name) for name in _SPEC_FIELDS}
     status = {name: dig(component, "status", name) for name in _STATUS_FIELDS}
-    status["operation"] = {"processingDigest": dig(component, "status", "operation", "processingDigest")}
+    status["operation"] = {name: dig(component, "status", "operation", name) for name in _OPERATION_FIELDS}
     status["conditions"] = [
         {name: condition.get(name) for name in ("type", "reason")}
         for condition in dig(component, "status", "conditions") or ()
     ]
     status["inventory"] = [
-        {name: record.get(name, "") for name in (*Key._fields, "phase", "lastAppliedAt")}
+        {name: record.get(name, "") for name in (*Key._fields, "phase", "changedIn")}
         for record in dig(component, "status", "inventory") or ()
         if record.get("phase") == Phase.SCHEDULED_FOR_APPLICATION or record.get("kind") == COMPONENT_KIND[1]
     ]
@@ -123,13 +131,15 @@ def find_peers(giver: Raw, components: Iterable[Raw], digest: str | None) -> Pee
     undecided = [raw for raw in following if not _has_decided(raw, digest)]
     working = [raw for raw in undecided if _is_reading(raw, digest)]
     creating = [raw for raw in working if has_read(raw, digest) and has_rendered(raw)]
-    if any(_has_just_written_child(raw, giver) for raw in following):
-        working = list(undecided)
+    changed = {name for raw in following for name in _list_changed_children(raw)}
+    late = [raw for raw in undecided if ComponentName.of(raw) in changed or _owes_child(raw) or not _is_stuck(raw)]
+    late = [raw for raw in (*late, *_find_changed_with(giver, peers)) if not dig(raw, "spec", "suspend")]
     if is_pinned(giver):  # a parent may be about to give another child the same pin
         parents = [raw for raw in same_source if not is_pinned(raw) and has_unwritten_child(raw)]
         undecided += parents
         creating += (raw for raw in parents if _is_reading(raw, dig(raw, "status", "lastAttemptedDigest")))
-    return Peers(peers, undecided, [raw for raw in working if raw not in creating], creating, has_other_sources)
+    reading = [raw for raw in working if raw not in creating]
+    return Peers(peers, undecided, reading, creating, late, has_other_sources)
 
 
 def _pin_of(component: Raw) -> tuple[str, str]:
@@ -166,15 +176,35 @@ def _has_decided(peer: Raw, digest: str | None) -> bool:
 def _is_reading(peer: Raw, digest: str | None) -> bool:
     if dig(peer, "spec", "suspend"):
         return False
-    return not (has_read(peer, digest) and dig(peer, "status", "state") in (State.ERROR, State.PENDING))
+    return not (has_read(peer, digest) and _is_stuck(peer))
 
 
-def _has_just_written_child(peer: Raw, giver: Raw) -> bool:
-    """Says whether the peer has written a child since the giver has read the commit."""
-    read_at = parse_time(dig(giver, "status", "revisedAt"))
-    children = (item for item in values_at(peer, "status", "inventory", "*") if item["kind"] == COMPONENT_KIND[1])
-    times = (parse_time(item.get("lastAppliedAt")) for item in children)
-    return any(read_at and written_at and written_at >= read_at for written_at in times)
+def _find_changed_with(giver: Raw, peers: Collection[Raw]) -> Iterator[Raw]:
+    """If the parent has changed the giver, yields the parent and the other changed children that are not done."""
+    parent = next((raw for raw in peers if ComponentName.of(raw) == parent_of(giver)), None)
+    changed = _list_changed_children(parent) if parent else {}
+    if parent is None or ComponentName.of(giver) not in changed:
+        return
+    if _owes_child(parent):
+        yield parent
+    siblings = (raw for raw in peers if ComponentName.of(raw) in changed)
+    yield from (raw for raw in siblings if not _has_decided(raw, dig(raw, "status", "lastAttemptedDigest")))
+
+
+def _owes_child(parent: Raw) -> bool:
+    return Phase.SCHEDULED_FOR_APPLICATION in _list_changed_children(parent).values()
+
+
+def _is_stuck(peer: Raw) -> bool:
+    return dig(peer, "status", "state") in (State.ERROR, State.PENDING)
+
+
+def _list_changed_children(parent: Raw) -> dict[ComponentName, str]:
+    """Returns the children that the parent's current operation adds or changes, each with the phase of its record."""
+    revision = dig(parent, "status", "operation", "revision")
+    children = (item for item in values_at(parent, "status", "inventory", "*") if item["kind"] == COMPONENT_KIND[1])
+    changed = (item for item in children if revision and item.get("changedIn") == revision)
+    return {ComponentName(item["namespace"], item["name"]): item["phase"] for item in changed}
 
 
 def has_unwritten_child(component: Raw) -> bool:

@@ -116,9 +116,10 @@ def _find_harmless(alone: Mapping[Key, Deletion], records: Mapping[Key, Item], s
 def _has_no_data_of_its_own(key: Key, snapshot: Snapshot) -> bool:
     """Says whether the object is only a container. The operator deletes no CRD that has objects.
 
-    A rollback asks about every container, because it also keeps external resources that hold no data.
+    A rollback asks about every container but a Namespace, because it also keeps external resources that hold no data.
     """
-    if Ask.RESOURCES in snapshot.rules.ask or consent_token(snapshot.live[key]) in snapshot.policies.asked:
+    keeps_resources = Ask.RESOURCES in snapshot.rules.ask and key[:2] != NAMESPACE
+    if keeps_resources or consent_token(snapshot.live[key]) in snapshot.policies.asked:
         return False
     return key[:2] in (CRD, PROJECT) or key in snapshot.related.cleared
 
@@ -186,7 +187,8 @@ def find_mounting(key: Key, snapshot: Snapshot) -> Key | None:
 def find_tenant_namespaces(inventory: Iterable[Item], snapshot: Snapshot) -> set[Key]:
     """Returns the Namespaces that are pruned together with a child, or whose question is open.
 
-    A tenant may have put data there that no Component has applied. No consent in advance covers that data.
+    A tenant may have put data there that no Component has applied. No consent in advance covers that data. The deletion
+    of a parent asks about it before it begins (`controllers.deletion.confirmation`).
     """
     if snapshot.deleting:
         return set()
@@ -225,20 +227,26 @@ def _decide_alone(reason: DeleteReason, item: Item, live: Raw, snapshot: Snapsho
         return Deletion(Verdict.LATER, deletion.loss, Wait.READINESS, f"it is deleted when {awaited} is ready")
     if claim := snapshot.takers.claims.get(item.key):
         return Deletion(Verdict.LATER, deletion.loss, Wait.TAKER, claim)
-    if item.key in snapshot.takers.possible and _loses_unconfirmed_data(deletion, item, live, snapshot):
-        return Deletion(Verdict.LATER, deletion.loss, Wait.TAKER, snapshot.takers.possible[item.key])
+    if reason_to_keep := _find_undecided_taker(deletion, item, live, snapshot):
+        return Deletion(Verdict.LATER, deletion.loss, Wait.TAKER, reason_to_keep)
     return deletion
 
 
-def _loses_unconfirmed_data(deletion: Deletion, item: Item, live: Raw, snapshot: Snapshot) -> bool:
-    """Says whether only a consent in advance allows the loss of data, and the usual wait for a taker is over."""
-    if deletion.verdict is not Verdict.YES or not deletion.loss or consent_token(live) in snapshot.policies.tokens:
-        return False
-    return not (_awaits_reader(item, snapshot) or lacks_resource(item.key, live, snapshot.policies.kinds))
+def _find_undecided_taker(deletion: Deletion, item: Item, live: Raw, snapshot: Snapshot) -> str:
+    """Says for whom an object is kept after the usual wait for a taker, unless a person has confirmed its deletion."""
+    if deletion.verdict is not Verdict.YES or consent_token(live) in snapshot.policies.tokens:
+        return ""
+    if awaits_reader(item.since, snapshot) or lacks_resource(item.key, live, snapshot.policies.kinds):
+        return ""
+    takers = snapshot.takers
+    is_irreplaceable = bool(deletion.loss) or item.key in takers.passwords
+    return takers.for_late or (takers.possible.get(item.key, "") if is_irreplaceable else "")
 
 
-def _awaits_reader(item: Item, snapshot: Snapshot) -> bool:
-    return bool(snapshot.takers.reading) and snapshot.now < (item.since or snapshot.now) + PATIENCE
+def awaits_reader(dropped_at: datetime | None, snapshot: Snapshot) -> bool:
+    """The wait begins again with each commit, because that may be the first that the other Component can render."""
+    start = max(filter(None, (dropped_at or snapshot.now, snapshot.upgraded_at)))
+    return bool(snapshot.takers.reading) and snapshot.now < start + PATIENCE
 
 
 class _DeletionDecider:
@@ -306,7 +314,7 @@ class _DeletionDecider:
         """Says whether a Component may still turn out to take the object. A new resource is not worth a long wait."""
         snapshot = self._snapshot
         age = snapshot.now - (item.since or snapshot.now)
-        if _awaits_reader(item, snapshot):
+        if awaits_reader(item.since, snapshot):
             return True
         has_resource = not lacks_resource(item.key, snapshot.live[item.key], snapshot.policies.kinds)
         return item.since in self._offer_times and age < OFFER_TIME and has_resource
@@ -385,7 +393,7 @@ class _DeletionDecider:
             if verdict is Verdict.AFTER_CONSENT:
                 may_move = policies.confirms_pruning or policies.has_default_prune or item.received
             else:
-                has_data = bool(loss) or (item.received and key[:2] == SECRET)
+                has_data = bool(loss) or key in snapshot.takers.passwords or (item.received and key[:2] == SECRET)
                 is_offered = has_data or policies.confirms_pruning or snapshot.takers.has_other_sources
                 may_be_taken = self._alone[key].wait is Wait.TAKER and key not in snapshot.takers.claims
                 is_allowed = verdict in (Verdict.YES, Verdict.AFTER_UPGRADE) or may_be_taken

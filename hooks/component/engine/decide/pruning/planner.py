@@ -8,7 +8,7 @@ from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 from hooks.component.engine.decide.applying.shared_crds import handover_patch, is_shared_with, leave_patch
-from hooks.component.engine.decide.handover.offers import MIN_POLL_DELAY, OFFER_TIME, PATIENCE, POLL_DELAY
+from hooks.component.engine.decide.handover.offers import MIN_POLL_DELAY, OFFER_TIME, POLL_DELAY
 from hooks.component.engine.decide.order import delete_key
 from hooks.component.engine.decide.plan_builder import PlanBuilder
 from hooks.component.engine.decide.pruning.consent import (
@@ -22,6 +22,7 @@ from hooks.component.engine.decide.pruning.consent import (
 from hooks.component.engine.decide.pruning.data_loss import describe_pvcs
 from hooks.component.engine.decide.pruning.inventory_verdicts import (
     Deletions,
+    awaits_reader,
     decide_deletions,
     find_dropped,
     find_verdicts,
@@ -182,7 +183,7 @@ class PrunePlanner(PlanBuilder):
         """Returns a plan that waits until it is known whether another Component takes the dropped objects."""
         names, since = list_first(list(map(str, self._offered))), max(self._offered.values())
         reading, now = self._snapshot.takers.reading, self._snapshot.now
-        if reading and now < since + PATIENCE:
+        if awaits_reader(since, self._snapshot):
             others = list_first([f"Component {name}" for name in reading])
             wait = Message(f"waiting for {others} to read this source before pruning {names}, which may be moving")
             return plan._replace(waits=(wait,), retry_at=now + min(max(now - since, MIN_POLL_DELAY), POLL_DELAY))
@@ -231,7 +232,7 @@ class PrunePlanner(PlanBuilder):
 
     def _advise_keeping(self, data: Sequence[Key], given: Sequence[str]) -> Message:
         """Returns how to keep the data. Otherwise its Secrets, and what a child needs, would be pruned afterwards."""
-        waiting, children = self._waiting_for(Wait.PASSWORD, Wait.HELD), self._deletions.needing_children
+        waiting, children = self._waiting_for(Wait.PASSWORD, Wait.HELD, Wait.TAKER), self._deletions.needing_children
         needed = [key for key in waiting if key[:2] == SECRET or children.get(key) in data]
         tokens = (*given, *(keeping_token(self._snapshot.live[key]) for key in (*needed, *data)))
         objects = "these objects" if data[1:] else str(data[0])
