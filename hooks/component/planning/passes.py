@@ -72,6 +72,8 @@ class ComponentPasses:
         self._first: Raw = {"status": {}} | raw
         self.raw: Raw = self._first
         self.is_requested = is_requested
+        self.is_below_dropped = False
+        """A Component above this one is pruned, now or after a confirmation."""
         self.is_patient = True
         """The run stops where a hand-over is awaited, instead of letting the time pass."""
         self.is_waiting = False

@@ -47,7 +47,7 @@ class ComponentRun(ComponentPasses):
         `ended_waits` are the unready objects that get what they wait for. Removals wait for `holding_children`.
         """
         planned = ComponentPlan(self.name, is_requested=self.is_requested, is_local=self.is_local)
-        planned.is_leaving = self.is_deleted or is_dropped(self.raw)
+        planned.is_leaving = self.is_deleted or self.is_below_dropped or is_dropped(self.raw)
         planned.suspended_object = self.raw if self.is_resumed else None
         planned.waits_for_resume = not self._is_ready_before_resume
         outcome, observed = self.outcome, self._observed
@@ -142,7 +142,7 @@ class ComponentRun(ComponentPasses):
         messages = [message.with_cause(f"{effect}: {message.cause}") for effect, message in stops]
         if self.is_requested or not messages:
             planned.obstacles += messages
-        elif is_dropped(self.raw) and not self.is_deleted:
+        elif planned.is_leaving and not self.is_deleted:
             planned.notes.append(Message(self._context.own.redactor.redact_message(outcome.message.cause)))
         elif outcome.reason is Reason.RETRYING or (self.has_failed and self._may_fail_for_now()):
             planned.unknown = outcome.message

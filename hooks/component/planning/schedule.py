@@ -144,6 +144,8 @@ class Schedule:
         applied = (self._runs[name] for name in run.children if name in self._runs)
         children = (child for child in applied if parent_of(child.raw) == run.name)  # a root is nobody's child
         holding = {Key.of(child.raw) for child in children if child.holds_removals_of_parent(ended_waits)}
+        above = (self._runs[name] for name in self._ancestors(run.raw) if name in self._runs)
+        run.is_below_dropped = any(is_dropped(ancestor.raw) for ancestor in above)
         plan = await run.summarize(self._is_explained, ended_waits if run.is_local else (), holding)
         awaited = (self._find_run(key) for key in run.unready)
         if any(child and child.is_resumed for child in awaited):

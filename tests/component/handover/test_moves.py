@@ -314,6 +314,13 @@ async def test_a_workload_waits_for_a_chart_in_a_later_wave_whose_new_input_is_l
 
 
 @pytest.mark.quick
+async def test_a_plan_does_not_fail_for_the_missing_folder_of_a_grandchild_that_waits_for_its_deletion(tmp_path):
+    async with git_team(tmp_path, repository("inner")) as team:
+        output = await team.plan(repository("", without=("left", "inner")))
+        assert (output.verbs["left"], "Would stop" in output.text) == ("hold", False)
+
+
+@pytest.mark.quick
 async def test_everything_is_kept_for_a_component_whose_new_spec_is_wrong(tmp_path):
     async with git_team(tmp_path, repository("left", extra={"left": (config_map("retired"),)})) as team:
         mistyped = repository("right", right={"path": "rihgt"})

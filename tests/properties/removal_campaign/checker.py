@@ -103,7 +103,8 @@ class Checker:
             yield "without a confirmation"
         if self._answers.get(key) is Answer.KEEP:
             yield "although the user has kept it"
-        children = (other for other in self._removed_with.get(key, ()) if kind_of(other) == "Component")
+        others = self._removed_with.get(key, set()) - {self._known[key].owner}
+        children = (other for other in others if kind_of(other) == "Component")
         if kind_of(key) == "Namespace" and any(other in self.live for other in children):
             yield "before the child that was removed with it"
 

@@ -30,7 +30,10 @@ async def find_cleared(
     confirmed = snapshot._replace(policies=snapshot.policies._replace(tokens=tokens))
     preview = await preview_snapshot(inventory, confirmed, access)
     accepts_consents = snapshot.policies.has_default_prune and Ask.ALL_DATA not in snapshot.rules.ask
-    at_risk = {obj.root for obj in find_data_at_risk(preview, accepts_consents=accepts_consents)}
+    data = find_data_at_risk(preview, accepts_consents=accepts_consents)
+    at_risk = {obj.root for obj in data}
+    if not accepts_consents:  # its own question lets a person answer for one of several tenants
+        at_risk |= {Key(*NAMESPACE, "", obj.key.namespace) for obj in data}
     return {key: _list_data(preview, key) for key in containers if key not in at_risk}
 
 
