@@ -52,8 +52,8 @@ def stub(function: Callable[..., Any]) -> Replace:
 @contextmanager
 def plant(target: str, replace: Replace) -> Iterator[None]:
     """Replaces the target, also in all modules that have imported it. Raises an error if it does not exist."""
-    for operator in ("aruba", "component"):
-        resolve_name(f"hooks.{operator}.operator")  # a module that is imported later would keep the replacement
+    for entry in ("aruba.operator", "component.operator", "component.planning.schedule"):
+        resolve_name(f"hooks.{entry}")  # a module that is imported later would keep the replacement
     module, path = target.split(":")
     class_name, _, name = path.rpartition(".")
     owner = resolve_name(f"hooks.{module}:{class_name}")

@@ -134,9 +134,18 @@ class Checker:
         return {entry.obstacle for entry in self.wanted.values() if entry.obstacle} - self.ended_obstacles
 
     def questions(self) -> set[str]:
-        """Returns the objects about which a Component asks."""
-        tokens = (token for obj in self.live.values() for token in obj.get("status", {}).get("unconfirmed", ()))
-        return {f"{kind_of(token)}/{token.partition('@')[0].rpartition('/')[2]}" for token in tokens}
+        """Returns the objects about which a Component asks, which includes its own deletion."""
+        staying = (obj for obj in self.live.values() if not is_deleting(obj))
+        tokens = (token for obj in staying for token in obj.get("status", {}).get("unconfirmed", ()))
+        pruned = {f"{kind_of(token)}/{token.partition('@')[0].rpartition('/')[2]}" for token in tokens}
+        return pruned | self._find_blocked_deletions()
+
+    def _find_blocked_deletions(self) -> set[str]:
+        return {key for key, obj in self.live.items() if is_deleting(obj) and obj.get("status", {}).get("unconfirmed")}
+
+    def has_open_deletion(self) -> bool:
+        """Whether a deleted child waits for an answer, so that its parent is not Ready."""
+        return not self._find_blocked_deletions() <= self._answers.keys()
 
     def _removed_with_any(self, keys: Iterable[str]) -> set[str]:
         return {other for key in keys for other in self._removed_with.get(key, ())}
@@ -149,6 +158,8 @@ class Checker:
 
     def find_unfinished(self) -> str | None:
         """Returns something that must still happen before the system may rest."""
+        if self.has_open_deletion():
+            return None
         if self.obstacles():
             return next((f"{key} waits, although it is an exception" for key in self._find_urgent()), None)
         for key, entry in self.wanted.items():

@@ -16,7 +16,7 @@ FAULTS = {
     "a question holds only its own object": PlantedFault(
         f"{_PRUNING}.inventory_verdicts:_DeletionDecider._find_held_by_questions",
         always({}),
-        24,
+        42,
         "NetworkPolicy/red is gone, although",
     ),
     "a Namespace waits for no child": PlantedFault(
@@ -33,6 +33,12 @@ FAULTS = {
         always(""),
         35,
         "shop-data was deleted although it is wanted",
+    ),
+    "a generated password is no data": PlantedFault(
+        "component.controllers.handover.takers:_may_be_password", always(False), 346, "shop-login was deleted although"
+    ),
+    "the deletion of a parent covers the data of its tenants": PlantedFault(
+        "component.engine.act.deletion_checks:has_tenants", always(False), 283, "by-hand was deleted without a"
     ),
     "a root is its own child": PlantedFault(
         f"{_PRUNING}.keep_or_delete:DeletePolicies.is_itself_or_above", always(False), 2, "Component/root is stuck"

@@ -187,5 +187,5 @@ class Team:
                 if ("adopt" in actions) != (owner not in (NOBODY, owner_of(old))):
                     yield f"{key} belongs to {owner}, but the plan says {said}"
         problems = [problem for component in plan["components"] for problem in component["problems"]]
-        if problems and not checker.obstacles():
+        if problems and not (checker.obstacles() or checker.has_open_deletion()):
             yield f"all is Ready, but the plan says {problems[0]}"

@@ -41,6 +41,8 @@ INPUT = core_object("Secret", "input", stringData={"values.yaml": "region: north
 """The Secret whose absence is `Obstacle.INPUT`."""
 PROTECTED = "ConfigMap/protected"
 """An object of the user that keeps its Namespace from being deleted."""
+OWN_DATA = volume("by-hand", "red")
+"""A tenant's data that no Component applies."""
 SLOW = "50s"
 """Longer than a Component waits for another one to read a commit."""
 PASSWORD = core_object("Secret", "shop-login", stringData={"password": "{{ randAlphaNum 24 }}"})
@@ -85,7 +87,8 @@ def draw_history(seed: int) -> History:
     root = child("root", policy, owner=rng.choice((NOBODY, NOBODY, ROOT)))
     steps = tuple(story(rng, root, policy))
     is_restored = isinstance(steps[-1], Commit)
-    if story is tenant and not is_restored and rng.random() < 0.3:
+    is_unasked = policy == "automatic" and ByHand(OWN_DATA) in steps
+    if story is tenant and not is_restored and rng.random() < (0.7 if is_unasked else 0.3):
         steps = tuple(_with_parent_of_tenant(step, policy) for step in steps)
     return History(story.__name__, policy, steps)
 
@@ -207,7 +210,7 @@ def tenant(rng: Random, others: Repository, policy: str) -> Iterator[Step]:
 
     yield Commit("install", others | red)
     if rng.random() < 0.3:
-        yield ByHand(volume("by-hand", "red"))
+        yield ByHand(OWN_DATA)
     if rng.random() < 0.15:
         protected = core_object(*PROTECTED.split("/"), "red")
         protected["metadata"]["annotations"] = operator_annotations({"delete_policy": "orphan"})

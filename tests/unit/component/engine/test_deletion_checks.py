@@ -5,7 +5,7 @@ import pytest
 from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.results import KubeFailure, RequestFailed
-from hooks.component.engine.act.deletion_checks import find_data, find_foreign_instance
+from hooks.component.engine.act.deletion_checks import Consent, find_data, find_foreign_instance
 from hooks.component.engine.act.deletion_guards import Blocked, Kept, check_crd, check_flux_object, check_namespace
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.descriptions import Kinds
@@ -175,6 +175,10 @@ async def test_a_kustomization_is_deleted_in_a_cluster_that_does_not_serve_compo
 # Components
 
 
+async def find_all_data(component, *access):
+    return await find_data(component, Consent.NOTHING, *access)
+
+
 async def run_check(check, cluster, *recorded, **spec):
     return await check(component(*map(record, recorded), spec=spec), cluster, cluster, DEADLINE)
 
@@ -190,7 +194,7 @@ async def test_the_data_of_a_component_is_what_its_deletion_would_destroy():
     ]
     reference = {"apiVersion": "x.io/v1", "kind": "Widget", "name": "owner", "uid": "uid-owner"}
     cluster = PreparedCluster(*recorded, live(PVC, "owned", owner=None, ownerReferences=[reference]))
-    found = await run_check(find_data, cluster, *recorded, live(PVC, "gone"))
+    found = await run_check(find_all_data, cluster, *recorded, live(PVC, "gone"))
     assert [key.name for key in found] == ["volume", "server", "owner", "owned"]
 
 
@@ -223,7 +227,7 @@ async def test_an_unavailable_api_may_have_foreign_objects_until_its_api_service
     assert (found is None) is deleting
 
 
-@pytest.mark.parametrize("check", [find_data, find_foreign_instance])
+@pytest.mark.parametrize("check", [find_all_data, find_foreign_instance])
 async def test_no_failed_read_counts_as_an_empty_result(check):
     objects = (DEFINITION, live("Widget"))
     complete = PreparedCluster(*objects)
@@ -235,7 +239,7 @@ async def test_no_failed_read_counts_as_an_empty_result(check):
 
 async def test_a_crd_that_another_component_has_adopted_is_not_the_data_of_this_one():
     adopted = live(CRD, owner=OTHER)
-    assert await run_check(find_data, PreparedCluster(adopted), adopted) == []
+    assert await run_check(find_all_data, PreparedCluster(adopted), adopted) == []
 
 
 async def test_the_advice_for_a_foreign_object_is_to_keep_its_own_crd():
@@ -259,4 +263,4 @@ async def test_each_definition_of_a_component_is_checked_for_foreign_objects(ser
 
 
 async def test_a_crd_is_no_data_of_a_component_because_the_operator_deletes_none_that_has_objects():
-    assert await run_check(find_data, PreparedCluster(DEFINITION), DEFINITION) == []
+    assert await run_check(find_all_data, PreparedCluster(DEFINITION), DEFINITION) == []
