@@ -1211,7 +1211,8 @@ spec:
                                 Only these may rotate a Secret.
                               type: string
                             inputSecrets:
-                              description: Short digest of each Secret of valuesFrom and substituteFrom, by its name.
+                              description: Short digest of each Secret of valuesFrom, substituteFrom and lookups, by its
+                                Namespace and name.
                               type: object
                               additionalProperties:
                                 type: string
@@ -1480,7 +1481,8 @@ spec:
                             these may rotate a Secret.
                           type: string
                         inputSecrets:
-                          description: Short digest of each Secret of valuesFrom and substituteFrom, by its name.
+                          description: Short digest of each Secret of valuesFrom, substituteFrom and lookups, by its Namespace
+                            and name.
                           type: object
                           additionalProperties:
                             type: string

@@ -30,6 +30,8 @@ PIECES = (
     *(
         "true",
         "No",
+        "$$",
+        "{{name}}",
         "null",
         "é",
         "😀",
@@ -68,6 +70,16 @@ def by_values(line: str, variables: dict[str, str] | None = None, **reference: s
     return render
 
 
+def by_unquoted_word(text: str) -> RenderResult:
+    """The word has no quotes, so the signs with which YAML begins a string, a collection or a block are left out."""
+    content = f"word: {as_word(text)}\n"
+    return render_with_inputs(chart(a=HEAD + ENCODED), {"values": content}, valuesFrom=[{"name": "input"}])
+
+
+def as_word(text: str) -> str:
+    return re.sub("[^!-~]", "", text).lstrip("'\"[{|>") + "7"
+
+
 def by_variable(manifest: str, syntax: str, **changes: Any) -> Callable[[str], RenderResult]:
     post_build = {"syntax": syntax, "substituteFrom": [{"name": "input"}], "substitute": {"q": '"'}, **changes}
     return lambda text: render_with_inputs(chart(a=manifest), {"V": text}, postBuild=post_build)
@@ -94,6 +106,7 @@ IN_STRING = HEAD + "stringData:\n  word: %s\n"
 WAYS = {
     "values": by_values(ENCODED),
     "values and variables": by_values(QUOTED, {"other": "a"}),
+    "unquoted word": by_unquoted_word,
     "targetPath and variables": by_values(QUOTED, {"a": "b"}, targetPath="word"),
     "targetPath": by_values(ENCODED, targetPath="word"),
     "targetPath with quote": by_values(QUOTED, targetPath="word"),
@@ -108,6 +121,7 @@ SLOW_WAYS = {
     "SAP with a patch": by_variable(IN_STRING % "${V}", "SAP", patches=[PATCH]),
     "SOPS manifest": by_sops(is_manifest=True),
     "SOPS manifest with the profile": by_sops(is_manifest=True, skipTemplates=True, postBuild={"syntax": "Flux"}),
+    "SOPS manifest and variables": by_sops(is_manifest=True, postBuild={"substitute": {"other": "a"}}),
     "SOPS file": by_sops(is_manifest=False),
     "SOPS file with the profile": by_sops(is_manifest=False, skipTemplates=True, postBuild={"syntax": "Flux"}),
 }
@@ -115,8 +129,8 @@ SLOW_WAYS = {
 
 def allowed_texts(way: str, text: str) -> Iterator[str]:
     """Yields the text, and the documented exceptions of a `targetPath` and of a variable."""
-    yield text
-    if way.startswith(("values", "SOPS")):
+    yield as_word(text) if way == "unquoted word" else text
+    if way.startswith(("values", "unquoted", "SOPS")):
         return
     line = re.sub(r"\r?\n\Z", "", text)
     for form in (text, line):

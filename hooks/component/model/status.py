@@ -525,7 +525,7 @@ class GatedRelease(ApiModel):
     inputs: str = ""
     """Short digest of the approved templates and values, except Secrets and lookups. Only these may rotate a Secret."""
     inputSecrets: dict[str, str] | None = None
-    """Short digest of each Secret of valuesFrom and substituteFrom, by its name."""
+    """Short digest of each Secret of valuesFrom, substituteFrom and lookups, by its Namespace and name."""
     chart: str | None = None
     """Name and version of the chart."""
     secret: str | None = None

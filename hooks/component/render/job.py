@@ -208,6 +208,8 @@ class RenderContext:
         """The seconds that a template has passed to `failRetriable`."""
         self.secrets: list[str] = []
         """For the redactor: the secret values that the server cannot find in the result."""
+        self.decrypted: dict[str, list[str]] = {}
+        """The decrypted values of each file, by its path."""
         self.seeds = Seeds({})
         """Those of the render that is running. One job can have several."""
         self.generated = GeneratedValues()
@@ -230,6 +232,20 @@ class RenderContext:
         lookups = (query for query in self.queries if query[0] in ("object", "list"))
         answers = (self._answers.get(query) for query in lookups if query[2] in ("Secret", "ConfigMap"))
         return [answer[0] for answer in answers if answer and answer[0]]
+
+    def digest_found_secrets(self) -> dict[str, str]:
+        """Returns a digest of the data of each Secret that a lookup has found by its name, by Namespace and name.
+
+        The UID keeps those who cannot read a Secret from trying out its values.
+        """
+        digests = {}
+        for secret in (
+            found for found in self.found_data() if isinstance(found, dict) and found.get("kind") == "Secret"
+        ):
+            meta = secret["metadata"]
+            content = json.dumps([meta.get("uid"), secret.get("data")], sort_keys=True)
+            digests[f"{meta.get('namespace')}/{meta['name']}"] = sha256(content.encode()).hexdigest()
+        return digests
 
     def expire_at(self, time: float) -> None:
         self.expires = min(time, self.expires or time)

@@ -16,18 +16,18 @@ from typing import Any, NamedTuple
 from hooks.common.kube_types.objects import Raw
 from hooks.component.model.passwords import PASSWORD_FIELD, PASSWORD_IN_TEXT
 from hooks.component.render.file_finder import FileFinder, Span
-from hooks.component.render.generated.calls import is_secret_function
 from hooks.component.render.generated.fields import field_texts
 from hooks.component.render.helm import seeded_random
 from hooks.component.render.text_warnings import Change, TextWarning, manifest_name
 
 _INSIDE_WORD = re.compile(r"(?<![\w$])\w+\$\$(?!\d\b|[A-Z_]+\b)\w\S*")
-_ESCAPED_HASH = re.compile(r"\$\$(?:[156]|2[abxy]?|y|apr1|argon2\w+|scrypt|pbkdf2[\w-]*)\$\$")
+ESCAPED_HASH = re.compile(r"\$\$(?:[156]|2[abxy]?|y|apr1|argon2\w+|scrypt|pbkdf2[\w-]*)\$\$")
 _ESCAPED_EXPRESSION = re.compile(r"\$\$(?:\{|\([\w./-]+[ )])")
 _ESCAPED_WORD = re.compile(r"""(?<![^\s"'=:/(>])\$\$(?:\(|(\w+)(?![^\s"'@:/,;)<{\\]))""")
 _VARIABLE_NAME = re.compile(r"\d|[A-Z]+|[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)+|__\w+")
-_RANDOM_FUNCTIONS = "|".join(filter(is_secret_function, seeded_random.FUNCTIONS))
+_RANDOM_FUNCTIONS = "|".join(seeded_random.FUNCTIONS)
 _RANDOM_CALL = re.compile(rf"\{{\{{[^{{}}\n]{{0,200}}?(?<![\w.$])({_RANDOM_FUNCTIONS})\b")
+_WHOLE_ACTION = re.compile(r"\A\s*(\{\{.*\}\})\s*\Z")
 
 
 class FieldText(NamedTuple):
@@ -74,7 +74,7 @@ def _named_texts(value: Any, name: str) -> Iterator[tuple[str, str]]:
 def find_dollars_in_password(field: FieldText, offsets: list[int]) -> int | None:
     """Returns the first of these offsets of `$$` that is probably a part of a password, and no deliberate escape."""
     for start, end in field.find_passwords() if offsets else ():
-        if not _ESCAPED_HASH.search(field.text, start, end):
+        if not ESCAPED_HASH.search(field.text, start, end):
             for offset in offsets:
                 if start <= offset < end and not _is_escape(field.text, offset):
                     return offset
@@ -95,12 +95,16 @@ def _is_escape(text: str, offset: int) -> bool:
 
 
 def find_unrendered_calls(objects: list[Raw], verbatim_files: Mapping[str, bytes]) -> Iterator[TextWarning]:
-    """Yields the Secrets whose password would be the text of a template, which everybody knows."""
+    """Yields the Secrets whose password would be the text of a template, which everybody knows.
+
+    That is any action in place of a password, and a random function in any single line.
+    """
     finder = FileFinder(verbatim_files)
     for secret in (obj for obj in objects if obj.get("kind") == "Secret"):
         decoded = (FieldText(text, path, path.startswith("/data/")) for path, text in field_texts(secret).items())
         for field in (field for field in (*read_fields(secret), *decoded) if field.is_in_secret):
-            for call in _RANDOM_CALL.finditer(field.text):
+            is_whole_password = PASSWORD_FIELD.search(field.name) and _WHOLE_ACTION.match(field.text)
+            for call in (_WHOLE_ACTION if is_whole_password else _RANDOM_CALL).finditer(field.text):
                 is_password = field.is_one_line or any(a <= call.start() < b for a, b in field.find_passwords())
                 if is_password and (place := finder.find(field.text, call.span(1), secret)):
                     yield TextWarning(Change.UNRENDERED_CALL, *place, manifest=manifest_name(secret))

@@ -41,7 +41,7 @@ from hooks.component.render.object_limit import TooManyObjects, check_objects, h
 from hooks.component.render.password_text import find_unrendered_calls
 from hooks.component.render.renewal import renew_triggers
 from hooks.component.render.secret_values.target_paths import find_altered_values
-from hooks.component.render.secret_values.values_files import find_shortened_values
+from hooks.component.render.secret_values.values_files import find_shortened_values, find_unquoted_values
 from hooks.component.render.secret_values.variables import find_altered_variables
 from hooks.component.render.sops.ciphertext_check import (
     check_objects_decrypted,
@@ -84,10 +84,12 @@ def run_job(
         details["api_groups"] = None if context.api_groups is None else sorted(context.api_groups)
         details |= {"follows_operation": context.follows_operation, "defaults": context.defaults}
         details["files"] = context.files
+        details["found_secrets"] = context.digest_found_secrets()
         details["warnings"] = sorted(context.warnings)
         details["unread"] = context.unread if context.blank else []
         data = reply(objects=objects, values=context.values, notes=context.notes, **details)
     except BadInput as fault:
+        context.secrets += [text for drawn in context.seeds.drawn.values() for text in drawn.texts]  # it may quote them
         text = text if len(text := str(fault)) <= MAX_FAULT_LENGTH else f"{text[:MAX_FAULT_LENGTH]}…"
         return reply(fault=text, remedy=fault.remedy and fault.remedy.name, retry_after=context.retry_after)
     if len(data) > MAX_REPLY_BYTES:
@@ -207,6 +209,10 @@ def _find_warnings(objects: list[dict[str, Any]], source: SourceFiles, again: _C
         values = combine_values(job, source.decrypt_values_files(), {origin: text})
         return again._replace(values=values).try_render()
 
+    def render_with_file(origin: str, content: bytes) -> list[dict[str, Any]]:
+        other_job = job._replace(values_from=tuple((dict(job.values_from) | {origin: content}).items()))
+        return again._replace(values=combine_values(other_job, source.decrypt_values_files())).try_render()
+
     def render_with_contents(contents: Mapping[str, bytes]) -> list[dict[str, Any]]:
         return again.with_contents(contents).try_render()
 
@@ -214,6 +220,7 @@ def _find_warnings(objects: list[dict[str, Any]], source: SourceFiles, again: _C
     if real.suspects:
         warnings.update(find_affected_objects(objects, real.suspects, again.try_render))
     warnings.update(find_altered_values(objects, job, render_with_value))
+    warnings.update(find_unquoted_values(objects, job, render_with_file))
     warnings.update(source.find_in_config_maps(objects, real.generator_inputs, render_with_contents))
     return warnings
 
@@ -341,7 +348,7 @@ def _substitute(
     results = replace(objects, context.secrets)
     warnings = list(find_variable_warnings(objects, results, job.variables, finder, flux=job.flux_syntax))
     warnings += find_altered_variables(objects, results, job, lambda marked: replace(marked, []))
-    warnings += find_shortened_values(objects, results, job)
+    warnings += find_shortened_values(objects, results, job, context.decrypted)
     return results, warnings
 
 

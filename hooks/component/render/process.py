@@ -84,6 +84,8 @@ class RenderResult(NamedTuple):
     """The templates may use the number, the type or the time of the operation, or a random function."""
     unread: tuple[str, ...] = ()
     """The files of a blank folder, which are no manifests. A folder that is empty on purpose has none."""
+    found_secrets: tuple[tuple[str, str], ...] = ()
+    """See `RenderContext.digest_found_secrets`."""
 
 
 class WorkerStopped(NamedTuple):
@@ -279,6 +281,8 @@ def read_reply(reply: bytes) -> RenderResult | WorkerQuery:
             result = result._replace(defaults=str(message.get("defaults", "")), files=str(message.get("files", "")))
             result = result._replace(warnings=tuple(_read_warning(*item) for item in message.get("warnings", ())))
             result = result._replace(unread=tuple(map(str, message.get("unread", ()))))
+            found_secrets = dict(message.get("found_secrets", {})).items()
+            result = result._replace(found_secrets=tuple((str(name), str(digest)) for name, digest in found_secrets))
             if (seconds := message.get("retry_after")) is not None:
                 result = result._replace(retry_after=float(seconds))
             if "generated" in message:

@@ -18,12 +18,12 @@ KEEP_BRACES = Remedy(
     "keep-braces",
     "A template printed a missing value, or a file has `{{ }}` that seem meant for another program.",
     "If no file is meant as a template, set spec.skipTemplates to true. Otherwise set the missing value, or "
-    'write {{{{"{{{{"}}}} for each {{{{ of another program. If your own value is optional, add | default "" to it, and '
-    "an empty .component-config.yaml to the folder",
+    'write {{{{"{{{{"}}}} for each {{{{ of another program. If the templates are your own, add an empty '
+    '.component-config.yaml to the folder, and | default "" to each optional value',
 )
 RENDER_TEMPLATES = Remedy(
     "render-templates",
-    "A Secret has a random function such as `randAlphaNum` in a file that is not rendered as a template.",
+    "The password in a Secret is a template such as `{{ randAlphaNum 24 }}`, but its file is not rendered.",
     "To generate the value, set spec.skipTemplates to false, or pass --templates to deploy. If the text is meant for "
     "another program, write it in base64, in the Secret's data",
 )
@@ -59,8 +59,8 @@ QUOTE_VARIABLE = Remedy(
 )
 GENERATE_SECRET = Remedy(
     "generate-secret",
-    "A `configMapGenerator` reads a file that is encrypted with SOPS.",
-    "Move the file to a secretGenerator, and let its users refer to that Secret",
+    "A generator or a template puts a file that is encrypted with SOPS into a ConfigMap.",
+    "Put the file into a Secret, for example with a secretGenerator, and let its users refer to that Secret",
 )
 RENAME_MANIFEST = Remedy(
     "rename-manifest",

@@ -206,7 +206,9 @@ class FolderRenderer(NamedTuple):
                 path = posixpath.relpath(f"/{origins[partial]}", f"/{self.job.folder}")  # stays if the folder moves
                 text = as_text(files[name])
                 if number in templated and left == DELIMITERS[0]:
-                    foreign[name] = find_foreign_actions(name.removesuffix(suffix), text, values, has_config=has_config)
+                    decrypted = () if self.job.decrypts_as_flux else self.context.decrypted.get(origins[partial], ())
+                    result_name = name.removesuffix(suffix)
+                    foreign[name] = find_foreign_actions(result_name, text, values, decrypted, has_config=has_config)
                     text = self.markers.insert(origins[partial], text, foreign[name]) if self.markers else text
                 chart[partial] = _rewrite_within_limit(dialect, path, text, origins[partial])
                 chart["templates/_names"] += f'{{{{define {quoted}}}}}{{{{template "folder/{partial}" .}}}}{{{{end}}}}'

@@ -31,6 +31,7 @@ class Change(StrEnum):
     DOUBLE_DOLLAR = "double-dollar"
     ALTERED_VALUE = "altered-value"
     MISREAD_VALUE = "misread-value"
+    UNQUOTED_VALUE = "unquoted-value"
     ALTERED_VARIABLE = "altered-variable"
     DECRYPTED_FILE = "decrypted-file"
     SKIPPED_FILE = "skipped-file"
@@ -74,7 +75,7 @@ _DESCRIPTIONS: dict[Change, tuple[str, Remedy | None]] = {
         remedies.KEEP_BRACES,
     ),
     Change.UNRENDERED_CALL: (
-        "A random function in {} is not rendered, and became a password (spec.skipTemplates: false renders it)",
+        "A template in {} is not rendered, and became a password (spec.skipTemplates: false renders it)",
         remedies.RENDER_TEMPLATES,
     ),
     Change.UNSET_VARIABLE: (
@@ -97,12 +98,13 @@ _DESCRIPTIONS: dict[Change, tuple[str, Remedy | None]] = {
         "The value of {} was read as syntax after a template had written it",
         remedies.ENCODE_VALUE,
     ),
+    Change.UNQUOTED_VALUE: ("YAML changed a value that has no quotes in {} (put that value in single quotes)", None),
     Change.ALTERED_VARIABLE: (
         "Substitution changed the value of {}, because it reads a value as YAML",
         remedies.QUOTE_VARIABLE,
     ),
     Change.DECRYPTED_FILE: (
-        "A generator put the decrypted file {} into a ConfigMap, which is not secret",
+        "The decrypted file {} was put into a ConfigMap, which is not secret",
         remedies.GENERATE_SECRET,
     ),
     Change.SKIPPED_FILE: (

@@ -174,6 +174,41 @@ async def test_a_lookup_passes_into_a_secret_and_waits_with_a_lasting_token_for_
     assert await config_map_text(user) == "second"
 
 
+LOOKED_UP = '{{ (lookup "v1" "Secret" "default" "other").data.word | b64dec }}'
+
+
+async def test_a_looked_up_secret_that_changes_only_an_idle_hook_is_named_with_that_hook(user):
+    await user.apply(secret("other", word="first-word"))
+    await install(user, chart(a=config_map("a"), hook=hook_job("last", "pre-delete").replace("job:1", LOOKED_UP)))
+    await user.apply(secret("other", word="second-word"))
+    await asyncio.sleep(70)
+    named = "The new content of the Secret default/other is not applied yet"
+    await user.until_status(WAITS, named)
+    assert (await user.status())["gate"]["waiting"]["changes"] == ["change the Helm hook Job last"]
+    assert "SecretWaiting" in [event["reason"] for event in await user.events() if named in event["message"]]
+    await confirm(user)
+    await user.until_status("Ready/Ready")
+
+
+@pytest.mark.parametrize(("changes", "waits"), [({}, False), ({"tag": 2}, True)])
+async def test_plan_says_whether_a_changed_secret_would_wait(user, tmp_path, changes, waits):
+    await user.apply(values_secret())
+    await install(user, chart(login=login(), web=OTHER_CHANGES["replicas"]), **FROM_SECRET)
+    live = await user.live("Component", "app")
+    component = {
+        "apiVersion": live["apiVersion"],
+        "kind": "Component",
+        "metadata": {"name": "app"},
+        "spec": live["spec"],
+    }
+    (tmp_path / "a.yaml").write_text(
+        yaml.safe_dump_all([component, values_secret(password="second-password", **changes)])
+    )
+    plan = await Commands(user, fake_host())(f"component plan -f {tmp_path}/a.yaml")
+    assert "Secret default/login" in plan
+    assert ("this release waits for an approval" in plan, "second-password" in plan) == (waits, False)
+
+
 async def test_an_object_that_a_new_api_switches_on_waits(user):
     optional = f'{{{{ if .Capabilities.APIVersions.Has "example.org/v1" }}}}\n{config_map("b")}{{{{ end }}}}'
     await install(user, chart(a=config_map("a"), b=optional))

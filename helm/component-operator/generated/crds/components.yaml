@@ -1213,7 +1213,8 @@ spec:
                                 Only these may rotate a Secret.
                               type: string
                             inputSecrets:
-                              description: Short digest of each Secret of valuesFrom and substituteFrom, by its name.
+                              description: Short digest of each Secret of valuesFrom, substituteFrom and lookups, by its
+                                Namespace and name.
                               type: object
                               additionalProperties:
                                 type: string
@@ -1482,7 +1483,8 @@ spec:
                             these may rotate a Secret.
                           type: string
                         inputSecrets:
-                          description: Short digest of each Secret of valuesFrom and substituteFrom, by its name.
+                          description: Short digest of each Secret of valuesFrom, substituteFrom and lookups, by its Namespace
+                            and name.
                           type: object
                           additionalProperties:
                             type: string

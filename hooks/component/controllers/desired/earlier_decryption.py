@@ -1,7 +1,7 @@
-"""Keeps an upgrade of the operator from changing objects only because it decrypts other files.
+"""Continues an operation that has decrypted all files with that rule, until the next release.
 
-Earlier versions decrypted all files with every syntax, as the default syntax still does. So an operation that such a
-version has begun continues with that rule, and its objects are repaired as before.
+Its objects then stay Ready, and are repaired from the same manifests. The question in `ciphertext` cannot do that: it
+stops a Component, and it needs a live object, so it would let a deleted ConfigMap return with ciphertext.
 """
 
 from collections.abc import Awaitable, Callable

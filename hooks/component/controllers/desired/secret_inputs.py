@@ -22,8 +22,6 @@ from hooks.component.stored.manifests import StoredManifests
 
 _PROGRAM_SUFFIXES = (".yaml", ".yml", ".tpl", ".tgz")
 """A secret file with such a name is a part of the templates, which would not work with other content."""
-_MAX_PARSED_BYTES = 256 * 2**10
-"""The values of a larger Secret are parsed only in the sandbox, so a rollback does not keep its passwords."""
 RenderDecoy = Callable[[Deadline, SecretInputs], Awaitable[RenderResult]]
 
 
@@ -48,7 +46,7 @@ async def read_secret_values(component: Component, secrets: ReferencedData) -> d
     found: dict[str, object] = {f"${{{name}}}": secrets.variables[name] for name in secrets.secret_variables}
     references = (component.spec and component.spec.valuesFrom) or ()
     for reference, (origin, content) in zip(references, secrets.values, strict=True):
-        if origin not in secrets.secret_origins or len(content) > _MAX_PARSED_BYTES:
+        if origin not in secrets.secret_origins:
             continue
         if reference.targetPath:
             found[reference.targetPath] = content.decode(errors="replace")

@@ -6,6 +6,7 @@ from typing import NamedTuple
 from hooks.common.text import list_first, one_line
 from hooks.component.engine.decide.handover.progress import entry_of
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.read.helm_hooks import split_hooks
 from hooks.component.engine.report.diff import HiddenFields, changed_fields, mask_path
 from hooks.component.model.kinds import COMPONENT_KIND, SECRET
 from hooks.component.model.redaction import Redactor
@@ -56,6 +57,16 @@ def find_changes(
     return ReleaseChanges(created, changed, sorted(digests.keys() - managed.keys()), returning)
 
 
+def _find_idle_hooks(running: StoredManifests | None, new: StoredManifests, started: Sequence[Key]) -> list[str]:
+    """Returns the Helm hooks that are added, changed or removed, and that this release does not run."""
+    if running is None or new.crds is None:
+        return []
+    before, after = (split_hooks(version.objects, chart=True).hooks for version in (running, new))
+    differing = (hook for hook in (*before, *after) if hook not in before or hook not in after)
+    names = {f"{hook['kind']} {hook['metadata'].get('name')}" for hook in differing}
+    return sorted(names - {f"{key.kind} {key.name}" for key in started})
+
+
 def describe_changes(
     changes: ReleaseChanges,
     objects: Mapping[Key, Dependent],
@@ -76,6 +87,7 @@ def describe_changes(
             fields = list_first([mask_path(path, redactor, hidden) for path in paths or ()])
             yield f"update {key}: {fields}" if fields else f"update {key}"
         yield from (f"run {key}" for key in hooks)
+        yield from (f"change the Helm hook {name}" for name in _find_idle_hooks(*versions, hooks))
 
     lines = list(describe())
     shown = [one_line(redactor.redact_message(line), _MAX_LINE_LENGTH) for line in lines[:MAX_LINES]]

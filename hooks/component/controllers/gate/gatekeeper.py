@@ -186,7 +186,7 @@ class Gatekeeper:
     async def _hold(self, desired: Desired, templates: _Templates, token: str, obstacles: Obstacles) -> Outcome:
         """Compares the releases after the writes of this pass, because those may be a rollback."""
         release, manifests = await self._store_once(self._describe(desired, templates), desired, token)
-        running = await self._running.read_manifests()
+        running = await self._running.read_with_hooks()
         outcome = await self._continue_running()
         inventory, hooks = outcome.inventory_of(self._component), [*desired.running_hooks]
         changes = find_changes(desired.objects, inventory, running)
@@ -200,18 +200,18 @@ class Gatekeeper:
             changes=describe_changes(changes, desired.objects, hooks, (running, manifests), self._component.redactor),
             dropped=changes.dropped_entries,
             children=changes.child_entries,
-            secrets=self._name_changed_secrets(changes.secrets),
+            secrets=self._name_changed_secrets(desired, changes.secrets),
         )
         pending = find_pending_change(desired.objects, inventory, self._inputs.digest)
         outcome = outcome.merge(StatusChanges(pending_change=without_offers(pending)))
         return self._report(outcome, self._gate.model_copy(update={"waiting": waiting}), obstacles)
 
-    def _name_changed_secrets(self, rendered: Sequence[Key] = ()) -> tuple[str, ...]:
-        """Names the Secrets of the spec that have changed since the running release, and then the `rendered` ones."""
+    def _name_changed_secrets(self, desired: Desired | None = None, rendered: Sequence[Key] = ()) -> tuple[str, ...]:
+        """Names the input Secrets that have changed since the running release, and then the `rendered` ones."""
         component, running = self._component, self._gate.running
         known = (running and running.inputSecrets) or {}
-        current = digest_input_secrets(component, self._inputs)
-        names = [f"{component.namespace}/{name}" for name in current if known.get(name) not in (None, current[name])]
+        current = digest_input_secrets(component, self._inputs, desired)
+        names = [name for name in current if known.get(name) not in (None, current[name])]
         names += [component.redactor.redact_message(f"{key.namespace}/{key.name}") for key in rendered]
         return tuple(dict.fromkeys(names))[: MAX_LISTED + 1]
 
@@ -267,7 +267,7 @@ class Gatekeeper:
             operation=desired.operation,
             source=self._inputs.source.status.artifact,
             inputs=templates.digest,
-            inputSecrets=digest_input_secrets(self._component, self._inputs) or None,
+            inputSecrets=digest_input_secrets(self._component, self._inputs, desired) or None,
         )
 
     async def _store(self, release: GatedRelease, desired: Desired) -> GatedRelease:

@@ -3,14 +3,18 @@
 from collections.abc import Mapping
 
 from hooks.component.controllers.desired.inputs import Inputs
+from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.engine.conversion.tokens import equivalent_gate_inputs
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import short_digest
 from hooks.component.engine.report.diff import LAST_APPLIED
+from hooks.component.model.kinds import SECRET
 from hooks.component.model.names import PREFIX
 from hooks.component.render.process import RenderResult
 from hooks.component.sources.secrets import digest_secrets
 
+MAX_FOUND_SECRETS = 50
+"""Limits the size of the status. A further Secret waits too, but is not named."""
 _GATE_FIELDS = frozenset(("release", "suspend"))
 _NOT_RENDERED_FROM = _GATE_FIELDS.union(
     """additionalManagedTypes adoptionPolicy bundledHealthChecks deletePolicy dependencies digest healthCheckExprs
@@ -40,8 +44,14 @@ def _without(spec: Mapping[str, object], fields: frozenset[str]) -> dict[str, ob
     return {name: value for name, value in spec.items() if name not in fields}
 
 
-def digest_input_secrets(component: Component, inputs: Inputs) -> dict[str, str]:
-    """Returns a digest for each Secret of `valuesFrom` and `substituteFrom`, by its name."""
+def digest_input_secrets(component: Component, inputs: Inputs, desired: Desired | None) -> dict[str, str]:
+    """Returns a digest for each Secret of the spec, and for the looked-up Secrets of others, by Namespace and name."""
     assert component.spec is not None, "the pass has checked the spec"
     by_name = digest_secrets(component.spec, inputs.secrets)
-    return {name: short_digest(component.uid, digests) for name, digests in by_name.items()}
+    named = {f"{component.namespace}/{name}": short_digest(component.uid, parts) for name, parts in by_name.items()}
+    if desired is None:
+        return named
+    own = {f"{key.namespace}/{key.name}" for key in desired.objects if key[:2] == SECRET}
+    found = [(name, digest) for name, digest in desired.rendered.found_secrets if name not in own]
+    redact = component.redactor.redact_value
+    return {redact(name): short_digest(digest) for name, digest in found[:MAX_FOUND_SECRETS]} | named

@@ -104,9 +104,11 @@ def is_text_function(function: str) -> bool:
     return function not in (KEY_FUNCTION, *CERT_FUNCTIONS, *SALTED_FUNCTIONS)
 
 
-def is_secret_function(function: str) -> bool:
-    """Whether another result of the function can lock somebody out. A number is mostly a port or a minute."""
-    return function not in (*SALTED_FUNCTIONS, "randInt")
+def is_secret_call(call: Call) -> bool:
+    """Whether another result of the call can lock somebody out. Outside a Secret, a number is a port or a minute."""
+    if call.function == "randInt":
+        return any(place.kind == "Secret" for place in call.places)
+    return call.function not in SALTED_FUNCTIONS
 
 
 def result_digest(seed: bytes, result: str) -> str:

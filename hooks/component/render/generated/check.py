@@ -22,7 +22,7 @@ from hooks.component.render.generated.calls import (
     GeneratedValues,
     Place,
     fields_of,
-    is_secret_function,
+    is_secret_call,
     is_text_function,
 )
 from hooks.component.render.generated.layout import Layout, Places, find_interchangeable
@@ -165,9 +165,9 @@ def _is_in_use(call: Call, holders: Sequence[Holder]) -> bool:
     return bool(found) and all(found)
 
 
-def _is_secret(function: str, is_unclear: bool) -> bool:
+def _is_secret(call: Call, is_unclear: bool) -> bool:
     """Numbers are secret too if a helper builds a token from them."""
-    return is_secret_function(function) or (function not in SALTED_FUNCTIONS and is_unclear)
+    return is_secret_call(call) or (call.function not in SALTED_FUNCTIONS and is_unclear)
 
 
 def _may_replace(old: Call, new: Call) -> bool:
@@ -232,13 +232,13 @@ class _Comparison:
                 yield Change(Effect.DISPLACED, displacing[position])
 
     def _is_secret(self, position: str) -> bool:
-        return _is_secret(self._new[position].function, position in self._unclear)
+        return _is_secret(self._new[position], position in self._unclear)
 
     def _find_lost(self) -> list[Call]:
         """Returns the stored calls whose secret values the render drops."""
         unclear = self._unclear_stored
         calls = ((old, self._stored.calls[old]) for old in self._layout.active if old not in self._successors)
-        secret = (call for old, call in calls if _is_secret(call.function, old in unclear))
+        secret = (call for old, call in calls if _is_secret(call, old in unclear))
         return [call for call in secret if not self._layout.is_resting(call)]
 
     def _find_moved(self, holders: Sequence[Holder], has_lost: bool) -> set[str]:

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.render.generated.calls import GeneratedValues, Place, is_secret_function
+from hooks.component.render.generated.calls import GeneratedValues, Place, is_secret_call
 from hooks.component.render.generated.fields import field_texts, holder_name
 from hooks.component.render.generated.lines import decode_base64, values_at
 
@@ -18,10 +18,7 @@ def with_unsupplied(generated: GeneratedValues, objects: list[Raw], user_values:
     resting = {
         position: call.places
         for position, call in generated.calls.items()
-        if call.places
-        and not call.is_retired
-        and position not in generated.placed
-        and is_secret_function(call.function)
+        if call.places and not call.is_retired and position not in generated.placed and is_secret_call(call)
     }
     if not resting:
         return generated

@@ -13,7 +13,7 @@ from hooks.common.parsing.assignments import parse_single_value
 from hooks.common.parsing.errors import ParseFault
 from hooks.component.render.envsubst import expand, expand_as_flux, may_change
 from hooks.component.render.fault import BadInput
-from hooks.component.render.generated.fields import FieldPath, decoded_fields
+from hooks.component.render.generated.fields import FieldPath, decoded_fields, words_of
 from hooks.component.render.helm.engine import NO_VALUE
 from hooks.component.render.job import RenderJob
 from hooks.component.render.parser import parse
@@ -77,7 +77,7 @@ def _may_be_misread(value: str, job: RenderJob) -> bool:
 def _find_misread(objects: list[Raw], value: str, with_placeholder: list[Raw], job: RenderJob) -> Iterator[Raw]:
     """Yields the objects in which the template has written the value, and YAML or the substitution has changed it.
 
-    Any other difference is the work of a function, such as `toJson` or `urlquery`.
+    Any other difference is the work of a function, such as `toJson` or `urlquery`, if no word of the value is lost.
     """
     marked = _fields_by_name(with_placeholder)
     for obj in objects:
@@ -88,7 +88,8 @@ def _find_misread(objects: list[Raw], value: str, with_placeholder: list[Raw], j
             expected = text.replace(_PLACEHOLDER, value)
             readings = _read_as_output(expected)
             readings += (text.replace(_PLACEHOLDER, expanded) for expanded in _substitute(value, job))
-            if fields[path] in readings and not has_arrived(fields[path], expected):
+            has_all_words = all(word in str(list(fields.values())).lower() for word in words_of(value))
+            if (fields[path] in readings or not has_all_words) and not has_arrived(fields[path], expected):
                 yield obj
 
 

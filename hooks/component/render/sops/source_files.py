@@ -15,7 +15,8 @@ from functools import partial
 from hooks.common.kube_types.objects import Raw
 from hooks.component.render.decoy import disguise_files
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import CONFIG_FILE, as_bytes
+from hooks.component.render.files import CONFIG_FILE, as_bytes, as_text
+from hooks.component.render.generated.fields import decoded_fields
 from hooks.component.render.job import RenderContext, RenderJob, UnansweredError
 from hooks.component.render.sops import DECRYPT, stays_encrypted
 from hooks.component.render.sops.file_decryption import build_keyring, decrypt_file
@@ -35,6 +36,7 @@ class SourceFiles:
     def __init__(self, job: RenderJob, context: RenderContext) -> None:
         self._job = job
         self._keyring = build_keyring(job, context)
+        self._decrypted = context.decrypted
         self._locked: dict[str, BadInput] = {}
         self._ciphertexts: dict[str, bytes] = {}
         """The original content of the files that have been decrypted."""
@@ -44,7 +46,7 @@ class SourceFiles:
     def decrypt_values_files(self) -> list[tuple[str, bytes]]:
         """Returns the entries of `spec.valuesFiles`. Raises BadInput."""
         files = self._disguise(dict(self._job.values_files))
-        return [(path, decrypt_file(path, files[path], self._keyring)) for path, _ in self._job.values_files]
+        return [(path, self._decrypt_file(path, files[path])) for path, _ in self._job.values_files]
 
     def decrypt_folder(self) -> dict[str, bytes]:
         """Returns the files below `spec.path`. In a folder of manifests, a values file is none of them."""
@@ -57,7 +59,7 @@ class SourceFiles:
         plain = dict(originals)
         for path, content in originals.items():
             try:
-                plain[path] = decrypt_file(path, content, self._keyring)
+                plain[path] = self._decrypt_file(path, content)
             except BadInput as fault:
                 self._locked[path] = fault
             if plain[path] != content:
@@ -67,6 +69,14 @@ class SourceFiles:
             return plain
         configs = (path for path in originals if posixpath.basename(path) == CONFIG_FILE)
         return originals | {path: decrypt_file(path, originals[path], self._keyring) for path in configs}
+
+    def _decrypt_file(self, path: str, content: bytes) -> bytes:
+        plaintexts = self._keyring.plaintexts if self._keyring else []
+        known = len(plaintexts)
+        plain = decrypt_file(path, content, self._keyring)
+        if plain != content:
+            self._decrypted[path] = plaintexts[known:]
+        return plain
 
     def _disguise(self, files: Mapping[str, bytes]) -> dict[str, bytes]:
         return dict(files) if self._job.decoy is None else disguise_files(files, self._job.decoy[2])
@@ -87,16 +97,27 @@ class SourceFiles:
     def find_in_config_maps(
         self, objects: list[Raw], generator_inputs: Mapping[str, set[str]], render_with: RenderWith
     ) -> Iterator[TextWarning]:
-        """Yields the ConfigMaps that a generator has filled with a decrypted file: those that follow its content."""
+        """Yields the ConfigMaps that have been filled with a decrypted file: those that follow its content."""
+        for path in {*self._find_generated(generator_inputs), *self._find_copied(objects)}:
+            others = render_with({path: self.plain_files[path] + _ADDED_LINE})
+            for obj in find_changed_objects(objects, others):
+                if obj["kind"] == "ConfigMap":
+                    yield TextWarning(Change.DECRYPTED_FILE, path, manifest=manifest_name(obj))
+
+    def _find_generated(self, generator_inputs: Mapping[str, set[str]]) -> Iterator[str]:
+        """Yields the decrypted files that a generator of ConfigMaps may have read."""
         for name, fields in generator_inputs.items():
             for_secrets = {field for field in fields if field.startswith("secretGenerator")}
             if fields == for_secrets or (self._job.decrypts_as_flux and not for_secrets):
                 continue
-            for path in (path for path in self._ciphertexts if path.startswith(name)):  # it may have a templateSuffix
-                others = render_with({path: self.plain_files[path] + _ADDED_LINE})
-                for obj in find_changed_objects(objects, others):
-                    if obj["kind"] == "ConfigMap":
-                        yield TextWarning(Change.DECRYPTED_FILE, path, manifest=manifest_name(obj))
+            yield from (path for path in self._ciphertexts if path.startswith(name))  # it may have a templateSuffix
+
+    def _find_copied(self, objects: list[Raw]) -> Iterator[str]:
+        """Yields the decrypted files that are a value of a ConfigMap, by whichever function they have got there."""
+        config_maps = (obj for obj in objects if self._ciphertexts and obj["kind"] == "ConfigMap")
+        fields = (field for obj in config_maps for field in decoded_fields(obj).items())
+        values = [str(value).split() for path, value in fields if path[0] == "data"]
+        return (path for path in self._ciphertexts if as_text(self.plain_files[path]).split() in values)
 
     def _refuse_used(self, result: list[Raw] | BadInput, render_with: RenderWith) -> None:
         def changes_result(paths: Iterable[str]) -> bool:

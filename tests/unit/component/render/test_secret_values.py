@@ -53,6 +53,8 @@ def test_a_value_that_arrives_through_a_target_path_is_not_reported(value):
         (r"x\\ty", '"url:{{ .Values.word }}"', [Change.MISREAD_VALUE]),
         ("x9<no value>", "{{ quote .Values.word }}", [Change.MISREAD_VALUE]),
         ("x9 #7k", "{{ urlquery .Values.word }}", []),
+        ("x9\n#7k", "|\n    word={{ .Values.word }}", [Change.MISREAD_VALUE]),
+        ("x9\n#7k", "|{{ .Values.word | nindent 4 }}", []),
     ],
 )
 def test_the_use_of_a_value_decides(value, template, expected):
@@ -71,6 +73,53 @@ def test_a_value_from_a_values_file_that_loses_text_is_reported(value, is_report
     files = chart(a=holder("any: {{ quote .Values.any }}", "ConfigMap", "data"))
     warnings = render_with_inputs(files, {"values": json.dumps({"any": value})}, **spec).warnings
     assert [warning.subject for warning in warnings] == ["Secret default/input, key values"] * is_reported
+
+
+def places_in_values_file(content: str, template: str) -> list[str]:
+    files = chart(a=holder(f"word: {template}"), b=OTHER % CHECKSUM)
+    result = render_with_inputs(files, {"values": content}, valuesFrom=[{"name": "input"}])
+    assert not result.fault, result.fault
+    assert all((item.change, item.manifest[-1]) == (Change.UNQUOTED_VALUE, "db") for item in result.warnings)
+    return [warning.place for warning in result.warnings]
+
+
+@pytest.mark.parametrize("word", ["!x9Zq", "#x9Zq", "&x9Zq", "0123456", "48151623", "1e3", "1.10 # A comment"])
+@pytest.mark.parametrize("template", ["{{ quote .Values.word }}", "x{{ toString .Values.word | sha256sum }}"])
+def test_an_unquoted_word_that_yaml_changes_is_reported_with_its_line(word, template):
+    assert places_in_values_file(f"a: b\r\nword: {word}\r\n", template) == ["Secret default/input, key values:2"]
+
+
+@pytest.mark.parametrize(
+    ("content", "template"),
+    [
+        *((f"word: {word}", "{{ quote .Values.word }}") for word in ("'!x9'", "8080", "no", "~", "# none", "/a#b")),
+        ("word: 0644", "{{ .Values.word }}"),
+        ("word: 48151623", "{{ .Values.word | int | quote }}"),
+        ("word: {a: b}\nunused: !x9Zq", "{{ .Values.word.a }}"),
+        ("word: &shared\n  a: b\nother: *shared", "{{ .Values.other.a }}"),
+        ("word: |\n  mode: 0644", "x{{ sha256sum .Values.word }}"),
+    ],
+)
+def test_an_unquoted_word_that_arrives_or_is_meant_as_syntax_is_not_reported(content, template):
+    assert places_in_values_file(content, template) == []
+
+
+@pytest.mark.parametrize(
+    ("line", "is_reported"),
+    [
+        ("password: '{{ .password }}'", True),
+        ("pin: '{{ randInt 1000 9999 }}'", True),
+        ("title: '{{ .Status }}'", False),
+    ],
+)
+def test_any_unrendered_template_in_place_of_a_password_is_reported(line, is_reported):
+    warnings = render_with_inputs({"a.yaml": holder(line)}, {}, skipTemplates=True).warnings
+    assert [warning.change for warning in warnings] == [Change.UNRENDERED_CALL] * is_reported
+
+
+def test_the_redactor_gets_the_generated_values_of_a_failed_render():
+    result = render_with_inputs(chart(a="{{ fail (randAlphaNum 24) }}"), {})
+    assert result.fault[-24:] in result.secrets
 
 
 def render_variable(line: str, value: str, syntax: str, kind: str = "Secret", source: str = "Secret", **substitute):

@@ -75,6 +75,39 @@ def test_a_config_map_that_a_generator_fills_with_a_decrypted_file_is_reported(f
     assert (warning.change, warning.subject, warning.manifest[-1][:5]) == (Change.DECRYPTED_FILE, "a.env", "leaks")
 
 
+@pytest.mark.parametrize(
+    ("text", "is_reported"),
+    [('{{ .Files.Get "a.yaml" | quote }}', True), ('{{ (.Files.Get "a.yaml" | fromYaml).host }}', False)],
+)
+def test_a_config_map_that_a_template_fills_with_a_whole_decrypted_file_is_reported(text, is_reported):
+    files = chart(a=f"{PLAIN}data:\n  a: {text}\n") | {"a.yaml": encrypt("a.yaml", f"{SETTINGS}host: db\n")}
+    assert [warning.change for warning in run(files).warnings] == [Change.DECRYPTED_FILE] * is_reported
+
+
+@pytest.mark.parametrize("syntax", ["SAP", "Flux"])
+@pytest.mark.parametrize(("password", "is_reported"), [("$$WORD", True), ("$${A} ${A} $$2y$$10$$abc", False)])
+def test_a_decrypted_value_that_loses_a_dollar_sign_is_reported(syntax, password, is_reported):
+    result = run({"a.yaml": secret(password=password)}, postBuild={"syntax": syntax, "substitute": {"A": "b"}})
+    assert not result.fault, result.fault
+    assert [warning[:2] for warning in result.warnings] == [(Change.DOUBLE_DOLLAR, "a.yaml")] * is_reported
+
+
+@pytest.mark.parametrize(
+    ("password", "others", "is_reported"),
+    [
+        ("x9{{name}}Zq", {}, True),
+        ("x9{{1}}Zq", {}, True),
+        ("x9{{name}}Zq", {".component-config.yaml": ""}, False),
+        ("x9@{{ .host }}", {}, False),
+        ('x9{{"{{"}}1}}Zq', {}, False),
+    ],
+)
+def test_a_decrypted_value_is_a_template_only_if_it_reads_a_value_or_the_folder_says_so(password, others, is_reported):
+    result = run({"a.yaml": secret(password=password), **others}, values={"host": "db"})
+    assert not result.fault, result.fault
+    assert [warning[:2] for warning in result.warnings] == [(Change.FOREIGN_TEMPLATE, "a.yaml")] * is_reported
+
+
 def test_an_encrypted_dotenv_file_stays_encrypted_in_a_config_map():
     files = kustomization(configMapGenerator=[{"name": "a", "envs": ["a.env"]}]) | {"a.env": encrypt("a.env", "A=b\n")}
     assert render(files, **FLUX)[0]["data"]["A"].startswith("ENC[")

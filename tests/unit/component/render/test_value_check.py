@@ -46,6 +46,7 @@ def verdicts(*arguments, **facts):
 
 
 ANN, BOB = at(line=f"ann={OWN}"), at(line=f"bob={OWN}")
+MINUTE = at()._replace(kind="CronJob")
 
 
 @pytest.mark.parametrize(
@@ -56,7 +57,8 @@ ANN, BOB = at(line=f"ann={OWN}"), at(line=f"bob={OWN}")
         ([call("a", value="live")], [call("a", result="other")], Effect.OTHER_ARGUMENTS),
         ([call("a", value="live")], [call("a", at("other"), value="live")], Effect.MOVED),
         ([call("a")], [call("b", at("other"), value="live")], None),
-        ([call("a", function="randInt")], [call("b", function="randInt")], None),
+        ([call("a", function="randInt")], [call("b", function="randInt")], Effect.REPLACED),
+        ([call("a", MINUTE, function="randInt")], [call("b", MINUTE, function="randInt")], None),
         ([call("a", function="bcrypt")], [call("b", function="bcrypt")], None),
         ({"one.1": call("a")}, {"two.1": call("b", at("other"))}, Effect.REPLACED),
         ({"one.1": call("a")}, {"two.1": call("b", at(name="other"))}, Effect.REPLACED),
@@ -65,7 +67,7 @@ ANN, BOB = at(line=f"ann={OWN}"), at(line=f"bob={OWN}")
         ([call("a")], [call("b", at("other"))], Effect.REPLACED),
         ([call("a")], [call("b", at("other"), function="uuidv4")], Effect.REPLACED),
         ([call("a")], [call("b", at("other"), function="genCA")], None),
-        ([call("a", function="randInt")], [call("b", at("other"))], None),
+        ([call("a", MINUTE, function="randInt")], [call("b", at("other"))], None),
         ([call("a", is_retired=True)], [call("b")], Effect.DISPLACED),
         ([call("a", is_retired=True), call("b")], [call("b")], None),
         ([call("a", at(block="ann")), call("b", at(block="bob"))], [call("b", at(block="ann"))], Effect.MOVED),
