@@ -36,6 +36,8 @@ def find_altered_values(objects: list[Raw], job: RenderJob, render: RenderWithVa
         written = _print_as_written(value)
         if not (has_arrived(written, text) or has_arrived(written, _ESCAPE.sub(r"\1", text))):
             altered = find_changed_objects(objects, render(origin, text))
+            if not altered:  # YAML or the substitution may change the whole text in the same way
+                value = text
         elif isinstance(value, list):
             printed = f"[{' '.join(map(print_scalar, value))}]"
             altered = _find_printed_lists(objects, printed, render(origin, printed), render(origin, text))

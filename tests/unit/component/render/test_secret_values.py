@@ -61,8 +61,9 @@ def test_the_use_of_a_value_decides(value, template, expected):
     assert changes_by_path(value, template) == expected
 
 
-def test_the_variables_in_a_value_of_a_target_path_are_not_meant():
-    assert changes_by_path("x${A}9", postBuild={"substitute": {"A": "b"}}) == [Change.MISREAD_VALUE]
+@pytest.mark.parametrize("value", ["x${A}9", r"x\/9"])
+def test_the_variables_and_escapes_in_a_value_of_a_target_path_are_not_meant(value):
+    assert changes_by_path(value, postBuild={"substitute": {"A": "b"}}) == [Change.MISREAD_VALUE]
 
 
 @pytest.mark.parametrize(
