@@ -49,7 +49,8 @@ async def data_of(user, name: str, namespace: str = "default") -> dict[str, str]
 async def test_a_requested_rollback_keeps_the_password_in_all_forms_and_undoes_the_rest(user) -> None:
     await user.apply(secret("values", values="{password: old-sesame, host: old-host}"))
     await user.install_files(chart_of(LOGIN, HOOK), valuesFrom=[{"name": "values"}], **WITH_QUICK_ROLLBACK)
-    await user.apply(secret("values", values="{password: new-example, host: new-host}"))
+    padding = " " * 300_000  # the size of the Secret does not matter
+    await user.apply(secret("values", values="{password: new-example, host: new-host}" + padding))
     await user.until_ready(2)
     expected = await data_of(user, "login") | {"url": "postgres://app:new-example@old-host/app"}
 
