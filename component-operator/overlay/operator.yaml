@@ -509,6 +509,162 @@ spec:
   validationActions:
   - Deny
 ---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: hooks
+    app.kubernetes.io/instance: component-operator
+    app.kubernetes.io/name: component-operator
+    app.kubernetes.io/part-of: component-operator
+    app.kubernetes.io/version: 0.1.0
+  name: inputs.core.cs.sap.com
+spec:
+  failurePolicy: Fail
+  matchConditions:
+  - expression: |-
+      request.?dryRun.orValue(false) && object != null && object.metadata.name == 'probe.inputs.core.cs.sap.com' ||
+      (object == null || oldObject == null
+      || [dyn(object), dyn(oldObject)].exists(version, version.exists(field,
+        field != 'metadata' && dyn(object)[?field] != dyn(oldObject)[?field]))
+      || object.metadata.?labels != oldObject.metadata.?labels
+      || object.metadata.?finalizers != oldObject.metadata.?finalizers
+      || object.metadata.?ownerReferences != oldObject.metadata.?ownerReferences
+      || object.metadata.?annotations != oldObject.metadata.?annotations && (!(object.metadata.?annotations[?'reconcile.fluxcd.io/requestedAt'] != oldObject.metadata.?annotations[?'reconcile.fluxcd.io/requestedAt'])
+      || [object, oldObject].map(version, version.metadata.?annotations.orValue({})).exists(entries,
+        size(entries) > 500
+        || entries.exists(key, key != 'reconcile.fluxcd.io/requestedAt' && object.metadata.?annotations[?key] != oldObject.metadata.?annotations[?key]))))
+    name: needs-a-check
+  - expression: |-
+      request.?dryRun.orValue(false) && object != null && object.metadata.name == 'probe.inputs.core.cs.sap.com' ||
+      (!((object == null ? ['delete', 'deletecollection'] : oldObject == null ? ['create'] : ['update', 'patch'])
+      .exists(verb, authorizer.group(request.resource.group).resource(request.resource.resource)
+        .subresource(request.?subResource.orValue('')).name((object == null ? oldObject : object).metadata.name).check(verb).allowed())))
+    name: not-in-all-namespaces
+  - expression: |-
+      request.?dryRun.orValue(false) && object != null && object.metadata.name == 'probe.inputs.core.cs.sap.com' ||
+      (!(oldObject != null && dyn(oldObject).?type.orValue('') == 'arubacloud.com/connection'
+      && authorizer.group('arubacloud.com').resource('projects').check('adopt').allowed()))
+    name: no-connection-secret
+  matchConstraints:
+    objectSelector:
+      matchExpressions:
+      - key: component-operator.cs.sap.com/privileged-input
+        operator: Exists
+    resourceRules:
+    - apiGroups:
+      - ""
+      apiVersions:
+      - '*'
+      operations:
+      - CREATE
+      - UPDATE
+      - DELETE
+      resources:
+      - secrets
+      - configmaps
+    - apiGroups:
+      - core.cs.sap.com
+      apiVersions:
+      - '*'
+      operations:
+      - CREATE
+      - UPDATE
+      - DELETE
+      resources:
+      - blueprints
+    - apiGroups:
+      - source.toolkit.fluxcd.io
+      apiVersions:
+      - '*'
+      operations:
+      - CREATE
+      - UPDATE
+      - DELETE
+      resources:
+      - gitrepositories
+      - gitrepositories/status
+      - ocirepositories
+      - ocirepositories/status
+      - buckets
+      - buckets/status
+      - helmcharts
+      - helmcharts/status
+      - externalartifacts
+      - externalartifacts/status
+      - helmrepositories
+      - helmrepositories/status
+    - apiGroups:
+      - source.extensions.fluxcd.io
+      apiVersions:
+      - '*'
+      operations:
+      - CREATE
+      - UPDATE
+      - DELETE
+      resources:
+      - artifactgenerators
+      - artifactgenerators/status
+  validations:
+  - expression: '!(request.?dryRun.orValue(false) && object != null && object.metadata.name
+      == ''probe.inputs.core.cs.sap.com'')'
+    message: the policy inputs.core.cs.sap.com takes effect
+    reason: Forbidden
+  - expression: size(variables.needs) <= 1
+    message: 'this object needs more than 1 permissions, which only a cluster administrator
+      can write: refer to fewer objects'
+    reason: Forbidden
+  - expression: |-
+      size(variables.needs) <= 0 || [variables.needs[0]].all(need,
+        authorizer.group(need.group).resource(need.resource).namespace(need.namespace).name(need.name).check(need.verb).allowed())
+    messageExpression: variables.refusals[0]
+    reason: Forbidden
+  variables:
+  - expression: request.userInfo.username
+    name: writer
+  - expression: variables.writer.findAll('[A-Za-z0-9]+').join('-')
+    name: writerInName
+  - expression: |-
+      variables.writer.matches('^[A-Za-z0-9_.:@-]+$') ? variables.writer
+      : "'" + variables.writer.replace("'", "'\"'\"'") + "'"
+    name: writerInShell
+  - expression: '"deployer"'
+    name: defaultAccount
+  - expression: '(object == null ? oldObject : object).metadata.name'
+    name: name
+  - expression: request.namespace + '.' + variables.name
+    name: input
+  - expression: |-
+      variables.defaultAccount == '' ? [{
+        'verb': string('change-input'),
+        'group': string(request.resource.group),
+        'resource': string(request.resource.resource),
+        'namespace': string(''),
+        'name': string(variables.input),
+        'refusal': string("may not write or delete " + request.resource.resource + "/" + variables.name + ", whose label component-operator.cs.sap.com/privileged-input says that a Component without a ServiceAccount reads it. Unless that Component gets a ServiceAccount, its inputs give all permissions in the cluster. To allow that, a cluster administrator can run: echo '{\"apiVersion\":\"rbac.authorization.k8s.io/v1\",\"kind\":\"ClusterRole\",\"metadata\":{\"name\":\"change-input-" + request.resource.resource + "-" + variables.input + "-by-" + variables.writerInName + "\"},\"rules\":[{\"apiGroups\":[\"" + request.resource.group + "\"],\"resources\":[\"" + request.resource.resource + "\"],\"resourceNames\":[\"" + variables.input + "\"],\"verbs\":[\"change-input\"]}]}' | kubectl apply -f - && kubectl create clusterrolebinding change-input-" + request.resource.resource + "-" + variables.input + "-by-" + variables.writerInName + " --clusterrole=change-input-" + request.resource.resource + "-" + variables.input + "-by-" + variables.writerInName + " --user=" + variables.writerInShell)
+      }] : []
+    name: needs
+  - expression: |-
+      variables.needs.map(need, need.namespace.matches('^([A-Za-z0-9_][A-Za-z0-9_.-]*)?$') && need.name.matches('^([A-Za-z0-9_][A-Za-z0-9_.-]*)?$')
+        ? variables.writer + ' ' + need.refusal
+        : 'this object names one of the ' + need.resource + ' with an invalid name or Namespace: correct it')
+    name: refusals
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: hooks
+    app.kubernetes.io/instance: component-operator
+    app.kubernetes.io/name: component-operator
+    app.kubernetes.io/part-of: component-operator
+    app.kubernetes.io/version: 0.1.0
+  name: inputs.core.cs.sap.com
+spec:
+  policyName: inputs.core.cs.sap.com
+  validationActions:
+  - Deny
+---
 apiVersion: v1
 kind: Service
 metadata:

@@ -18,6 +18,7 @@ from hooks.component.clusters.target import ClusterResolver
 from hooks.component.controllers import build_controllers
 from hooks.component.controllers.dependencies import DependencyChecker
 from hooks.component.controllers.health_checks import HealthChecker
+from hooks.component.controllers.input_guard import summarize_component
 from hooks.component.controllers.ports import PassSteps, Ports
 from hooks.component.controllers.search import ComponentSearch
 from hooks.component.controllers.stores.cascade import CascadeDetector
@@ -25,7 +26,6 @@ from hooks.component.controllers.stores.random_key import RandomKey
 from hooks.component.controllers.stores.releases import ReleaseStore
 from hooks.component.controllers.stores.revisions import HistoryStore
 from hooks.component.controllers.wake_labels import LabelWriter
-from hooks.component.engine.decide.handover.takers import peer_summary
 from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME, VERSION
 from hooks.component.monitoring.collectors import RemoteMonitor, RenderMonitor, StateCollector, sandbox_warning
 from hooks.component.monitoring.counters import Counters
@@ -84,7 +84,7 @@ def assemble(  # noqa: PLR0913 - tests replace each part
         counters.count_request(verb)
         api_health.record_response(status)
 
-    kube_client = KubeClient(kube, clock, GROUP, VERSION, SAP_OPERATOR_NAME, on_response, peer_summary)
+    kube_client = KubeClient(kube, clock, GROUP, VERSION, SAP_OPERATOR_NAME, on_response, summarize_component)
     client = DynamicClient(kube, clock, SAP_OPERATOR_NAME, on_response)
     current = assembly.settings_reader(settings)
     sources = SourceResolver(

@@ -7,7 +7,7 @@ A `KubeFailure` is permanent if the API server will refuse the same request agai
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from contextlib import suppress
 from copy import copy
 from functools import lru_cache, partial
@@ -57,6 +57,8 @@ ReadResult = Raw | KubeFailure | None
 ListResult = list[Raw] | KubeFailure
 WriteResult = Raw | Stale | KubeFailure
 Patch = Raw | Sequence[Raw]
+Interceptor = Callable[[ApiResource, str, str, Raw | None], Awaitable[Raw | None]]
+"""Takes the kind, Namespace and name of a `get` and its result, and returns the result for the caller."""
 
 
 class _Query(TypedDict, total=False):
@@ -129,6 +131,7 @@ class DynamicClient:
         self._crd_annotations: dict[str, tuple[float, dict[str, str] | KubeFailure]] = {}
         self._crd_lock = asyncio.Lock()
         self._manager = manager
+        self._interceptor: Interceptor | None = None
         self._statuses: LRUCache[tuple[str, str], Raw] = LRUCache(STATUS_BYTES, lambda status: len(repr(status)))
 
     def impersonating(self, user: str) -> DynamicClient:
@@ -141,6 +144,18 @@ class DynamicClient:
         """Returns this client without impersonation."""
         other = copy(self)
         other.transport = self._own_transport
+        return other
+
+    def as_manager(self, manager: str) -> DynamicClient:
+        """Returns a client that writes as another field manager."""
+        other = copy(self)
+        other._manager = manager  # noqa: SLF001 - the same class
+        return other
+
+    def intercepting(self, interceptor: Interceptor) -> DynamicClient:
+        """Returns a client that passes the result of each successful `get` through this function."""
+        other = copy(self)
+        other._interceptor = interceptor  # noqa: SLF001 - the same class
         return other
 
     async def crd_annotations(self, name: str, deadline: Deadline, fresh: bool = False) -> dict[str, str] | KubeFailure:
@@ -173,7 +188,10 @@ class DynamicClient:
 
     async def get(self, resource: ApiResource, namespace: str, name: str, deadline: Deadline) -> ReadResult:
         """Returns the live object, or None if it does not exist."""
-        return to_object(await self._request("GET", resource, namespace, name, deadline), parser=None)
+        found = to_object(await self._request("GET", resource, namespace, name, deadline), parser=None)
+        if self._interceptor is None or isinstance(found, KubeFailure):
+            return found
+        return await self._interceptor(resource, namespace, name, found)
 
     async def get_cached(self, resource: ApiResource, namespace: str, name: str, deadline: Deadline) -> ReadResult:
         """Returns the object from the API server's cache, which is cheaper than `get`, but may be outdated."""

@@ -82,8 +82,8 @@ SCHEMA_ERRORS = ("failed to create typed patch object", "failed to convert new o
 MAX_MESSAGE_LENGTH = 900
 """The most characters kept of the API server's message. The middle is cut, because the reason stands at the end."""
 _ACCESS_REFUSAL = re.compile(
-    r"ValidatingAdmissionPolicy '(?:access|tenants)\.(?:arubacloud\.com|core\.cs\.sap\.com)' with binding '[^']+' "
-    r"denied request: (?P<cause>.+?)(?:(?<=can run): (?P<command>.+))?$"
+    r"ValidatingAdmissionPolicy '(?:access|inputs|tenants)\.(?:arubacloud\.com|core\.cs\.sap\.com)' with binding "
+    r"'[^']+' denied request: (?P<cause>.+?)(?:(?<=can run): (?P<command>.+))?$"
 )
 """A refusal by the policies of `hooks.manifests.access`. It can end with the command that grants the permission."""
 _MAX_REFUSAL_LENGTH = 3000

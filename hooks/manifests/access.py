@@ -56,27 +56,39 @@ class Need(NamedTuple):
         return self._binding(f"{self.verb}-by-<variables.writerInName>", f"--clusterrole={role}")
 
     def command_for_object(self) -> str:
-        """Returns the template of the command that gives the writer this permission for one object."""
+        """Returns the template of the command that gives the writer this permission for one object.
+
+        A permission without a Namespace needs a ClusterRole.
+        """
         role = f"{self.verb}-<{self.resource}>-<{self.name}>-by-<variables.writerInName>"
-        kubectl = f"kubectl -n <{self.namespace}>"
-        if self.verb in ("use", "approve"):  # `kubectl create role` refuses these verbs
+        kubectl, kind = self._kubectl, self._role_kind
+        if self.verb not in ("get", "impersonate"):  # `kubectl create role` refuses the verbs that it does not know
             rule = {
                 "apiGroups": [f"<{self.group}>"],
                 "resources": [f"<{self.resource}>"],
                 "resourceNames": [f"<{self.name}>"],
                 "verbs": [self.verb],
             }
-            head = {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "Role"}
+            head = {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": kind}
             manifest = json.dumps(head | {"metadata": {"name": role}, "rules": [rule]}, separators=(",", ":"))
             create = f"echo '{manifest}' | {kubectl} apply -f -"
         else:
             resource = f"<{self.resource}>" if self.group == "''" else f"<{self.resource}>.<{self.group}>"
             create = f"{kubectl} create role {role} --verb={self.verb} --resource={resource}"
             create += f" --resource-name=<{self.name}>"
-        return f"{create} && {self._binding(role, f'--role={role}')}"
+        return f"{create} && {self._binding(role, f'--{kind.lower()}={role}')}"
 
     def _binding(self, name: str, role_option: str) -> str:
-        return f"kubectl -n <{self.namespace}> create rolebinding {name} {role_option} --user=<variables.writerInShell>"
+        binding = f"{self._role_kind.lower()}binding"
+        return f"{self._kubectl} create {binding} {name} {role_option} --user=<variables.writerInShell>"
+
+    @property
+    def _kubectl(self) -> str:
+        return "kubectl" if self.namespace == "''" else f"kubectl -n <{self.namespace}>"
+
+    @property
+    def _role_kind(self) -> str:
+        return "ClusterRole" if self.namespace == "''" else "Role"
 
 
 ALL_PERMISSIONS = Need("*", "'*'", "'*'")
@@ -108,7 +120,7 @@ def access_policy(
     No variable may use the authorizer, which the expression of a message lacks.
     `applies` is evaluated for each write, also for those of the operators, so it must be cheap.
     """
-    is_probe = f"request.?dryRun.orValue(false) && object != null && object.metadata.name == '{probe_name(name)}'"
+    is_probe = _is_probe(name)
     too_many = f"this object needs more than {max_needs} permissions, which only a cluster administrator can write"
     validations = [
         {"expression": f"!({is_probe})", "message": probe_message(name)},
@@ -119,11 +131,20 @@ def access_policy(
     spec = {
         "failurePolicy": "Fail",
         "matchConstraints": {"resourceRules": rules},
-        "matchConditions": [{"name": "needs-a-check", "expression": f"{is_probe} ||\n({applies})"}],
+        "matchConditions": [match_condition(name, "needs-a-check", applies)],
         "variables": [{"name": key, "expression": expression} for key, expression in all_variables.items()],
         "validations": [validation | {"reason": "Forbidden"} for validation in validations],
     }
     return policy_with_binding(name, spec)
+
+
+def match_condition(policy: str, name: str, expression: str) -> Raw:
+    """Returns a condition without which the policy lets a request pass, unless that is its probe."""
+    return {"name": name, "expression": f"{_is_probe(policy)} ||\n({expression})"}
+
+
+def _is_probe(policy: str) -> str:
+    return f"request.?dryRun.orValue(false) && object != null && object.metadata.name == '{probe_name(policy)}'"
 
 
 def policy_with_binding(name: str, spec: Raw) -> list[Raw]:

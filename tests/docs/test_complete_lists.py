@@ -104,6 +104,7 @@ def test_the_guide_names_the_kinds_with_data() -> None:
 def test_every_admission_policy_has_a_row() -> None:
     values = yaml.safe_load((REPO_ROOT / "helm/aruba-cloud-operator/values.yaml").read_text())
     always_on = {cloud_access.ACCESS_POLICY, cloud_access.TENANTS_POLICY, component_access.ACCESS_POLICY}
+    always_on.add(component_access.INPUTS_POLICY)
     assert first_cells(read_section("operate/install.md", "Access policies")) == always_on
     assert first_cells(read_section("operate/install.md", "Admission policies")) == {*values["admission"]}
 

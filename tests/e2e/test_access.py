@@ -13,6 +13,8 @@ import yaml
 from hooks.aruba.manifests import access as cloud_access
 from hooks.aruba.model.groups import GROUPS
 from hooks.common.http import AsyncClient
+from hooks.component.manifests.access import INPUTS_POLICY
+from hooks.component.model.names import PRIVILEGED_INPUT
 from hooks.component.names import ACCOUNT
 from hooks.manifests.access import probe_message, probe_name
 from tests.e2e.access_table import APPS, DRY_RUN, HOME, Row, Table, all_rows, check_table, cloud, component
@@ -20,6 +22,7 @@ from tests.e2e.controlplane.cluster import ControlPlane, apply, documents
 from tests.e2e.install_environment import AdminShell
 from tests.e2e.metacontroller import COLLECTION_PATHS
 from tests.manifests.chart.rendering import MINIMAL_VALUES
+from tests.support.component.user import blueprint
 from tests.support.types import Object
 from tests.support.waiting import until
 from tools.charts import COMPONENT_RELEASE, merge_values, render_chart
@@ -36,11 +39,11 @@ VAULT = {"config": {"existingConfigMap": "settings"}}
 async def install(shell: AdminShell, cloud_values: Object, options: Object) -> list[Object]:
     """Applies the CRDs, roles and policies of both charts. Returns the access policies when they take effect."""
     cloud_values = merge_values(MINIMAL_VALUES | {"kindGroups": list(GROUPS)}, cloud_values)
+    cloud_values = merge_values(cloud_values, {"admission": {"connectionSecrets": {"enabled": False}}})
     component_values = COMPONENT_VALUES | {"options": options, "crds": {"install": True}}
     files = render_chart(cloud_values) | render_chart(component_values, *COMPONENT_RELEASE)
-    objects = documents(
-        "\n---\n".join(text for name, text in files.items() if Path(name).stem in ("crds", "rbac", "access"))
-    )
+    templates = ("crds", "rbac", "access", "connection-secrets")
+    objects = documents("\n---\n".join(text for name, text in files.items() if Path(name).stem in templates))
     shell.write("objects.yaml", yaml.safe_dump_all(objects))
     await shell.sh("kubectl apply --server-side -f objects.yaml && kubectl wait crd --all --for=condition=Established")
     policies = [item for item in objects if item["kind"] == "ValidatingAdmissionPolicy"]
@@ -53,6 +56,9 @@ async def install(shell: AdminShell, cloud_values: Object, options: Object) -> l
 async def until_probe_says(kube: AsyncClient, policy: str, message: str) -> None:
     item, plural = (component(), "components") if policy.endswith("sap.com") else (cloud("Project", {}), "projects")
     item["metadata"] = {"name": probe_name(policy)}
+    if policy == INPUTS_POLICY:
+        item, plural = blueprint(probe_name(policy)), "blueprints"
+        item["metadata"]["labels"] = {PRIVILEGED_INPUT: "true"}
     path, texts = f"/apis/{item['apiVersion']}/namespaces/default/{plural}", []
 
     async def has_message() -> bool:
@@ -154,7 +160,8 @@ def without_one_rule(policy: Object) -> Iterator[tuple[str, Object]]:
 
 async def test_the_table_fails_without_any_one_rule(empty_cluster: ControlPlane, tmp_path: Path) -> None:
     shell = AdminShell(empty_cluster, tmp_path)
-    policies = await install(shell, VAULT, {})
+    installed = await install(shell, VAULT, {})
+    policies = [policy for policy in installed if policy["metadata"]["name"] != INPUTS_POLICY]  # it has its own table
     async with empty_cluster.client() as kube:
         table = Table(shell, kube)
         await table.set_up()

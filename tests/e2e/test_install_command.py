@@ -233,7 +233,7 @@ async def test_install_upgrades_the_charts_of_an_earlier_release(tmp_path: Path)
         output = await env.sh("aruba-hooks install")
         assert "To run a new build, pass --image-tag" in output
         assert "can no longer write cloud objects" in output
-        assert "User editor (RoleBinding default/editor) can edit its inputs: secrets default/values" in output
+        assert "Secret default/values, read by default/shop: User editor (RoleBinding default/editor)" in output
         assert "Everybody who has the role edit" not in output
         refusal = await env.sh("aruba-hooks install --strict --dry-run", fails=True)
         assert "- Because their Namespaces have no ServiceAccount deployer:\n    Component default/shop\n" in refusal

@@ -36,6 +36,7 @@ from hooks.kube.transport import JSON, MERGE_PATCH, path_of
 
 ARUBA_API = f"/apis/{API_VERSION}"
 METACONTROLLER_API = "/apis/metacontroller.k8s.io/v1alpha1"
+ADMISSION_API = "/apis/admissionregistration.k8s.io/v1"
 CRD_API = "/apis/apiextensions.k8s.io/v1"
 REQUEST_TIMEOUT = 15.0
 """Seconds."""

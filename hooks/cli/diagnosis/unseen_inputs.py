@@ -10,6 +10,7 @@ from hooks.common.text import list_first
 from hooks.common.times import format_duration, parse_time
 from hooks.component.engine.decide.other_components.parents import is_pinned
 from hooks.component.engine.read.component import Component
+from hooks.component.model.names import INPUT_MANAGER
 from hooks.component.model.source_revisions import short_revision
 from hooks.component.sources.secrets import referenced_objects
 
@@ -44,7 +45,7 @@ async def _changed_config(context: SearchContext, component: Component) -> list[
     for kind, name in sorted(referenced_objects(component.spec)):
         found = await context.reader.get(key := ObjectKey(kind, component.namespace, name, ""))
         entries = dig(found, "metadata", "managedFields") if isinstance(found, dict) else None
-        times = (parse_time(entry.get("time")) for entry in entries or ())
+        times = (parse_time(entry.get("time")) for entry in entries or () if entry.get("manager") != INPUT_MANAGER)
         if any(time and time > since for time in times):
             changed.append(str(key))
     return changed

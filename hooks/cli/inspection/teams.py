@@ -1,4 +1,4 @@
-"""Says what the access policies cannot prevent: who shares the identity of a Component without writing it.
+"""Says how far the Component operator is restricted, and what the access policies cannot prevent.
 
 `doctor` and `install` describe the cluster, and `install --export` describes its manifests, all with `describe_teams`.
 """
@@ -6,10 +6,10 @@
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from hooks.cli.connection.cluster import ApiClient, meta, path_name
+from hooks.cli.connection.cluster import ApiClient, meta
 from hooks.cli.inspection import remedies
 from hooks.cli.inspection.finding import Finding, not_checked, ok, warn
-from hooks.cli.inspection.rbac import GROUPS_OF_ALL, SYSTEM_NAMESPACES, Access, Grant, Grantee, Rbac, read_rbac
+from hooks.cli.inspection.rbac import GROUPS_OF_ALL, SYSTEM_NAMESPACES, Grant, Grantee, Rbac, read_rbac
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
@@ -57,7 +57,7 @@ async def check_teams(
 
 
 def describe_teams(setup: TeamSetup) -> list[Finding]:
-    findings = _describe_restricted(setup) if setup.default_account else _find_editable_inputs(setup)
+    findings = _describe_restricted(setup) if setup.default_account else ()
     return [finding._replace(topic=TOPIC) for finding in findings]
 
 
@@ -75,38 +75,6 @@ def find_source(component: Raw) -> Input | None:
         if ref := dig(component, "spec", "sourceRef", field):
             return Input(ref.get("namespace") or meta(component)["namespace"], group, plural, ref["name"])
     return None
-
-
-def _find_inputs(component: Raw) -> Iterator[Input]:
-    if source := find_source(component):
-        yield source
-    values = dig(component, "spec", "valuesFrom") or ()
-    variables = dig(component, "spec", "postBuild", "substituteFrom") or ()
-    for ref in (*values, *variables):
-        yield Input(meta(component)["namespace"], "", f"{ref.get('kind', 'Secret').lower()}s", ref["name"])
-
-
-def _find_editable_inputs(setup: TeamSetup) -> Iterator[Finding]:
-    """Whoever can edit the values or the source of a Component has its identity, which no admission policy sees."""
-    for component in setup.components:
-        if dig(component, "spec", "serviceAccountName"):
-            continue
-        editable = {item: editors for item in _find_inputs(component) if (editors := _find_editors(setup.rbac, item))}
-        if not editable:
-            continue
-        users = sorted({str(grant) for editors in editable.values() for grant in editors})
-        yield warn(
-            f"Component {path_name(component)} has the operator's permissions, and {list_first(users)} can edit its "
-            f"inputs: {list_first(list(map(str, editable)))}",
-            "set its spec.serviceAccountName to an account whose permissions they may have, or keep the Component and "
-            f"its inputs in a Namespace of the administrators ({GUIDE}#keep-administrators-components-apart)",
-        )
-
-
-def _find_editors(rbac: Rbac, item: Input) -> list[Grant]:
-    """Only an administrator can make a ClusterRoleBinding, and many controllers have one for all Secrets."""
-    grants = rbac.find_users(Access(item.group, item.plural, item.name), item.namespace)
-    return [grant for grant in grants if grant.namespace]
 
 
 def _describe_restricted(setup: TeamSetup) -> Iterator[Finding]:

@@ -24,6 +24,12 @@ def dict_at(item: Any, *steps: str | int) -> Raw:
     return found if isinstance(found, dict) else {}
 
 
+def list_at(item: Any, *steps: str | int) -> list[Any]:
+    """Like `dig`, for a list. Any other value gives an empty list."""
+    found = dig(item, *steps)
+    return found if isinstance(found, list) else []
+
+
 def with_annotations(item: Raw, annotations: Mapping[str, Any]) -> Raw:
     merged = {**dict_at(item, "metadata", "annotations"), **annotations}
     return item | {"metadata": item["metadata"] | {"annotations": merged}}

@@ -1,7 +1,8 @@
 """Answers Metacontroller's sync and finalize calls for a Component. Each call runs one pass of `reconcile`.
 
 Around the pass, this module reads the live Component, keeps the Leases and labels up to date that start the next pass
-(`wakeups`), redacts secrets, and builds the reply. A failed request becomes a retry (`backoff`).
+(`wakeups`), labels the inputs (`input_guard`), redacts secrets, and builds the reply. A failed request becomes a retry
+(`backoff`).
 """
 
 from contextlib import suppress
@@ -14,10 +15,12 @@ from hooks.component.controllers.backoff import BackoffTracker
 from hooks.component.controllers.customize import is_wait_watched, poll_delays
 from hooks.component.controllers.dependencies import Subscribe
 from hooks.component.controllers.desired.inputs import load_secrets
+from hooks.component.controllers.input_guard import InputGuard
 from hooks.component.controllers.parents import with_advice_for_root
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.reconcile import reconcile_component
 from hooks.component.controllers.stores.leases import LeaseStore
+from hooks.component.controllers.wake_labels import retry_delay
 from hooks.component.controllers.wakeups.dependers import DependencyWatch
 from hooks.component.controllers.wakeups.watch_leases import (
     MISSING_LEASE_POLL,
@@ -62,7 +65,10 @@ async def _run_pass(
     ports.sources.throttles.restore(component.namespace, component.status.sourceWait)
     watch = DependencyWatch(component, ports, deadline)
     await delete_watch_leases(leases, deadline)
-    result = await _reconcile_redacted(call, component, ports, recorder, deadline, watch.subscribe)
+    guard = InputGuard(component, ports, deadline)
+    result = await _reconcile_redacted(call, component, guard.labelling_ports(), recorder, deadline, watch.subscribe)
+    if result is DELETED:
+        result = await guard.release() or DELETED
     outcome = _to_outcome(call.parent, result, recorder, backoff)
     if isinstance(outcome, RetryLater):
         return outcome
@@ -71,6 +77,7 @@ async def _run_pass(
     if not await ensure_watch_leases(outcome, leases, ports, deadline):
         polls.append(MISSING_LEASE_POLL)
     reply = _build_reply_with_polls(call, component, outcome, ports, polls)
+    reply = await _with_guarded_inputs(reply, guard)
     await (watch.unsubscribe() if outcome is DELETED else watch.announce(reply.status))
     return _record_reply(call, component, outcome, reply, recorder)
 
@@ -132,6 +139,13 @@ def _build_reply_with_polls(
     reply = _with_source_throttle(reply, component, ports)
     delays = [reply.resyncAfterSeconds, *poll_delays(component, outcome, call, now), *polls]
     return SyncReply(status=reply.status, resyncAfterSeconds=min(delays))
+
+
+async def _with_guarded_inputs(reply: SyncReply, guard: InputGuard) -> SyncReply:
+    status, delay = await guard.update(reply.status), reply.resyncAfterSeconds
+    if guard.failure:
+        delay = min(delay, retry_delay(guard.failure))
+    return SyncReply(status=status, resyncAfterSeconds=delay)
 
 
 def _with_source_throttle(reply: SyncReply, component: Component, ports: Ports) -> SyncReply:

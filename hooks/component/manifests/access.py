@@ -1,16 +1,34 @@
-"""Who may write a Component: a user who has all that it will use. See `hooks.manifests.access`."""
+"""Who may write a Component: a user who has all that it will use. See `hooks.manifests.access`.
+
+A second policy guards the inputs of a Component without a ServiceAccount, which `controllers.input_guard` labels.
+"""
 
 import json
 from collections.abc import Sequence
 
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.tool_keys import SERVER_MANAGERS
-from hooks.component.model.names import APPROVE, GROUP, WOKEN
+from hooks.component.model.names import APPROVE, GROUP, PRIVILEGED_INPUT, WOKEN
 from hooks.component.model.resources import COMPONENT
+from hooks.component.sources.flux import FETCH_REQUEST
+from hooks.component.sources.flux_origins import FLUX_GROUPS
+from hooks.component.sources.inputs import INPUT_PLURALS
 from hooks.component.sources.registry import SOURCE_TYPES
-from hooks.manifests.access import ALL_PERMISSIONS, GENERATION_CHANGES, Need, access_policy, differs, writes_of
+from hooks.manifests.access import (
+    ALL_PERMISSIONS,
+    GENERATION_CHANGES,
+    Need,
+    access_policy,
+    differs,
+    match_condition,
+    writes_of,
+)
 
 ACCESS_POLICY = f"access.{GROUP}"
+INPUTS_POLICY = f"inputs.{GROUP}"
+CHANGE_INPUT = "change-input"
+"""The verb for changing a guarded input. A rule names the input as NAMESPACE.NAME, and counts only in a ClusterRole."""
+CONNECTION_SECRET = "arubacloud.com/connection"  # noqa: S105 - the type of the Aruba operator's Secrets
 _MAX_SECRETS = 20
 """This many are checked by name, which leaves four checks for the old and the new identity, source and approval."""
 _MAX_KEYS = 500
@@ -19,6 +37,7 @@ _APPROVAL = f"metadata.?annotations[?'{APPROVE}']"
 _APPROVE = Need("approve", f"'{GROUP}'", f"'{COMPONENT.plural}'", "request.namespace", "object.metadata.name")
 _WITHDRAWS = f"oldObject.{_APPROVAL}.hasValue() && !object.{_APPROVAL}.hasValue()"
 _CHANGES_FINALIZERS = differs("?finalizers")
+_INPUT_NAME = "(object == null ? oldObject : object).metadata.name"
 _SECRETS = (
     "(object.?spec.?valuesFrom.orValue([]) + object.?spec.?postBuild.?substituteFrom.orValue([])\n"
     "+ [?object.?spec.?decryption.?secretRef, ?object.?spec.?kubeConfig.?secretRef])\n"
@@ -27,7 +46,7 @@ _SECRETS = (
 
 
 def access_objects(*, default_account: str = "", http_sources: Sequence[str] = ("any",)) -> list[Raw]:
-    """Returns the policy and its binding for these values of the settings with the same names."""
+    """Returns the policies and their bindings for these values of the settings with the same names."""
     variables = {
         "defaultAccount": json.dumps(default_account),
         "httpSources": json.dumps(list(http_sources), separators=(",", ":")),
@@ -47,7 +66,80 @@ def access_objects(*, default_account: str = "", http_sources: Sequence[str] = (
         ),
     }
     rules = [writes_of(GROUP, COMPONENT.plural, with_deletions=True)]
-    return access_policy(ACCESS_POLICY, rules, _needs_check(), variables, _MAX_SECRETS + 4)
+    policy = access_policy(ACCESS_POLICY, rules, _needs_check(), variables, _MAX_SECRETS + 4)
+    return [*policy, *_inputs_policy(default_account)]
+
+
+def _inputs_policy(default_account: str) -> list[Raw]:
+    """With a default account, no Component has all permissions, and the operator may be unable to remove old labels.
+
+    The further verb is checked outside the Namespace, because it gives all permissions in the cluster, and many teams
+    have each verb in their own Namespace.
+    """
+    need = Need(CHANGE_INPUT, "request.resource.group", "request.resource.resource", name="variables.input")
+    refusal = (
+        f"may not write or delete <{need.resource}>/<variables.name>, whose label {PRIVILEGED_INPUT} says that a "
+        "Component without a ServiceAccount reads it. Unless that Component gets a ServiceAccount, its inputs give all "
+        f"permissions in the cluster. To allow that, a cluster administrator can run: {need.command_for_object()}"
+    )
+    variables = {
+        "defaultAccount": json.dumps(default_account),
+        "name": _INPUT_NAME,
+        "input": "request.namespace + '.' + variables.name",
+        "needs": f"variables.defaultAccount == '' ? [{need.refused_with(refusal)}] : []",
+    }
+    policy, binding = access_policy(INPUTS_POLICY, _input_rules(), _changes_input(), variables, max_needs=1)
+    policy["spec"]["matchConstraints"]["objectSelector"] = {
+        "matchExpressions": [{"key": PRIVILEGED_INPUT, "operator": "Exists"}]
+    }
+    policy["spec"]["matchConditions"] += [
+        match_condition(INPUTS_POLICY, "not-in-all-namespaces", f"!({_writes_everywhere()})"),
+        match_condition(INPUTS_POLICY, "no-connection-secret", f"!({_writes_connection_secret()})"),
+    ]
+    return [policy, binding]
+
+
+def _input_rules() -> list[Raw]:
+    """The status of a Flux source names its files. A new object counts, so that no team locks itself out by a copy."""
+    resources: dict[str, list[str]] = {}
+    for (group, _), plural in INPUT_PLURALS.items():
+        resources.setdefault(group, []).append(plural)
+        if group in FLUX_GROUPS:
+            resources[group].append(f"{plural}/status")
+    return [writes_of(group, "", with_deletions=True) | {"resources": names} for group, names in resources.items()]
+
+
+def _changes_input() -> str:
+    """Returns whether a write does more than `flux reconcile`, or than applying the same manifest again.
+
+    Tools obey labels, annotations and owners. A suspension holds back a fix, and its end releases what was held back.
+    """
+    content = (
+        "[dyn(object), dyn(oldObject)].exists(version, version.exists(field,\n"
+        "  field != 'metadata' && dyn(object)[?field] != dyn(oldObject)[?field]))"
+    )
+    metadata = (differs(f"?{part}") for part in ("labels", "finalizers", "ownerReferences"))
+    changes = (content, *metadata, _changes_others("annotations", FETCH_REQUEST))
+    return "\n|| ".join(("object == null || oldObject == null", *changes))
+
+
+def _writes_everywhere() -> str:
+    """Returns whether the writer may do this in all Namespaces. Admission cannot tell a patch from an update."""
+    target = (
+        "authorizer.group(request.resource.group).resource(request.resource.resource)\n"
+        f"  .subresource(request.?subResource.orValue('')).name({_INPUT_NAME})"
+    )
+    verbs = "object == null ? ['delete', 'deletecollection'] : oldObject == null ? ['create'] : ['update', 'patch']"
+    return f"({verbs})\n.exists(verb, {target}.check(verb).allowed())"
+
+
+def _writes_connection_secret() -> str:
+    """Returns whether the Aruba operator writes one of its Secrets, for which it has only a role in the Namespace.
+
+    Its name is unknown here, so it is recognized by the permission to adopt cloud resources in all Namespaces.
+    """
+    may_adopt = Need("adopt", "'arubacloud.com'", "'projects'").is_held()
+    return f"oldObject != null && dyn(oldObject).?type.orValue('') == '{CONNECTION_SECRET}'\n&& {may_adopt}"
 
 
 def _needs_check() -> str:

@@ -89,6 +89,10 @@ WATCHES_DELETION = f"{PREFIX}watches-deletion"
 """Label of a Lease that shows when a workload is deleted, and annotation that names the Component and the workload."""
 STORED_FOR = f"{PREFIX}stored-for"
 """Label of the Leases that the operator keeps for a Component: the hashed name of that Component."""
+PRIVILEGED_INPUT = f"{PREFIX}privileged-input"
+"""Label of an object that a Component without a ServiceAccount reads. An admission policy guards such an object."""
+INPUT_MANAGER = "component-operator-inputs"
+"""The field manager of that label. As `SAP_OPERATOR_NAME`, a Component that applies the object would remove it."""
 DISABLE_SUBSTITUTION = f"{PREFIX}disableSubstitution"
 MANIFEST_ANNOTATIONS = (
     ADOPTION_POLICY,

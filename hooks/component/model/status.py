@@ -313,6 +313,15 @@ class SourceWait(ApiModel):
     """Time of the next request to this source."""
 
 
+class GuardedInputs(ApiModel):
+    """The inputs of a Component without a ServiceAccount, which the operator labels for an admission policy."""
+
+    objects: tuple[str, ...] = ()
+    """Each as KIND/NAMESPACE/NAME."""
+    complete: bool = False
+    """True if all of them exist and have the label."""
+
+
 class KeptValue(ApiModel):
     """A key of a Secret whose value Helm has generated. The chart gets it again, in place of a new one."""
 
@@ -782,6 +791,8 @@ class ComponentStatus(ApiModel):
     """The source version in use."""
     sourceWait: SourceWait | None = None
     """Set while the source's server throttles the operator. The operator sends it no requests during that time."""
+    guardedInputs: GuardedInputs | None = None
+    """Without a ServiceAccount: the sources, ConfigMaps and Secrets that only administrators may change."""
     lastAttemptedDigest: str | None = None
     """Digest of the source last applied, successfully or not."""
     lastAttemptedRevision: str | None = None

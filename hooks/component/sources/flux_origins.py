@@ -1,6 +1,6 @@
 """Finds the objects from which Flux builds a source, so that commands can follow a chart or an artifact back to Git."""
 
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dig, list_at
 from hooks.component.model.status import Key
 from hooks.component.sources.flux import EXTERNAL_ARTIFACT, GROUP
 
@@ -30,8 +30,7 @@ def artifacts_of(key: Key, raw: Raw) -> dict[Key, Raw]:
 
 def _entries(generator: Raw, field: str) -> list[Raw]:
     """No API server has validated a generator from a file."""
-    entries = dig(generator, "spec", field)
-    return [entry for entry in entries if isinstance(entry, dict)] if isinstance(entries, list) else []
+    return [entry for entry in list_at(generator, "spec", field) if isinstance(entry, dict)]
 
 
 def _key_of(group: str, reference: Raw, default_namespace: str) -> Key:

@@ -1,6 +1,8 @@
 """Finds the source of a Component, whatever its type is."""
 
 from collections.abc import Callable, Iterable
+from copy import copy
+from typing import Self
 
 from hooks.common.clock import Clock
 from hooks.common.deadline import Deadline
@@ -48,6 +50,12 @@ class SourceResolver:
         cache = ArchiveCache(http_client, unpacker, clock)
         settings = (stores, http_sources, artifact_servers)
         self._access = SourceAccess(client, http_client, unpacker, cache, self.throttles, *settings)
+
+    def with_client(self, client: ClusterClient) -> Self:
+        """Returns a resolver that reads objects with this client. It shares all caches with this resolver."""
+        other = copy(self)
+        other._access = self._access._replace(client=client)  # noqa: SLF001 - the same class
+        return other
 
     async def resolve(
         self,

@@ -11,6 +11,7 @@ from datetime import timedelta
 
 import pytest
 
+from hooks.component.model.names import PRIVILEGED_INPUT
 from hooks.fakes.aruba_cloud.quirks import Quirks
 from hooks.fakes.kubernetes import KubernetesApi
 from hooks.fakes.kubernetes.registry.store import StoreEvent
@@ -78,8 +79,16 @@ class Upgrade:
         is_own = table in _OWN_TABLES or table.endswith(_OWN_GROUPS) or name.startswith(_RECORD_PREFIXES)
         is_status = change.verb == "MODIFIED" and change.old.get("status") != change.new.get("status")
         write = f"{change.verb} {name}"
-        if not (is_own or is_status or write in self.ignored):
+        if not (is_own or is_status or _only_labels_input(change) or write in self.ignored):
             self.writes.append(write)
+
+
+def _only_labels_input(change: StoreEvent) -> bool:
+    if change.verb != "MODIFIED":
+        return False
+    old, new = (set(version["metadata"].get("labels", {}).items()) for version in (change.old, change.new))
+    has_same_content = change.old | {"metadata": {}} == change.new | {"metadata": {}}
+    return has_same_content and old ^ new == {(PRIVILEGED_INPUT, "true")}
 
 
 @asynccontextmanager

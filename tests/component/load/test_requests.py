@@ -193,7 +193,7 @@ async def test_a_waiting_component_searches_for_a_cycle_once(cluster, user) -> N
     assert reads["missing"] == 0
 
 
-async def test_many_simultaneous_deletions_list_all_components_once(cluster, user) -> None:
+async def test_many_simultaneous_deletions_share_the_lists_of_all_components(cluster, user) -> None:
     names = [f"app-{number}" for number in range(30)]
     for name in names:
         await user.apply(*component_depending_on(name))
@@ -204,7 +204,10 @@ async def test_many_simultaneous_deletions_list_all_components_once(cluster, use
         await user.delete("Component", name)
     for name in names:
         await user.until_gone("Component", name)
-    assert cluster.requests.count(LIST_ALL_COMPONENTS) == 1
+    first_deletion = [method for method, _ in cluster.requests].index("DELETE")
+    assert cluster.requests[:first_deletion].count(LIST_ALL_COMPONENTS) == 1
+    # Without a ServiceAccount, each also asks who else needs its inputs. Those that end together share that list.
+    assert cluster.requests.count(LIST_ALL_COMPONENTS) < len(names) / 3
 
 
 async def test_a_deletion_does_not_look_for_dependers_in_a_list_that_is_older_than_the_deletion(user) -> None:

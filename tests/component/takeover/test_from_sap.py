@@ -40,11 +40,13 @@ async def leave_observe_mode(cluster: ComponentSystem) -> None:
 
 
 def written_names(cluster: ComponentSystem) -> set[str]:
-    """Returns the last path segment of each write of the operator, except for its Leases, Events and own Secrets."""
+    """Returns the last path segment of each write of the operator, except for its Leases, Events and own Secrets.
+
+    The labels of its inputs do not count either.
+    """
     paths = {path for method, path in cluster.requests if method != "GET" and "/events" not in path}
-    paths = {
-        path for path in paths if not any(own in path for own in ("/component-release-", "/leases/", "/components/"))
-    }
+    own_parts = ("/component-release-", "/leases/", "/components/", "/blueprints/", "/secrets/values")
+    paths = {path for path in paths if not any(part in path for part in own_parts)}
     return {path.rpartition("/")[2] for path in paths} - {"secrets", "namespaces", "leases"}
 
 

@@ -11,7 +11,7 @@ from tests.properties.component_campaign.clusters import Clusters
 from tests.properties.component_campaign.incidents import seeds as incidents
 from tests.properties.component_campaign.order_observer import OrderObserver
 from tests.properties.component_campaign.releases import seeds as releases
-from tests.properties.component_campaign.system import check_reapply, component_system
+from tests.properties.component_campaign.system import check_input_labels, check_reapply, component_system
 from tests.properties.component_campaign.transitions import seeds as transitions
 from tests.properties.component_campaign.upgrading_user import UpgradingUser
 from tests.properties.component_campaign.user import User
@@ -71,3 +71,4 @@ async def _edit_and_delete(
             result.problems.append(f"{work.__name__}: not settled {user.differences()}\n{timeout}")
         for name in user.ready_names():
             await check_reapply(cluster, "default", name)
+        await check_input_labels(cluster)

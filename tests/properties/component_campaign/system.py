@@ -9,8 +9,11 @@ from contextlib import asynccontextmanager
 from unittest.mock import patch
 
 from hooks.common.clock import seeded_random
+from hooks.common.kube_types.objects import dig
 from hooks.component.controllers.stores import random_key
-from hooks.component.model.names import RECONCILE_AT
+from hooks.component.model.names import PRIVILEGED_INPUT, RECONCILE_AT
+from hooks.component.model.resources import BLUEPRINT, COMPONENT
+from hooks.component.sources.secrets import SECRET
 from hooks.fakes.kubernetes import KubernetesApi
 from tests.properties.driver.questions import prepare_operator
 from tests.properties.driver.replicas import DelayedDelivery
@@ -70,3 +73,19 @@ async def check_reapply(cluster: ComponentSystem, namespace: str, name: str) -> 
         return f"{name} was Ready, but is {status['state']} after a reapply: {status['conditions'][0]['message']}"
 
     await until_no_problem(find_problem)
+
+
+async def check_input_labels(cluster: ComponentSystem) -> None:
+    """Exactly the Blueprints and kubeconfigs of the Components without a ServiceAccount must get the label."""
+    needed = set()
+    for item in await cluster.list(COMPONENT):
+        spec = item["spec"]
+        if not spec.get("serviceAccountName"):
+            needed.add(("Blueprint", spec["sourceRef"]["blueprint"]["name"]))
+            needed.add(("Secret", dig(spec, "kubeConfig", "secretRef", "name")))
+    for resource in (BLUEPRINT, SECRET):
+        for item in await cluster.list(resource):
+            key = resource.kind, item["metadata"]["name"]
+            is_labelled = PRIVILEGED_INPUT in item["metadata"].get("labels", ())
+            if is_labelled != (key in needed):
+                raise ViolationError(f"{key} {'has' if is_labelled else 'lacks'} the label {PRIVILEGED_INPUT}")

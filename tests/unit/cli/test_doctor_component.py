@@ -13,7 +13,6 @@ from hooks.cli.commands.doctor import find_installed_operators
 from hooks.cli.commands.doctor.component import check_operator
 from hooks.cli.commands.doctor.component_objects import check_components
 from hooks.cli.inspection.component_settings import check_settings, read_installed_settings
-from hooks.cli.inspection.rbac import RBAC_API
 from hooks.cli.installation.operators import COMPONENT
 from hooks.cli.installation.setup import OperatorSetup
 from hooks.cli.installation.workloads import Workload
@@ -33,7 +32,6 @@ from tests.unit.cli.installed_component import (
     ComponentInstallation,
     component,
 )
-from tests.unit.cli.restriction_plans import binding, role
 
 
 async def test_missing_decorator_controllers_are_a_failure():
@@ -119,13 +117,9 @@ async def test_the_finalizer_of_saps_operator_is_reported_only_until_the_takeove
     assert await installation.problems() == ""
 
 
-async def test_a_component_without_a_service_account_is_reported_if_others_edit_it_or_it_lacks_permissions():
+async def test_a_component_without_a_service_account_is_reported_if_it_lacks_permissions():
     installation = ComponentInstallation(default_service_account="")
     assert await installation.problems() == ""
-    rbac = {"clusterroles": role("edit", "", "secrets"), "rolebindings": binding("shop", "edit", "ann")}
-    installation.paths |= {f"{RBAC_API}/{plural}": {"items": [item]} for plural, item in rbac.items()}
-    installation.paths[f"/apis/{API_VERSION}/components"]["items"][0]["spec"] = {"valuesFrom": [{"name": "values"}]}
-    assert "User ann (RoleBinding shop/edit) can edit its inputs: secrets shop/values" in await installation.problems()
     installation.is_allowed = lambda spec: spec["resourceAttributes"]["verb"] != "*"
     assert "limited permissions: shop/app" in await installation.problems()
 

@@ -81,7 +81,8 @@ async def test_the_policy_must_agree_with_the_component_operator(settings, in_po
     cluster = ComponentInstallation(**settings)
     cluster.paths |= policy_paths(access_objects(default_account="deployer", **in_policy))
     failed = [item.what async for item in check_operator(cluster.cluster, cluster.client) if item.level is Level.FAIL]
-    expected = [f"the policy access.core.cs.sap.com has {variable}"] if variable else []
+    policies = {"defaultAccount": ("access", "inputs"), "httpSources": ("access",), "": ()}[variable]
+    expected = [f"the policy {name}.core.cs.sap.com has {variable}" for name in policies]
     assert [text.partition(":")[0] for text in failed] == expected
 
 

@@ -2115,6 +2115,19 @@ spec:
                     - source
                     - httpStatus
                     - until
+                guardedInputs:
+                  description: 'Without a ServiceAccount: the sources, ConfigMaps and Secrets that only administrators may
+                    change.'
+                  type: object
+                  properties:
+                    objects:
+                      description: Each as KIND/NAMESPACE/NAME.
+                      type: array
+                      items:
+                        type: string
+                    complete:
+                      description: True if all of them exist and have the label.
+                      type: boolean
                 lastAttemptedDigest:
                   description: Digest of the source last applied, successfully or not.
                   type: string

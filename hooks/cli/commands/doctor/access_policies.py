@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import ADMISSION_API, ApiClient
 from hooks.cli.inspection.finding import Finding, fail, not_checked, ok, warn
 from hooks.cli.installation.setup import InstallMethod, OperatorSetup
 from hooks.cli.installation.setup.steps import as_list
@@ -16,7 +16,6 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.kube.transport import JSON
 from hooks.manifests.access import probe_message, probe_name
 
-ADMISSION_API = "/apis/admissionregistration.k8s.io/v1"
 PROBE_ATTEMPTS = 10
 """One a second. The API server needs a moment to load a new policy."""
 _SELECTORS = ("namespaceSelector", "objectSelector", "excludeResourceRules")
@@ -37,7 +36,7 @@ class ExpectedPolicies(NamedTuple):
     """Other objects than policies are ignored."""
     settings: Sequence[PolicySetting]
     probe: Raw
-    """A valid object without metadata. Its plural is its kind with an s."""
+    """A valid object without a name. Its plural is its kind with an s."""
 
 
 async def check_access_policies(cluster: ApiClient, expected: ExpectedPolicies, setup: OperatorSetup) -> list[Finding]:
@@ -82,7 +81,8 @@ def _compare(spec: Raw, expected: Raw, own_variables: set[str]) -> Iterator[str]
     constraints = spec["matchConstraints"]
     rules = [{"scope": "*"} | rule for rule in constraints["resourceRules"]]
     lacks_rule = any({"scope": "*"} | rule not in rules for rule in expected["matchConstraints"]["resourceRules"])
-    if lacks_rule or any(map(constraints.get, _SELECTORS)):
+    selectors = ((constraints.get(name) or None, expected["matchConstraints"].get(name)) for name in _SELECTORS)
+    if lacks_rule or any(found != wanted for found, wanted in selectors):
         yield "matchConstraints"
 
 
@@ -122,7 +122,7 @@ def _normalize(words: Sequence[str]) -> set[str]:
 async def _probe(cluster: ApiClient, policy: str, probe: Raw) -> Finding:
     """Sends a dry run that the policy refuses for everybody, also for a cluster administrator."""
     path = f"/apis/{probe['apiVersion']}/namespaces/default/{probe['kind'].lower()}s"
-    content = probe | {"metadata": {"name": probe_name(policy)}}
+    content = probe | {"metadata": probe.get("metadata", {}) | {"name": probe_name(policy)}}
     for _ in range(PROBE_ATTEMPTS):
         response = await cluster.send("POST", path, query={"dryRun": "All"}, content=content, media=JSON)
         if isinstance(response, KubeFailure):

@@ -22,9 +22,9 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.manifests import crds as current_crds
-from hooks.component.manifests.access import access_objects
+from hooks.component.manifests.access import ACCESS_POLICY, INPUTS_POLICY, access_objects
 from hooks.component.manifests.rbac import metacontroller_watch_rbac, narrow_rules
-from hooks.component.model.names import API_VERSION, OBJECT_NAME
+from hooks.component.model.names import API_VERSION, OBJECT_NAME, PRIVILEGED_INPUT
 from hooks.component.names import KEY_SECRET, operator_names
 from hooks.component.settings import Settings
 
@@ -52,13 +52,14 @@ async def check_operator(cluster: ApiClient, http: AsyncClient, namespace: str =
         listed = await cluster.list_items(f"/apis/{API_VERSION}/components", slim=True)
     items = listed if isinstance(listed, list) else []
     findings += await _check_own_permissions(cluster, installed, settings)
-    findings += await check_access_policies(cluster, _expected_policies(loaded), installed.setup)
+    for policies in _expected_policies(loaded):
+        findings += await check_access_policies(cluster, policies, installed.setup)
     if installed.account:
         findings += await check_flux_access(cluster, installed.workloads, installed.workload)
         findings += await _check_impersonation(
             cluster, installed.account, items, settings.default_service_account, installed.setup
         )
-        if loaded:
+        if loaded and loaded.default_service_account:
             findings += await check_teams(cluster, loaded.default_service_account, installed.account, items)
         if loaded and not loaded.default_service_account:
             findings += await _check_without_default_account(cluster, installed.account, items)
@@ -77,15 +78,20 @@ async def check_operator(cluster: ApiClient, http: AsyncClient, namespace: str =
         yield finding
 
 
-def _expected_policies(settings: Settings | None) -> ExpectedPolicies:
+def _expected_policies(settings: Settings | None) -> Iterator[ExpectedPolicies]:
     account = settings.default_service_account if settings else None
     urls = (settings.http_sources or ("none",)) if settings else None
     repeated = [
         PolicySetting("defaultAccount", "options.defaultServiceAccount", account),
         PolicySetting("httpSources", "options.httpSources", urls),
     ]
-    probe = {"apiVersion": API_VERSION, "kind": "Component", "spec": {"sourceRef": {"blueprint": {"name": "probe"}}}}
-    return ExpectedPolicies(access_objects(), repeated, probe)
+    probes = {
+        ACCESS_POLICY: {"kind": "Component", "spec": {"sourceRef": {"blueprint": {"name": "probe"}}}},
+        INPUTS_POLICY: {"kind": "Blueprint", "metadata": {"labels": {PRIVILEGED_INPUT: "true"}}, "spec": {"files": {}}},
+    }
+    for name, probe in probes.items():
+        objects = [item for item in access_objects() if item["metadata"]["name"] == name]
+        yield ExpectedPolicies(objects, repeated, probe | {"apiVersion": API_VERSION})
 
 
 async def _check_own_permissions(cluster: ApiClient, installed: InstalledOperator, settings: Settings) -> list[Finding]:

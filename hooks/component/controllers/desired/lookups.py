@@ -18,7 +18,7 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.engine.observe.ownership import OwnerId, is_owned_by
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.model.helm import annotations_of
-from hooks.component.model.names import HOOK, WAKE_LABELS
+from hooks.component.model.names import HOOK, PRIVILEGED_INPUT, WAKE_LABELS
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.status import Key
 from hooks.component.render.fault import BadInput
@@ -108,6 +108,7 @@ class QueryResolver(NamedTuple):
             return live
         if live.get("type") == RELEASE_TYPE or (self.is_hidden and self.is_hidden(live)):
             return None
+        live = _without_input_label(live)
         meta, annotations = live["metadata"], annotations_of(live)
         if self.release is None or not is_owned_by(live, self.owner):
             return live
@@ -173,6 +174,15 @@ def api_resources(served: Iterable[ApiResource], unavailable: Iterable[str] = ()
         groups.setdefault(kind.api_version, []).append(entry)
     lists = [{"GroupVersion": version, "APIResources": kinds} for version, kinds in groups.items()]
     return [*lists, *({UNAVAILABLE: group} for group in sorted(unavailable))]
+
+
+def _without_input_label(live: Raw) -> Raw:
+    """Hides the label of a guarded input. A template that copies it would change its objects, and have them guarded."""
+    meta = dict(live["metadata"])
+    if PRIVILEGED_INPUT not in (meta.get("labels") or ()):
+        return live
+    labels = {name: text for name, text in meta.pop("labels").items() if name != PRIVILEGED_INPUT}
+    return live | {"metadata": meta | ({"labels": labels} if labels else {})}
 
 
 def _without_wake_labels(component: Raw) -> Raw:

@@ -2,12 +2,13 @@
 
 The policies check only writes. An object that the old operator holds back would therefore run after the upgrade,
 although nobody has allowed it. `former` has the old rules, `held_back` finds such objects, `replacements` turns the
-consents into RoleBindings, and `lost_rights` names who can do less afterwards.
+consents into RoleBindings, and `lost_rights` names who can do less afterwards. `input_editors` does that for the policy
+that guards the inputs of Components, which is newer.
 """
 
 from collections.abc import Sequence
 
-from hooks.cli.commands.install.consents import held_back, lost_rights, replacements
+from hooks.cli.commands.install.consents import held_back, input_editors, lost_rights, replacements
 from hooks.cli.commands.install.consents.former import UPGRADE_GUIDE, read_former_state
 from hooks.cli.commands.install.stopped import StopsObjectsError
 from hooks.cli.commands.install.stopped_cloud_access import find_components_without_cloud_role, read_planned_rbac
@@ -29,9 +30,22 @@ async def check_upgrade(
 
     `planned` are the objects that the installation creates, and `default_account` is that of Components afterwards.
     """
-    older = [item for item in installations if item.predates_policies]
-    if not older:
-        return []
+    lines = []
+    if older := [item for item in installations if item.predates_policies]:
+        lines += await _check_consents(cluster, older, workloads, default_account, planned)
+    guards_inputs = not default_account and any(not item.chart.has_api_key for item in installations)
+    if guards_inputs and (inputs := await input_editors.find_unguarded_inputs(cluster)):
+        lines += input_editors.describe_input_editors(inputs, await read_planned_rbac(cluster, planned))
+    return lines
+
+
+async def _check_consents(
+    cluster: ApiClient,
+    older: Sequence[ChartInstallation],
+    workloads: Sequence[Workload],
+    default_account: str,
+    planned: Sequence[Raw],
+) -> list[str]:
     former = await read_former_state(cluster, older, workloads)
     if held := held_back.find_held_back(former):
         raise StopsObjectsError("the upgrade", held, "would release objects that a restriction holds back")
