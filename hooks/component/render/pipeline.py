@@ -348,7 +348,8 @@ def _substitute(
     results = replace(objects, context.secrets)
     warnings = list(find_variable_warnings(objects, results, job.variables, finder, flux=job.flux_syntax))
     warnings += find_altered_variables(objects, results, job, lambda marked: replace(marked, []))
-    warnings += find_shortened_values(objects, results, job, context.decrypted)
+    reported = {warning._replace(line=0) for warning in warnings}
+    warnings += set(find_shortened_values(objects, results, job, context.decrypted)) - reported
     return results, warnings
 
 

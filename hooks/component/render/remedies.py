@@ -59,8 +59,8 @@ QUOTE_VARIABLE = Remedy(
 )
 GENERATE_SECRET = Remedy(
     "generate-secret",
-    "A generator or a template puts a file that is encrypted with SOPS into a ConfigMap.",
-    "Put the file into a Secret, for example with a secretGenerator, and let its users refer to that Secret",
+    "A `configMapGenerator` reads a file that is encrypted with SOPS.",
+    "Move the file to a secretGenerator, and let its users refer to that Secret",
 )
 RENAME_MANIFEST = Remedy(
     "rename-manifest",

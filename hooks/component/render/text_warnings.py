@@ -104,7 +104,7 @@ _DESCRIPTIONS: dict[Change, tuple[str, Remedy | None]] = {
         remedies.QUOTE_VARIABLE,
     ),
     Change.DECRYPTED_FILE: (
-        "The decrypted file {} was put into a ConfigMap, which is not secret",
+        "A generator put the decrypted file {} into a ConfigMap, which is not secret",
         remedies.GENERATE_SECRET,
     ),
     Change.SKIPPED_FILE: (

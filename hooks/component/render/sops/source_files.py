@@ -15,8 +15,7 @@ from functools import partial
 from hooks.common.kube_types.objects import Raw
 from hooks.component.render.decoy import disguise_files
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import CONFIG_FILE, as_bytes, as_text
-from hooks.component.render.generated.fields import decoded_fields
+from hooks.component.render.files import CONFIG_FILE, as_bytes
 from hooks.component.render.job import RenderContext, RenderJob, UnansweredError
 from hooks.component.render.sops import DECRYPT, stays_encrypted
 from hooks.component.render.sops.file_decryption import build_keyring, decrypt_file
@@ -97,27 +96,16 @@ class SourceFiles:
     def find_in_config_maps(
         self, objects: list[Raw], generator_inputs: Mapping[str, set[str]], render_with: RenderWith
     ) -> Iterator[TextWarning]:
-        """Yields the ConfigMaps that have been filled with a decrypted file: those that follow its content."""
-        for path in {*self._find_generated(generator_inputs), *self._find_copied(objects)}:
-            others = render_with({path: self.plain_files[path] + _ADDED_LINE})
-            for obj in find_changed_objects(objects, others):
-                if obj["kind"] == "ConfigMap":
-                    yield TextWarning(Change.DECRYPTED_FILE, path, manifest=manifest_name(obj))
-
-    def _find_generated(self, generator_inputs: Mapping[str, set[str]]) -> Iterator[str]:
-        """Yields the decrypted files that a generator of ConfigMaps may have read."""
+        """Yields the ConfigMaps that a generator has filled with a decrypted file: those that follow its content."""
         for name, fields in generator_inputs.items():
             for_secrets = {field for field in fields if field.startswith("secretGenerator")}
             if fields == for_secrets or (self._job.decrypts_as_flux and not for_secrets):
                 continue
-            yield from (path for path in self._ciphertexts if path.startswith(name))  # it may have a templateSuffix
-
-    def _find_copied(self, objects: list[Raw]) -> Iterator[str]:
-        """Yields the decrypted files that are a value of a ConfigMap, by whichever function they have got there."""
-        config_maps = (obj for obj in objects if self._ciphertexts and obj["kind"] == "ConfigMap")
-        fields = (field for obj in config_maps for field in decoded_fields(obj).items())
-        values = [str(value).split() for path, value in fields if path[0] == "data"]
-        return (path for path in self._ciphertexts if as_text(self.plain_files[path]).split() in values)
+            for path in (path for path in self._ciphertexts if path.startswith(name)):  # it may have a templateSuffix
+                others = render_with({path: self.plain_files[path] + _ADDED_LINE})
+                for obj in find_changed_objects(objects, others):
+                    if obj["kind"] == "ConfigMap":
+                        yield TextWarning(Change.DECRYPTED_FILE, path, manifest=manifest_name(obj))
 
     def _refuse_used(self, result: list[Raw] | BadInput, render_with: RenderWith) -> None:
         def changes_result(paths: Iterable[str]) -> bool:

@@ -75,15 +75,6 @@ def test_a_config_map_that_a_generator_fills_with_a_decrypted_file_is_reported(f
     assert (warning.change, warning.subject, warning.manifest[-1][:5]) == (Change.DECRYPTED_FILE, "a.env", "leaks")
 
 
-@pytest.mark.parametrize(
-    ("text", "is_reported"),
-    [('{{ .Files.Get "a.yaml" | quote }}', True), ('{{ (.Files.Get "a.yaml" | fromYaml).host }}', False)],
-)
-def test_a_config_map_that_a_template_fills_with_a_whole_decrypted_file_is_reported(text, is_reported):
-    files = chart(a=f"{PLAIN}data:\n  a: {text}\n") | {"a.yaml": encrypt("a.yaml", f"{SETTINGS}host: db\n")}
-    assert [warning.change for warning in run(files).warnings] == [Change.DECRYPTED_FILE] * is_reported
-
-
 @pytest.mark.parametrize("syntax", ["SAP", "Flux"])
 @pytest.mark.parametrize(("password", "is_reported"), [("$$WORD", True), ("$${A} ${A} $$2y$$10$$abc", False)])
 def test_a_decrypted_value_that_loses_a_dollar_sign_is_reported(syntax, password, is_reported):
