@@ -99,11 +99,12 @@ BROKEN = peer(status=UNRENDERED | {"state": "Error"})
         ([BROKEN, parent(1)], []),
         ([BROKEN, parent(2)], ["peer"]),
         ([peer(spec={"suspend": True}, status=UNREAD), parent(2)], []),
+        ([peer(spec={"suspend": True}, status={"operation": {}, "state": "Pending"}), parent(2)], ["peer"]),
         ([parent(1, "ScheduledForApplication", state="Error")], []),
         ([parent(2, "ScheduledForApplication", state="Error")], ["root"]),
     ],
 )
-def test_a_peer_is_late_unless_it_is_suspended_or_fails_with_an_older_spec(others, late):
+def test_a_peer_is_late_unless_it_was_interrupted_or_fails_with_an_older_spec(others, late):
     assert [raw["metadata"]["name"] for raw in find_peers(GIVER, others, "commit").late] == late
 
 

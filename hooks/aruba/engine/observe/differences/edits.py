@@ -91,7 +91,7 @@ def find_edits(ctx: Context, live: Live, desired: Values, actual: Values) -> tup
 
 
 def _own_item(record: EditRecord, wanted: str, attached: frozenset[str]) -> str:
-    """Returns the item of a list that stands for the reference: one that the spec has dropped, or else the spec's."""
+    """Returns the attached ID to compare with the spec. An ID that the spec has dropped takes precedence."""
     dropped = (attached & named_ids(record)) - {wanted}
     return min(dropped or attached & {wanted}, default="")
 

@@ -133,7 +133,7 @@ def find_peers(giver: Raw, components: Iterable[Raw], digest: str | None) -> Pee
     creating = [raw for raw in working if has_read(raw, digest) and has_rendered(raw)]
     changed = {name for raw in following for name in _list_changed_children(raw)}
     late = [raw for raw in undecided if ComponentName.of(raw) in changed or _owes_child(raw) or not _is_stuck(raw)]
-    late = [raw for raw in (*late, *_find_changed_with(giver, peers)) if not dig(raw, "spec", "suspend")]
+    late = [raw for raw in (*late, *_find_changed_with(giver, peers)) if not _is_interrupted(raw)]
     if is_pinned(giver):  # a parent may be about to give another child the same pin
         parents = [raw for raw in same_source if not is_pinned(raw) and has_unwritten_child(raw)]
         undecided += parents
@@ -193,6 +193,11 @@ def _find_changed_with(giver: Raw, peers: Collection[Raw]) -> Iterator[Raw]:
 
 def _owes_child(parent: Raw) -> bool:
     return Phase.SCHEDULED_FOR_APPLICATION in _list_changed_children(parent).values()
+
+
+def _is_interrupted(peer: Raw) -> bool:
+    """A Component that was suspended from the start has yet to take its objects."""
+    return bool(dig(peer, "spec", "suspend") and dig(peer, "status", "operation", "processingDigest"))
 
 
 def _is_stuck(peer: Raw) -> bool:
