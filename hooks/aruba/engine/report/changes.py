@@ -448,7 +448,7 @@ def _name_conflict_notes(assessment: Assessment) -> Iterator[str]:
     """Reports resources of the same name. Two objects that start at the same time may each create one."""
     if assessment.name_conflicts:
         names = one_line(", ".join(assessment.name_conflicts), 400)
-        yield f"the cloud also has {names} with the same name: delete the object that is not needed"
+        yield f"the cloud also has {names} with the same name: check whether you need all of them"
 
 
 def _active_report(
