@@ -7,6 +7,11 @@ _SENSITIVE_NAME = (
     r"|(?:api|access|account|secret|auth|license|encryption|master|private)[-_.]?key)"
 )
 PASSWORD_FIELD = re.compile(rf"{_SENSITIVE_NAME}\Z", re.IGNORECASE)
+PASSWORD_PATH = re.compile(
+    rf"(?<!existing)(?:{_SENSITIVE_NAME}|(?<!topology)key|dsn)s?[]}}]?(?:\.value)?$|\b(?:passwords|secrets|tokens)\.",
+    re.IGNORECASE,
+)
+"""The path of a value that comes from a Secret. There, any key counts too."""
 PASSWORD_IN_TEXT = re.compile(
     rf"""(?:{_SENSITIVE_NAME}["']?[ \t]*(?:=>|[:=>])|password[ \t]|requirepass[ \t]|identified[ ]by[ ])
         [ \t]*(?:"([^"\n]*)|'([^'\n]*)|(\S+))

@@ -101,6 +101,7 @@ def test_a_password_is_known_by_its_name_or_by_its_use():
         "libpq": "host=db password=example",
         "mysql": "app:example@tcp(db:3306)/shop",
         "x": "example-in-url",
+        "DB_PASSWORD_PROD": "d",
     }
     others = {"image.tag": "1.4", "auth.username": "app", "existingSecret": "login", "host": "db"}
     others |= {"image": "registry:5000/app:1@sha256:0123", "chart": "oci://registry:5000/app@sha256:0123"}

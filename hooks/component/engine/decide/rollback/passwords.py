@@ -20,14 +20,10 @@ from urllib.parse import quote, quote_plus
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.secrets import unwrap_base64
 from hooks.component.model.field_paths import differences, join_path, members
-from hooks.component.model.passwords import PASSWORD_IN_TEXT
+from hooks.component.model.passwords import PASSWORD_IN_TEXT, PASSWORD_PATH
 from hooks.component.model.redaction import is_secret
 from hooks.component.model.secret_fields import EVERYTHING, FieldsByObject, SecretFields, data_path, object_id
 
-_PASSWORD_NAME = re.compile(
-    r"(?i)(?<!existing)(pass(word|wd|phrase)?|pwd?|secret|token|(?<!topology)key|credential|auth|dsn)s?[]}]?(\.value)?$"
-    r"|\b(passwords|secrets|tokens)\."
-)
 _BASE64 = re.compile(r"[A-Za-z0-9+/]{2,}={0,2}")
 _SALTED_HASH = re.compile(r"\$\w{1,8}\$[\w./$+=,]{20,}")
 _ENCODED = re.compile(r"[\w+/=-]{16,}")
@@ -74,14 +70,14 @@ def select_passwords(values: Mapping[str, str], objects: Sequence[Raw]) -> dict[
     used = set()
     for obj in objects if values else ():
         for path, _, text in differences(None, obj):
-            if isinstance(text, str) and (_is_secret_data(obj, path) or _PASSWORD_NAME.search(path)):
+            if isinstance(text, str) and (_is_secret_data(obj, path) or PASSWORD_PATH.search(path)):
                 used.add(unwrap_base64(text) if _is_base64_field(obj, path) else text)
             if isinstance(text, str) and "@" in text:
                 used.update(value for value in values.values() if f":{value}@" in text)
     return {
         name: value
         for name, value in values.items()
-        if _PASSWORD_NAME.search(name) or PASSWORD_IN_TEXT.search(value) or {value, _encode(value)} & used
+        if PASSWORD_PATH.search(name) or PASSWORD_IN_TEXT.search(value) or {value, _encode(value)} & used
     }
 
 
