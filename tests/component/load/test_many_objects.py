@@ -27,7 +27,7 @@ async def test_many_config_maps_in_ten_waves_need_few_passes_and_requests(cluste
     await user.install(*(config_map(f"c{number}", apply_order=number * 10 // count) for number in range(count)))
     passes, requests = count_and_clear_requests(cluster)
     assert passes <= 4, "one each for the new Component, its inventory, all waves, and perhaps a late event"
-    assert requests["PATCH"] == count + 1, "one for each object, and one for the version of the Blueprint"
+    assert requests["PATCH"] == count + 2, "one for each object, and two for the version and label of the Blueprint"
     assert requests["GET"] <= 10 * passes  # independent of the number of objects
 
     await asyncio.sleep(1300)  # two requeue intervals
