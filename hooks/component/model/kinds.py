@@ -27,6 +27,7 @@ HPA = ("autoscaling", "HorizontalPodAutoscaler")
 STORAGE_CLASS = ("storage.k8s.io", "StorageClass")
 PVC = ("", "PersistentVolumeClaim")
 FIREWALL_RULE = ("arubacloud.com", "SecurityRule")
+PERMISSION_KINDS = (FIREWALL_RULE, ("arubacloud.com", "DBaaSGrant"))
 PROJECT = ("arubacloud.com", "Project")
 """It counts as data only because of the objects inside it, which a kind description cannot say."""
 JOB, POD = ("batch", "Job"), ("", "Pod")

@@ -11,10 +11,10 @@ from hooks.common.kube_types.secrets import with_stored_data
 from hooks.component.engine.decide.fields.managed_fields import is_managed_by_other_tool
 from hooks.component.engine.decide.pruning.data_loss import NO_LOSS, DataLoss
 from hooks.component.engine.decide.pruning.keep_or_delete import Deletion
-from hooks.component.engine.read.described import field_values
+from hooks.component.engine.read.described import field_values, find_switch
 from hooks.component.engine.report.diff import NOTHING_HIDDEN, HiddenFields, changed_fields, comparable_content
 from hooks.component.model.descriptions import Kinds, default_kinds
-from hooks.component.model.kinds import NAMESPACE, STATEFUL_SET, deletes_pvcs
+from hooks.component.model.kinds import NAMESPACE, PERMISSION_KINDS, STATEFUL_SET, deletes_pvcs
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.redaction import is_secret
 from hooks.component.model.status import Item, Key
@@ -31,6 +31,7 @@ class ChangeVerb(StrEnum):
     HOLD = "hold"
 
 
+_MAY_ASK = "unless its owner is deleted too, it asks whether to delete or keep its resource"
 _EXPANDED = "keeps its Pods and PersistentVolumeClaims, and the volumes are expanded"
 _SCALED_AWAY = "the removed replicas are deleted WITH THEIR DATA"
 
@@ -141,7 +142,7 @@ def _summarize_history(
         remarks.append(_EXPANDED)
     elif before and deletion and any(entry.after is None for entry in history):
         loss = deletion.loss
-        remarks += filter(None, [loss.describe()])
+        remarks += filter(None, [_MAY_ASK if _is_adopted_permission(before, kinds) else loss.describe()])
     elif before and after and _scales_away_pvcs(before, after):
         loss = DataLoss((item.key,))
         remarks.append(_SCALED_AWAY)
@@ -152,6 +153,13 @@ def _summarize_history(
         return None
     change = ObjectChange(Wave.of(item), verb, item.key, before, after, tuple(remarks), loss)
     return change if verb is ChangeVerb.RECREATE and not is_expanded else _mark_irreversible(change, kinds)
+
+
+def _is_adopted_permission(live: Raw, kinds: Kinds) -> bool:
+    """No delete policy says whether such a resource is kept."""
+    kind = Key.of(live)[:2]
+    switch = find_switch(kinds[kind].orphanedBy, live) if kind in PERMISSION_KINDS else None
+    return switch is not None and not switch.inherited
 
 
 def _mark_irreversible(change: ObjectChange, kinds: Kinds) -> ObjectChange:

@@ -9,7 +9,7 @@ import re
 from collections.abc import Mapping
 from decimal import Decimal
 
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.parsing.errors import ParseFault
 from hooks.component.render import remedies
 from hooks.component.render.envsubst import BadExpression, UndefinedVariable, expand_as_flux
@@ -60,11 +60,23 @@ def _substitute_object(obj: Raw, text: str, values: Mapping[str, str], finder: F
         place = finder.prefix(text, fault.span, obj)
         raise BadInput(f"{place}{subject}, written as YAML: {fault}", remedy=remedies.ESCAPE_VARIABLE) from None
     if isinstance(result, ParseFault):
-        advice = "include quotes in the variable's value, because it is inserted into the YAML as is"
-        raise BadInput(f"{subject} is not valid YAML after the substitution ({result.text}): {advice}")
+        cause = f"{subject} is not valid YAML after the substitution ({result.text}), which inserts a value as is"
+        raise BadInput(cause, remedy=remedies.QUOTE_VARIABLE)
+    if key := _find_retyped_key(obj, result):
+        cause = f'{subject} has no string for "{key}" after the substitution, which inserts a value as is'
+        raise BadInput(cause, remedy=remedies.QUOTE_VARIABLE)
     if not all(isinstance(result.get(field), str) for field in ("apiVersion", "kind")):
         raise BadInput(f"{subject} has no apiVersion or no kind after the substitution: correct its variables")
     return result
+
+
+def _find_retyped_key(original: Raw, result: Raw) -> str | None:
+    """Returns a key of a Secret's data that has become a number or a boolean."""
+    for field in ("data", "stringData") if original.get("kind") == "Secret" else ():
+        for key, text in dict_at(original, field).items():
+            if isinstance(text, str) and isinstance(dig(result, field, key), int | float):
+                return key
+    return None
 
 
 def _with_rounded_integers(obj: Raw) -> Raw:

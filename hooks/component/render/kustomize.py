@@ -17,7 +17,7 @@ from hooks.common.kube_types.objects import dig
 from hooks.common.kustomize_program import kustomize_command, read_error
 from hooks.component.render.documents import find_objects, read_map, read_objects
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import KUSTOMIZATION_FILES, files_below
+from hooks.component.render.files import KUSTOMIZATION_FILES, YAML_SUFFIXES, files_below
 from hooks.component.render.job import IN_KUSTOMIZE, TRACE_FILE
 from hooks.component.render.kustomize_paths import FileCollector, LoadFiles, UsedFiles, check_patches, kustomization_in
 from hooks.component.render.manifest_files import find_resources
@@ -239,8 +239,10 @@ def _run_kustomize(tree: Mapping[str, bytes], folder: str, origin: str) -> bytes
         command = [*kustomize_command(), "--load-restrictor=LoadRestrictionsNone", str(Path(scratch, folder))]
         result = subprocess.run(command, input=b"", env=_OFFLINE_ENV, capture_output=True, check=False)  # noqa: S603 - no shell
     if result.returncode != 0:
-        cause = _clean_error(result.stderr.decode(errors="replace"), scratch)
+        errors = result.stderr.decode(errors="replace")
+        cause = _clean_error(errors, scratch)
         located = _locate_yaml_error(cause, folder, tree) or _locate_generated_name(cause, tree)
+        located = located or _locate_template(errors, tree)
         raise BadInput(located or f"{origin}: {cause or 'kustomize was stopped'}")
     return result.stdout
 
@@ -258,6 +260,17 @@ def _locate_yaml_error(cause: str, folder: str, tree: Mapping[str, bytes]) -> st
         except BadInput as fault:
             return str(fault)
     return f"{path}, line {error['line']}: {error['text']}"
+
+
+def _locate_template(errors: str, tree: Mapping[str, bytes]) -> str | None:
+    """Names the file with a template that is not rendered. YAML reads that as a map whose key is a map."""
+    for path in sorted(tree) if "invalid map key" in errors else ():
+        if path.endswith(YAML_SUFFIXES) and b"{{" in tree[path]:
+            try:
+                read_objects({path: tree[path]})
+            except BadInput as fault:
+                return f"{fault}. If the file is a template, set spec.skipTemplates to false"
+    return None
 
 
 def _locate_generated_name(cause: str, tree: Mapping[str, bytes]) -> str | None:

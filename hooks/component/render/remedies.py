@@ -53,8 +53,8 @@ ENCODE_VALUE = Remedy(
 )
 QUOTE_VARIABLE = Remedy(
     "quote-variable",
-    "Substitution reads a part of a Secret's value as YAML.",
-    "To keep the value, add a key to that Secret with the whole text of the field as a JSON string, in double quotes, "
+    "Substitution reads a part of a variable's value as YAML.",
+    "To keep the value, add a variable whose value is the whole text of the field as a JSON string, in double quotes, "
     "and write only that variable in the field",
 )
 GENERATE_SECRET = Remedy(

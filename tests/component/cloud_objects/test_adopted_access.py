@@ -53,6 +53,17 @@ async def test_a_component_shows_and_answers_the_question_about_a_removed_rule(a
         assert await has_rule(team) == remains
 
 
+@pytest.mark.quick
+async def test_a_plan_says_that_a_removed_rule_asks(tmp_path):
+    async with running_both_operators(prune="", kinds=KINDS) as team:
+        *network, rule = as_text(await adopted_stack(team))
+        await team.deploy(*network, rule)
+        source = (await team.user.live("Component", "app"))["spec"]["sourceRef"]["blueprint"]["name"]
+        (tmp_path / "source.yaml").write_text(yaml.safe_dump(blueprint(source, *network)))
+        output = await Commands(team.user).run(f"component plan -f {tmp_path}/source.yaml")
+        assert "asks whether to delete or keep its resource" in output.stdout
+
+
 async def test_a_parent_answers_for_a_deleted_child_whose_rule_is_in_a_group_that_remains():
     async with running_both_operators(prune="", kinds=KINDS) as team:
         *network, rule = as_text(await adopted_stack(team))

@@ -4,6 +4,9 @@ from __future__ import annotations
 
 import json
 
+import pytest
+
+from tests.support.component.app import manifest
 from tests.support.component.cloud_objects import BOOT_DISK, NETWORK, PROTECTED, disk, running_both_operators, server
 from tests.support.component.commands import Commands, fake_host
 from tests.support.component.git_team import folder, git_team
@@ -54,3 +57,14 @@ async def test_a_plan_names_the_data_that_already_waits_for_a_confirmation(tmp_p
 
         assert (output.code, output.changes) == (0, [])
         assert json.loads(output.json)["risks"] == {"holdsData": ["PersistentVolumeClaim default/data"]}
+
+
+@pytest.mark.quick
+async def test_a_plan_warns_of_data_only_for_a_namespace_that_has_some(tmp_path):
+    namespaces = manifest("Namespace", "empty"), manifest("Namespace", "team")
+    async with git_team(tmp_path, folder("apps", config_map("settings"), *namespaces)) as team:
+        await team.user.apply(claim("by-hand").replace("name: by-hand", "name: by-hand\n  namespace: team"))
+        output = await team.plan(folder("apps", config_map("settings")))
+        assert {change.key.name for change in output.changes} == {"empty", "team"}
+        assert [line for line in output.text.splitlines() if "empty" in line and "data" in line.lower()] == []
+        assert "team/by-hand" in output.text

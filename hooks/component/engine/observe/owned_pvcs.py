@@ -58,7 +58,8 @@ class PvcFinder:
         requests = (self.client.list(resource, self.deadline, namespace=namespace) for resource in namespaced)
         lists = await run_concurrently(requests)
         found = (obj for listing in lists for obj in none_if_refused(listing) or ())
-        return OwnedPvcs(contents=tuple(obj for obj in found if not (has_owner(obj) or is_deleting(obj))))
+        contents = tuple(obj for obj in found if not (has_owner(obj) or is_deleting(obj)))
+        return OwnedPvcs(contents=contents, is_empty=all(listing == [] for listing in lists))
 
     async def _find_owned(self, live: Raw) -> OwnedPvcs:
         key, resource = Key.of(live), self.resources.find(*PVC)

@@ -59,6 +59,8 @@ class OwnedPvcs(NamedTuple):
     """Objects of this kind often own PVCs, and the Component lacks the permission to find out."""
     contents: tuple[Raw, ...] = ()
     """For a Namespace: the objects with data in it that belong to no Component."""
+    is_empty: bool = False
+    """For a Namespace: all kinds with data could be listed, and it has no object of them."""
 
     def __bool__(self) -> bool:
         return bool(self.items) or self.unknown

@@ -33,6 +33,8 @@ def find_altered_variables(
     origins = dict(job.secret_variables)
     if not origins:
         return
+    unquoted: set[str] = set()
+    quoted: list[TextWarning] = []
     for original, result in zip(originals, results, strict=True):
         if has_opted_out(original) or "${" not in json.dumps(original):
             continue
@@ -40,6 +42,11 @@ def find_altered_variables(
         for insertion in comparison.find_altered(original, result, substitute):
             for name in origins.keys() & insertion.names:
                 yield TextWarning(Change.ALTERED_VARIABLE, origins[name], 0, name, manifest_name(result))
+        unquoted |= comparison.unquoted
+        for name in origins.keys() & comparison.quoted:
+            quoted.append(TextWarning(Change.ALTERED_VARIABLE, origins[name], 0, name, manifest_name(result)))
+    # Quotes are either a part of the value, or they are not.
+    yield from (warning for warning in quoted if warning.variable in unquoted)
 
 
 class _Comparison:
@@ -51,6 +58,10 @@ class _Comparison:
         self._secret_names = {name for name, _ in job.secret_variables}
         self._insertions: dict[str, Insertion] = {}
         """The expressions with a value from a Secret, by their placeholders."""
+        self.unquoted: set[str] = set()
+        """The variables that have lost their enclosing quotes."""
+        self.quoted: set[str] = set()
+        """Those that have kept them in a single line. In a file, its own syntax may need them."""
 
     def find_altered(self, original: Raw, result: Raw, substitute: Substitute) -> list[Insertion]:
         """A difference outside of the fields with placeholders may come from any value."""
@@ -96,12 +107,23 @@ class _Comparison:
 
     def _has_arrived(self, expected: str, found: Any, path: ObjectPath) -> bool:
         text, without_breaks = self._spell(expected)
+        self._note_quotes(expected, str(found))
         if isinstance(found, list):
             return not must_be_string(self._kind, path) and _has_same_items(found, text)
         is_base64 = self._kind == "Secret" and path[0] == "data"
         if is_base64 and found == text.replace("\n", ""):
             return True
         return has_arrived(found, text) or prints_as(found, without_breaks) or _is_literal_of(found, without_breaks)
+
+    def _note_quotes(self, expected: str, found: str) -> None:
+        for insertion in filter(None, (self._insertions.get(match[0]) for match in _PLACEHOLDER.finditer(expected))):
+            value = without_last_break(insertion.result)
+            if not _STRING_LITERAL.fullmatch(value):
+                continue
+            if value not in found:
+                self.unquoted.update(insertion.names)
+            elif "\n" not in found:
+                self.quoted.update(insertion.names)
 
     def _spell(self, text: str) -> list[str]:
         """Returns the text with the values in place of the placeholders: as they are, and without a last line break."""

@@ -9,6 +9,7 @@ import pytest
 from hooks.component.model.names import FLUX_SUBSTITUTE
 from hooks.component.render.fault import BadInput
 from hooks.component.render.flux_substitution import substitute_as_flux
+from tests.support.component.secret_inputs import render_with_inputs
 from tests.support.component.user import crd_manifest
 from tests.support.rendering import build_render_job, chart, render_error, render_objects, run_render_job
 
@@ -71,6 +72,7 @@ def test_the_label_or_annotation_of_flux_disables_the_substitution(syntax):
             "ConfigMap a uses the variable CACHE_DIR, which is not set",
         ),
         (config_map(text="pa${hunter2}") | {"kind": "Secret"}, {"V": ""}, "Secret a uses a variable, which is not set"),
+        (config_map(text="${V}") | {"kind": "Secret"}, {"V": "007"}, 'Secret a has no string for "text" after the'),
         (config_map(), {"tls.crt": "hunter2"}, '"tls.crt" is not a valid variable name'),
         (config_map(text="${V}"), {"V": "*hunter2"}, "ConfigMap a is not valid YAML after the substitution"),
         (config_map(text="${V-x}"), {"V": "hunter2"}, "ConfigMap a, written as YAML: the ${...} in line 3"),
@@ -84,6 +86,12 @@ def test_an_error_names_its_cause_but_no_value(obj, variables, message):
         substitute_as_flux([obj], variables, secrets=[])
     assert message in str(raised.value)
     assert "hunter2" not in str(raised.value)
+
+
+def test_a_template_that_is_not_rendered_is_named_with_its_file():
+    files = {"a.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n  a: {{ .x }}\n"}
+    fault = render_with_inputs(files, {}, skipTemplates=True, postBuild=FLUX).fault
+    assert ("a.yaml, document 1" in fault, "spec.skipTemplates" in fault) == (True, True), fault
 
 
 def test_a_multi_line_value_is_also_registered_as_a_secret_without_its_line_breaks():

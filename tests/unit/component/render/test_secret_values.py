@@ -170,6 +170,14 @@ def test_a_variable_that_arrives_is_not_reported(syntax, line, value):
     assert not render_variable(line, value, syntax, "Widget", q='"', W="no").warnings
 
 
+@pytest.mark.parametrize(
+    ("other", "is_reported"), [("db://app:${V}@db", True), ("|\n    a: 1\n    password: ${V}", False)]
+)
+def test_a_url_may_not_keep_the_quotes_that_another_field_loses(other, is_reported):
+    warnings = render_variable(f"a: ${{V}}\n  b: {other}", "'@x9Zq'", "Flux").warnings
+    assert [warning.change for warning in warnings] == [Change.ALTERED_VARIABLE] * is_reported
+
+
 def test_base64_may_lose_its_line_breaks():
     post_build = {"syntax": "Flux", "substituteFrom": [{"name": "input"}]}
     result = render_with_inputs(chart(a=holder("a: ${V}", field="data")), {"V": "YWJj\nZGVm\n"}, postBuild=post_build)

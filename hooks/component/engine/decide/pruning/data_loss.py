@@ -63,7 +63,7 @@ def find_loss(live: Raw, kinds: Kinds, pvcs: OwnedPvcs) -> DataLoss:
     description = kinds[key[:2]]
     if not pvcs.items and find_switch(description.orphanedBy, live):
         return RESOURCE_IS_KEPT
-    if not counts_as_data(live, kinds, pvcs):
+    if pvcs.is_empty or not counts_as_data(live, kinds, pvcs):
         return NO_LOSS
     if pvcs.items:
         return DataLoss((key, *map(Key.of, pvcs.items)), detail=describe_pvcs(live, pvcs))
