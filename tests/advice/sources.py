@@ -49,12 +49,12 @@ def schemaless_crd(group: str, version: str, kind: str, scope: str = "Namespaced
     return head | {"metadata": {"name": f"{plural}.{group}"}, "spec": spec}
 
 
-async def apply_as_tool(kube: AsyncClient, *items: Object) -> None:
+async def apply_as_tool(kube: AsyncClient, *items: Object, manager: str = "tool") -> None:
     """Applies objects as a GitOps tool does. The small API has no admission policies."""
     for item in (item for item in items if not item["kind"].startswith("ValidatingAdmissionPolicy")):
         api = "/api/v1" if item["apiVersion"] == "v1" else f"/apis/{item['apiVersion']}"
         namespace, plural = item["metadata"].get("namespace"), re.sub("y$", "ie", item["kind"].lower()) + "s"
-        await apply(kube, f"{api}/namespaces/{namespace}/{plural}" if namespace else f"{api}/{plural}", item, "tool")
+        await apply(kube, f"{api}/namespaces/{namespace}/{plural}" if namespace else f"{api}/{plural}", item, manager)
 
 
 class ManifestSource:
@@ -86,9 +86,8 @@ class ManifestSource:
             self._forced_at = forced
         if self.is_due or self.tool not in (Tool.HAND, Tool.HELM):
             tool_metadata = {"metadata": TOOL_METADATA[self.tool]}
-            await apply_as_tool(
-                self.kube, *(merge_values(item, tool_metadata) for item in (*self.render(), *self.extra))
-            )
+            items = (merge_values(item, tool_metadata) for item in (*self.render(), *self.extra))
+            await apply_as_tool(self.kube, *items, manager="kubectl" if self.tool is Tool.HAND else "tool")
         self.is_due = False
 
 

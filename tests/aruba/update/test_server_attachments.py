@@ -90,7 +90,7 @@ async def test_a_detached_resource_is_only_reported(field: str) -> None:
         server = await create_server(system, field, {DRIFT_POLICY: "report"})
         await change_attachments(system, field, remove=(detached_name(field),))
         since = await last_call_number(system)
-        await until_subject_has_reason(system, SERVER, "Drifted", within=20)
+        await until_subject_has_reason(system, SERVER, "Drifted", within=40)  # the volume may show it first
         await asyncio.sleep(30)
         item = await live_subject(system, SERVER)
         assert (item["status"]["phase"], *(await ready_status_and_reason(system))) == ("Active", "False", "Drifted")

@@ -7,7 +7,7 @@ import yaml
 
 from hooks.component.model.names import DELETE_ORDER
 from tests.support.component.cloud_objects import NETWORK, PlatformTeam, running_both_operators, security_rule
-from tests.support.component.commands import Commands
+from tests.support.component.commands import Commands, fake_host
 from tests.support.component.user import blueprint, component
 
 KINDS = ("SecurityRule", "Subnet")
@@ -60,8 +60,9 @@ async def test_a_plan_says_that_a_removed_rule_asks(tmp_path):
         await team.deploy(*network, rule)
         source = (await team.user.live("Component", "app"))["spec"]["sourceRef"]["blueprint"]["name"]
         (tmp_path / "source.yaml").write_text(yaml.safe_dump(blueprint(source, *network)))
-        output = await Commands(team.user).run(f"component plan -f {tmp_path}/source.yaml")
-        assert "asks whether to delete or keep its resource" in output.stdout
+        commands = Commands(team.user, fake_host(team.system.net, team.system.environ))
+        output = await commands.run(f"component plan -f {tmp_path}/source.yaml")
+        assert "it asks whether to delete or keep" in output.stdout
 
 
 async def test_a_parent_answers_for_a_deleted_child_whose_rule_is_in_a_group_that_remains():

@@ -121,9 +121,9 @@ def test_a_suffix_in_capitals_is_read_unless_the_operator_skips_it(run_check):
     (error,), _ = run_check({"PROJECT.YAML": PROJECT.replace("spec", "spek")})
     assert error.startswith("PROJECT.YAML:4: ")
     files = {"PROJECT.YAML": SOURCE, "a.yaml": component("a", "a", postBuild={"syntax": "Flux"})}
-    errors, (note,) = run_check(files | {"a/map.YAML": config_map("a", "date"), "a/b.yaml": config_map("b")})
-    assert errors == []
-    assert note.startswith("a/map.YAML:2: with spec.profile or postBuild.syntax Flux, only files that end in .yaml")
+    (error,), notes = run_check(files | {"a/map.YAML": config_map("a", "date"), "a/b.yaml": config_map("b")})
+    assert notes == []
+    assert error.startswith("a/map.YAML:1: Component default/a: Nothing is applied, because objects would be left out")
 
 
 def test_links_are_named_and_not_followed(run_check):

@@ -44,7 +44,7 @@ from hooks.component.planning.remote_charts import (
     repository_of,
 )
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import is_inside, read_values_files
+from hooks.component.render.files import read_values_files
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.renderer import Renderer
 from hooks.component.sources.blueprints import blueprint_of
@@ -153,11 +153,6 @@ class RepositoryReader:
         for link in visible_paths(self._checkout.files.skipped, self._files, self._checkout.folder):
             if has_manifest_suffix(link) or (self._checkout.top / link).is_dir():
                 yield unchecked("it is left out, because a source contains only regular files", FileOrigin(link))
-        flux_folders = [origin.path for origin in self.origins if _has_flux_syntax(origin.component)]
-        for path in find_contents(self._files, "").manifests if flux_folders else ():
-            if not path.endswith((".yaml", ".yml")) and any(is_inside(folder, path) for folder in flux_folders):
-                cause = "with spec.profile or postBuild.syntax Flux, only files that end in .yaml or .yml are applied"
-                yield unchecked(f"{cause}: rename it", FileOrigin(path))
 
     def _report_source(self, source: Key, component: CheckedObject) -> CheckFinding:
         namesakes = [str(key) for key in self._known if key._replace(namespace=source.namespace) == source]
@@ -340,10 +335,6 @@ def _shorten(advice: Advice) -> str:
 def _is_unmanaged(raw: Raw) -> bool:
     annotations = {name: value or "" for name, value in annotations_of(raw).items()}
     return AnnotationReader(annotations).is_unmanaged(raw)
-
-
-def _has_flux_syntax(component: CheckedObject | None) -> bool:
-    return component is not None and dig(expand_profile(component.raw.get("spec")), "postBuild", "syntax") == "Flux"
 
 
 def _without(fields: Raw, *names: str) -> Raw:

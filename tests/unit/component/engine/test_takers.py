@@ -83,10 +83,9 @@ def test_how_far_a_peer_is_with_the_commit(other, expected):
 
 
 def parent(revision, phase="Ready", **status):
-    """Returns the parent of `peer` in its operation 2. It has changed the child in the operation `revision`."""
+    """Returns the parent of `peer` in its revision 2. It has changed the child in `revision`."""
     child = record(live("Component", "peer"), since=None, phase=phase, changedIn=revision).model_dump(mode="json")
-    operation = {"processingDigest": "inputs", "revision": 2}
-    return peer("root", status={"inventory": [child], "operation": operation} | status)
+    return peer("root", status={"inventory": [child], "revision": 2} | status)
 
 
 BROKEN = peer(status=UNRENDERED | {"state": "Error"})
@@ -114,6 +113,7 @@ def test_a_peer_is_late_unless_it_was_interrupted_or_fails_with_an_older_spec(ot
         (2, "Ready", UNRENDERED, ["peer"]),
         (2, "ScheduledForApplication", {}, ["root"]),
         (2, "Ready", {}, []),
+        (2, "Ready", UNRENDERED | {"appliedGeneration": 1}, []),
         (1, "ScheduledForApplication", UNRENDERED, []),
     ],
 )

@@ -45,8 +45,15 @@ from hooks.component.model.status import Key, Phase, State
 _GENERATED_NAME = re.compile(r"(.+)-[2456789bcdfghkmt]{10}")
 """The name of a ConfigMap or Secret with the hash that kustomize appends."""
 _SPEC_FIELDS = ("sourceRef", "path", "suspend", "revision", "digest", "kubeConfig")
-_STATUS_FIELDS = ("observedGeneration", "state", "processingDigest", "lastAttemptedDigest", "pendingChange")
-_OPERATION_FIELDS = ("processingDigest", "revision")
+_STATUS_FIELDS = (
+    "observedGeneration",
+    "appliedGeneration",
+    "state",
+    "revision",
+    "processingDigest",
+    "lastAttemptedDigest",
+    "pendingChange",
+)
 
 
 class Takers(NamedTuple):
@@ -94,7 +101,7 @@ def peer_summary(plural: str, component: Raw) -> Raw:
     }
     summary["spec"] |= {name: dig(component, "spec", name) for name in _SPEC_FIELDS}
     status = {name: dig(component, "status", name) for name in _STATUS_FIELDS}
-    status["operation"] = {name: dig(component, "status", "operation", name) for name in _OPERATION_FIELDS}
+    status["operation"] = {"processingDigest": dig(component, "status", "operation", "processingDigest")}
     status["conditions"] = [
         {name: condition.get(name) for name in ("type", "reason")}
         for condition in dig(component, "status", "conditions") or ()
@@ -132,7 +139,7 @@ def find_peers(giver: Raw, components: Iterable[Raw], digest: str | None) -> Pee
     working = [raw for raw in undecided if _is_reading(raw, digest)]
     creating = [raw for raw in working if has_read(raw, digest) and has_rendered(raw)]
     changed = {name for raw in following for name in _list_changed_children(raw)}
-    late = [raw for raw in undecided if ComponentName.of(raw) in changed or _owes_child(raw) or not _is_stuck(raw)]
+    late = [raw for raw in undecided if _has_new_spec(raw, changed) or _owes_child(raw) or not _is_stuck(raw)]
     late = [raw for raw in (*late, *_find_changed_with(giver, peers)) if not _is_interrupted(raw)]
     if is_pinned(giver):  # a parent may be about to give another child the same pin
         parents = [raw for raw in same_source if not is_pinned(raw) and has_unwritten_child(raw)]
@@ -187,8 +194,13 @@ def _find_changed_with(giver: Raw, peers: Collection[Raw]) -> Iterator[Raw]:
         return
     if _owes_child(parent):
         yield parent
-    siblings = (raw for raw in peers if ComponentName.of(raw) in changed)
+    siblings = (raw for raw in peers if _has_new_spec(raw, changed))
     yield from (raw for raw in siblings if not _has_decided(raw, dig(raw, "status", "lastAttemptedDigest")))
+
+
+def _has_new_spec(peer: Raw, changed: Collection[ComponentName]) -> bool:
+    is_applied = dig(peer, "status", "appliedGeneration") == peer["metadata"]["generation"]
+    return ComponentName.of(peer) in changed and not is_applied
 
 
 def _owes_child(parent: Raw) -> bool:
@@ -205,10 +217,10 @@ def _is_stuck(peer: Raw) -> bool:
 
 
 def _list_changed_children(parent: Raw) -> dict[ComponentName, str]:
-    """Returns the children that the parent's current operation adds or changes, each with the phase of its record."""
-    revision = dig(parent, "status", "operation", "revision")
+    """Returns the children that the parent's latest revision adds or changes, each with the phase of its record."""
+    revision = dig(parent, "status", "revision") or 1
     children = (item for item in values_at(parent, "status", "inventory", "*") if item["kind"] == COMPONENT_KIND[1])
-    changed = (item for item in children if revision and item.get("changedIn") == revision)
+    changed = (item for item in children if item.get("changedIn") == revision)
     return {ComponentName(item["namespace"], item["name"]): item["phase"] for item in changed}
 
 

@@ -234,13 +234,14 @@ def _decide_alone(reason: DeleteReason, item: Item, live: Raw, snapshot: Snapsho
 
 def _find_undecided_taker(deletion: Deletion, item: Item, live: Raw, snapshot: Snapshot) -> str:
     """Says for whom an object is kept after the usual wait for a taker, unless a person has confirmed its deletion."""
-    if deletion.verdict is not Verdict.YES or consent_token(live) in snapshot.policies.tokens:
+    takers = snapshot.takers
+    is_irreplaceable = bool(deletion.loss) or item.key in takers.passwords
+    reason = takers.for_late or (takers.possible.get(item.key, "") if is_irreplaceable else "")
+    if not reason or deletion.verdict is not Verdict.YES or consent_token(live) in snapshot.policies.tokens:
         return ""
     if awaits_reader(item.since, snapshot) or lacks_resource(item.key, live, snapshot.policies.kinds):
         return ""
-    takers = snapshot.takers
-    is_irreplaceable = bool(deletion.loss) or item.key in takers.passwords
-    return takers.for_late or (takers.possible.get(item.key, "") if is_irreplaceable else "")
+    return reason
 
 
 def awaits_reader(dropped_at: datetime | None, snapshot: Snapshot) -> bool:
