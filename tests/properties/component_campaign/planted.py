@@ -64,7 +64,7 @@ FAULTS = {
         finding=STILL_WANTED,
     ),
     "two objects in one document count as one": PlantedFault(
-        "common.parsing.missing_separator:find_missing_separator", always(None), seed=46, finding=STILL_WANTED
+        "common.parsing.missing_separator:find_missing_separator", always(None), seed=238, finding=STILL_WANTED
     ),
     "an API group that is down counts as absent": PlantedFault(
         "component.render.helm.functions:unavailable_groups",
@@ -177,7 +177,7 @@ INCIDENT_FAULTS = {
     "no unready workload holds back the pruning": PlantedFault(
         "component.engine.decide.applying.past_readiness:has_been_ready",
         always(True),
-        seed=1,
+        seed=4,
         finding="deleted before its successor has been ready",
     ),
     "a dropped admission rule waits for the Pods that it refuses": PlantedFault(
@@ -189,7 +189,7 @@ INCIDENT_FAULTS = {
     "a dropped quota does not wait for its replacement": PlantedFault(
         "component.engine.decide.pruning.admission_rules:_may_replace",
         always(False),
-        seed=1,
+        seed=2,
         finding="deleted before its successor exists",
     ),
     "a dry run finds no invalid object": PlantedFault(
