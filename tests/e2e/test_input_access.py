@@ -17,6 +17,7 @@ import yaml
 from hooks.aruba.model.marks import CONNECTION, SECRETS_ROLE
 from hooks.common.http import AsyncClient, Response
 from hooks.component.model.names import PRIVILEGED_INPUT
+from tests.e2e.access_installation import install
 from tests.e2e.access_table import DRY_RUN
 from tests.e2e.components import real_components
 from tests.e2e.controlplane.cluster import ControlPlane
@@ -24,7 +25,6 @@ from tests.e2e.flux.controller import BINARY, real_flux
 from tests.e2e.flux.definitions import flux_definitions, flux_installation
 from tests.e2e.install_environment import AdminShell
 from tests.e2e.programs import binary
-from tests.e2e.test_access import install
 from tests.support.artifacts import FakeSourceController, pack, serving_artifacts
 from tests.support.component.user import User, blueprint, component, config_map, crd_manifest, secret
 from tests.support.types import Object

@@ -86,9 +86,12 @@ async def test_a_plan_reads_many_namespaces_with_one_list_request_if_it_may(refu
 
 
 async def test_list_items_drops_the_field_sets_of_managed_fields_only_with_the_option_slim():
-    api = RecordingApi([{"metadata": {"managedFields": [{"time": "then", "fieldsV1": {}}]}}])
+    def item(fields):
+        return {"metadata": {"managedFields": [{"time": "then", "fieldsV1": {"f:spec": fields}}]}}
+
+    api = RecordingApi([item({"f:size": {}})])
     assert await api.list_items("/all") == api.stored
-    assert await api.list_items("/all", slim=True) == [{"metadata": {"managedFields": [{"time": "then"}]}}]
+    assert await api.list_items("/all", slim=True) == [item({})]
     assert api.progress.text == "Objects read: 2"
 
 

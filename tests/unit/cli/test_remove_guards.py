@@ -263,7 +263,13 @@ async def test_a_foreign_or_protected_pvc_is_listed_as_kept(metadata, capsys):
 
 async def test_only_the_namespace_of_a_protected_object_needs_no_consent():
     inventory = [record(PVC, "data", deletePolicy="Orphan"), record("Namespace", "default"), record("Namespace", "b")]
-    await assert_refused(deployed(inventory=inventory), r"data would be lost with Namespace b\. ")
+    cluster = deployed(inventory=inventory)
+    cluster.add(PVC, "by-hand", {"namespace": "b"})
+    await assert_refused(cluster, r"data would be lost with Namespace b\b")
+
+
+async def test_a_namespace_without_data_needs_no_consent():
+    assert await deployed(inventory=[record("Namespace", "b")]).run(REMOVE) == 0
 
 
 async def test_nothing_is_deleted_if_the_plan_for_the_cloud_fails(monkeypatch):
@@ -333,6 +339,7 @@ async def test_nothing_is_deleted_while_the_parts_of_an_object_are_unknown():
 async def test_a_namespace_needs_consent_although_it_contains_a_foreign_object():
     cluster = deployed(inventory=[record("ConfigMap", "a"), record("Namespace", "default")])
     cluster.edit("ConfigMap", "a", metadata=owned_by("other"))
+    cluster.add(PVC, "by-hand")
     await assert_refused(cluster, "data would be lost with Namespace default")
 
 

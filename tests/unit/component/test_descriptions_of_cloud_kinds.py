@@ -13,7 +13,8 @@ from tests.support.pages import REPO_ROOT
 
 def test_the_component_operator_names_the_aruba_api_group_only_for_its_permissions_and_for_the_project():
     files = (REPO_ROOT / "hooks/component").rglob("*.py")
-    assert {path.name for path in files if "arubacloud" in path.read_text()} == {"advice.py", "kinds.py", "rbac.py"}
+    naming = {path.name for path in files if "arubacloud" in path.read_text()}
+    assert naming == {"access.py", "advice.py", "kinds.py", "rbac.py"}
 
 
 def test_each_field_that_a_description_names_is_in_the_schema():
