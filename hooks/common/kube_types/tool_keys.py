@@ -31,7 +31,7 @@ NON_PRUNING_MANAGERS = (
     "component-operator.cs.sap.com",
     "component-operator.cs.sap.com/cascade",
 )
-"""The field managers whose server-side apply is known to be a person's, or a Component's, which asks by itself."""
+"""The field managers of kubectl and of Components. A Component asks its own question before it prunes."""
 BACK_IN_SOURCE = "component-operator.cs.sap.com/back-in-source"
 """Annotation on data that is being deleted: a Component has pruned it, and has its manifest again."""
 DELETION_CONFIRMED = "component-operator.cs.sap.com/deletion-confirmed"

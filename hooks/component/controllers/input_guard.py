@@ -1,6 +1,6 @@
 """Labels the inputs of a Component without a ServiceAccount, so that an admission policy can guard them.
 
-Such a Component has all permissions, and so has whoever can change its inputs. See `manifests.access`.
+Such a Component has all permissions. A user gains them by changing its inputs. See `manifests.access`.
 
 An input is labelled when the pass reads it, so a pass at rest needs no further request, and restores a label that
 `kubectl replace` has removed. The inputs that a pass does not read, such as the repository behind a HelmChart, are

@@ -87,8 +87,8 @@ def draw_history(seed: int) -> History:
     root = child("root", policy, owner=rng.choice((NOBODY, NOBODY, ROOT)))
     steps = tuple(story(rng, root, policy))
     is_restored = isinstance(steps[-1], Commit)
-    is_unasked = policy == "automatic" and ByHand(OWN_DATA) in steps
-    if story is tenant and not is_restored and rng.random() < (0.7 if is_unasked else 0.3):
+    needs_own_question = policy == "automatic" and ByHand(OWN_DATA) in steps
+    if story is tenant and not is_restored and rng.random() < (0.7 if needs_own_question else 0.3):
         steps = tuple(_with_parent_of_tenant(step, policy) for step in steps)
     return History(story.__name__, policy, steps)
 

@@ -8,7 +8,7 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import checked
 from hooks.component.controllers.handover.offers import allows_other_namespaces
 from hooks.component.controllers.ports import Ports
-from hooks.component.engine.decide.handover.progress import needed_objects, unwritten_entries
+from hooks.component.engine.decide.handover.progress import needed_objects, recorded_objects, unwritten_entries
 from hooks.component.engine.decide.handover.takers import Takers, find_claims, find_peers, has_unwritten_child
 from hooks.component.engine.decide.other_components.dependencies import ComponentName, qualified_source
 from hooks.component.engine.read.component import Component
@@ -81,7 +81,7 @@ class TakerReader:
         contents, pending = {key: self._giver.raw}, [live] if key[:2] == COMPONENT_KIND else []
         while pending:
             holder = pending.pop()
-            for part in needed_objects(holder) - contents.keys():
+            for part in recorded_objects(holder) - contents.keys():
                 contents[part] = holder
                 if part[:2] == COMPONENT_KIND and (child := await self._get(ComponentName(part.namespace, part.name))):
                     pending.append(child)

@@ -1,7 +1,7 @@
 """Finds the values that lose a part of their text, in a Secret's values file and in a decrypted file.
 
-Such a value may use variables, so `${NAME}` and its escape `$${NAME}` are intended, and so are the escapes of a whole
-password hash. Any other dollar sign needs no escape, so any other `$$` is a part of the value.
+Such a value may use variables, so `${NAME}` and its escape `$${NAME}` are intended. An escaped password hash is
+accepted too. Any other dollar sign needs no escape, so any other `$$` is a part of the value.
 """
 
 import json

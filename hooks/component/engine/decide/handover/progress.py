@@ -51,6 +51,11 @@ def unwritten_entries(component: Raw) -> set[str]:
     return {*map(entry_of, scheduled), *values_at(component, "status", "pendingChange", "added", "*")}
 
 
+def recorded_objects(component: Raw) -> set[Key]:
+    """Includes the objects that the Component has dropped, and still keeps for another one."""
+    return set(map(_key_of, values_at(component, "status", "inventory", "*")))
+
+
 def needed_objects(component: Raw) -> set[Key]:
     return {_key_of(record) for record in values_at(component, "status", "inventory", "*") if not record.get("since")}
 
