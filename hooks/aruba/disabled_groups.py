@@ -6,7 +6,8 @@ The operator keeps serving them. Otherwise it would not see that a database uses
 from collections.abc import Collection
 
 from hooks.aruba.model.catalog import Catalog
-from hooks.common.deadline import Deadline
+from hooks.aruba.model.kind import Kind
+from hooks.common.deadline import own_deadline
 from hooks.kube import KubeClient
 
 TIMEOUT = 5.0
@@ -15,14 +16,17 @@ TIMEOUT = 5.0
 
 async def find_groups_in_use(catalog: Catalog, enabled: Collection[str], kube: KubeClient) -> dict[str, str]:
     """Returns a warning by group. Only objects with a phase count, because the operator has reconciled them."""
-    deadline, warnings = Deadline(kube.monotonic() + TIMEOUT), {}
     disabled = [kind for kind in catalog if kind.group and kind.group not in enabled]
-    installed = await kube.plurals(deadline) if disabled else frozenset()
-    for kind in (kind for kind in disabled if kind.names.plural in installed):
-        listed = await kube.list_objects(kind.names.plural, "", deadline)
-        if isinstance(listed, list) and any((item.get("status") or {}).get("phase") for item in listed):
-            warnings[kind.group] = (
-                f"kind-groups: {kind.group} remains enabled, because {kind} objects exist: add it to the setting "
-                "again, or delete the objects of the group and restart the operator"
-            )
-    return warnings
+    with own_deadline(kube, TIMEOUT):
+        installed = await kube.plurals() if disabled else frozenset()
+        in_use = [kind for kind in disabled if kind.names.plural in installed and await _is_in_use(kind, kube)]
+    return {
+        kind.group: f"kind-groups: {kind.group} remains enabled, because {kind} objects exist: add it to the setting "
+        "again, or delete the objects of the group and restart the operator"
+        for kind in in_use
+    }
+
+
+async def _is_in_use(kind: Kind, kube: KubeClient) -> bool:
+    listed = await kube.list_objects(kind.names.plural, "")
+    return isinstance(listed, list) and any((item.get("status") or {}).get("phase") for item in listed)

@@ -8,7 +8,7 @@ from functools import partial
 from cachetools import LRUCache
 
 from hooks.common.clock import Clock, Random
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import time_left
 from hooks.common.http import AsyncClient
 from hooks.common.settings import SettingsWatcher
 from hooks.common.telemetry import Telemetry
@@ -114,8 +114,8 @@ def assemble(  # noqa: PLR0913 - tests replace each part
     if warning := sandbox_warning(landlock_version()):
         telemetry.log.warning(warning)
 
-    async def close(deadline: Deadline) -> None:
-        await recorder.drain(deadline.remaining(clock.monotonic()))
+    async def close() -> None:
+        await recorder.drain(time_left(clock))
         await sources.aclose()
         await remotes.close_unused(keep=0)
         await renderer.pool.aclose()

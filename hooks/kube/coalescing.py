@@ -9,7 +9,7 @@ from typing import Generic, TypeVar
 from weakref import WeakValueDictionary
 
 from hooks.common.clock import Clock, wait_for_task
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import Deadline, current_deadline, time_left, until
 from hooks.common.kube_types.results import KubeFailure
 
 BATCH_WINDOW = 0.03
@@ -18,8 +18,8 @@ MAX_EXTRA_WAIT = 0.25
 """The most seconds that a request also waits while the same one is running. A slow API server thus gets fewer."""
 
 Result = TypeVar("Result")
-Read = Callable[[Sequence[str], Deadline], Awaitable[Result]]
-"""Called with the distinct queries of all callers, and with the latest of their deadlines."""
+Read = Callable[[Sequence[str]], Awaitable[Result]]
+"""Called with the distinct queries of all callers. It has the latest of their deadlines."""
 
 
 class ReadCoalescer(Generic[Result]):
@@ -30,17 +30,15 @@ class ReadCoalescer(Generic[Result]):
         self._waiting: dict[Hashable, tuple[asyncio.Task[Result], list[tuple[str, Deadline]]]] = {}
         self._running: WeakValueDictionary[Hashable, asyncio.Task[Result]] = WeakValueDictionary()
 
-    async def join(
-        self, key: Hashable, read: Read[Result], deadline: Deadline, query: str = ""
-    ) -> Result | KubeFailure:
+    async def join(self, key: Hashable, read: Read[Result], query: str = "") -> Result | KubeFailure:
         """Returns the result of the next request with this key."""
-        remaining = deadline.remaining(self._clock.monotonic())
+        remaining = time_left(self._clock)
         if remaining <= BATCH_WINDOW + MAX_EXTRA_WAIT:
-            return await read([query], deadline)
+            return await read([query])
         if key not in self._waiting:
             self._waiting[key] = asyncio.get_running_loop().create_task(self._send(key, read)), []
         task, callers = self._waiting[key]
-        callers.append((query, deadline))
+        callers.append((query, current_deadline()))
         await wait_for_task(task, remaining)
         message = f"the Kubernetes API did not answer within {remaining:.0f} s"
         return task.result() if task.done() else KubeFailure(message)
@@ -53,4 +51,5 @@ class ReadCoalescer(Generic[Result]):
         finally:
             self._running[key], callers = self._waiting.pop(key)
         queries = list(dict.fromkeys(query for query, _ in callers))
-        return await read(queries, Deadline(max(deadline.at for _, deadline in callers)))
+        with until(Deadline(max(deadline.at for _, deadline in callers))):
+            return await read(queries)

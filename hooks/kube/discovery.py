@@ -3,7 +3,6 @@
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.results import KubeFailure
 from hooks.kube.responses import json_body, to_failure
@@ -24,15 +23,13 @@ class Discovery:
         self._resources = ApiResources(())
         self._read_at: float | None = None
 
-    async def resources(
-        self, transport: KubeTransport, deadline: Deadline, fresh: bool = False
-    ) -> ApiResources | KubeFailure:
+    async def resources(self, transport: KubeTransport, fresh: bool = False) -> ApiResources | KubeFailure:
         """Returns the served kinds. `fresh` asks the API server in any case; it answers quickly if nothing changed."""
         now = transport.time.monotonic()
         if not fresh and self._read_at is not None and now < self._read_at + CACHE_TTL:
             return self._resources
         for root in ROOTS:
-            failure = await self._read(transport, root, deadline)
+            failure = await self._read(transport, root)
             if failure is not None:
                 return failure
         groups = [group for _, document in self._documents.values() for group in document["items"]]
@@ -40,11 +37,11 @@ class Discovery:
         self._read_at = now
         return self._resources
 
-    async def _read(self, transport: KubeTransport, root: str, deadline: Deadline) -> KubeFailure | None:
+    async def _read(self, transport: KubeTransport, root: str) -> KubeFailure | None:
         """Reads one document again, unless it has not changed."""
         etag = self._documents.get(root, ("", {}))[0]
         headers = {"Accept": ACCEPT, **({"If-None-Match": etag} if etag else {})}
-        response = await transport.request("GET", root, deadline, resource="discovery", headers=headers)
+        response = await transport.request("GET", root, resource="discovery", headers=headers)
         if isinstance(response, KubeFailure):
             return response
         if response.status_code == 304:

@@ -17,7 +17,6 @@ from urllib.parse import quote
 from cachetools import LRUCache
 
 from hooks.common.clock import Clock
-from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient, Response
 from hooks.common.http.responses import MemoryAllowance
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
@@ -85,30 +84,26 @@ class ClusterClient(Protocol):
 
     def as_itself(self) -> ClusterClient: ...
     def impersonating(self, user: str, /) -> ClusterClient: ...
-    async def version(self, deadline: Deadline) -> Raw | KubeFailure: ...
-    async def resources(self, deadline: Deadline, fresh: bool = False) -> ApiResources | KubeFailure: ...
-    async def crd_annotations(self, name: str, deadline: Deadline, fresh: bool) -> dict[str, str] | KubeFailure: ...
-    async def get(self, resource: ApiResource, namespace: str, name: str, deadline: Deadline) -> ReadResult: ...
-    async def get_cached(self, resource: ApiResource, namespace: str, name: str, deadline: Deadline) -> ReadResult: ...
-    async def list(self, resource: ApiResource, deadline: Deadline, **query: Unpack[ListQuery]) -> ListResult: ...
-    async def search(
-        self, resource: ApiResource, deadline: Deadline, since: str = "0", **query: Unpack[_Query]
-    ) -> ListResult: ...
-    async def list_with_status(self, resource: ApiResource, deadline: Deadline, selector: str) -> ListResult: ...
-    async def apply(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult: ...
-    async def create(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult: ...
-    async def replace(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult: ...
-    async def patch(self, resource: ApiResource, obj: Raw, change: Patch, deadline: Deadline) -> WriteResult: ...
-    async def patch_status(self, resource: ApiResource, obj: Raw, status: Raw, deadline: Deadline) -> WriteResult: ...
-    async def delete(
-        self, resource: ApiResource, obj: Raw, deadline: Deadline, orphan: bool = False
-    ) -> WriteResult | None: ...
-    async def try_apply(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult: ...
-    async def try_create(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult: ...
-    async def try_replace(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult: ...
-    async def try_set(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult: ...
-    async def try_patch(self, resource: ApiResource, obj: Raw, change: Raw, deadline: Deadline) -> WriteResult: ...
-    async def try_delete(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult | None: ...
+    async def version(self) -> Raw | KubeFailure: ...
+    async def resources(self, fresh: bool = False) -> ApiResources | KubeFailure: ...
+    async def crd_annotations(self, name: str, fresh: bool) -> dict[str, str] | KubeFailure: ...
+    async def get(self, resource: ApiResource, namespace: str, name: str) -> ReadResult: ...
+    async def get_cached(self, resource: ApiResource, namespace: str, name: str) -> ReadResult: ...
+    async def list(self, resource: ApiResource, **query: Unpack[ListQuery]) -> ListResult: ...
+    async def search(self, resource: ApiResource, since: str = "0", **query: Unpack[_Query]) -> ListResult: ...
+    async def list_with_status(self, resource: ApiResource, selector: str) -> ListResult: ...
+    async def apply(self, resource: ApiResource, obj: Raw) -> WriteResult: ...
+    async def create(self, resource: ApiResource, obj: Raw) -> WriteResult: ...
+    async def replace(self, resource: ApiResource, obj: Raw) -> WriteResult: ...
+    async def patch(self, resource: ApiResource, obj: Raw, change: Patch) -> WriteResult: ...
+    async def patch_status(self, resource: ApiResource, obj: Raw, status: Raw) -> WriteResult: ...
+    async def delete(self, resource: ApiResource, obj: Raw, orphan: bool = False) -> WriteResult | None: ...
+    async def try_apply(self, resource: ApiResource, obj: Raw) -> WriteResult: ...
+    async def try_create(self, resource: ApiResource, obj: Raw) -> WriteResult: ...
+    async def try_replace(self, resource: ApiResource, obj: Raw) -> WriteResult: ...
+    async def try_set(self, resource: ApiResource, obj: Raw) -> WriteResult: ...
+    async def try_patch(self, resource: ApiResource, obj: Raw, change: Raw) -> WriteResult: ...
+    async def try_delete(self, resource: ApiResource, obj: Raw) -> WriteResult | None: ...
 
 
 class DynamicClient:
@@ -158,7 +153,7 @@ class DynamicClient:
         other._interceptor = interceptor  # noqa: SLF001 - the same class
         return other
 
-    async def crd_annotations(self, name: str, deadline: Deadline, fresh: bool = False) -> dict[str, str] | KubeFailure:
+    async def crd_annotations(self, name: str, fresh: bool = False) -> dict[str, str] | KubeFailure:
         """Returns the values of one annotation by the names of the CRDs. They are cached as long as the served kinds.
 
         It does not impersonate, because few users may read CRDs. Concurrent callers share one request.
@@ -166,7 +161,7 @@ class DynamicClient:
         oldest = self.transport.time.monotonic() - (0 if fresh else CACHE_TTL)
         async with self._crd_lock:
             if name not in self._crd_annotations or self._crd_annotations[name][0] < oldest:
-                began, crds = self.transport.time.monotonic(), await self.as_itself().search(_CRDS, deadline)
+                began, crds = self.transport.time.monotonic(), await self.as_itself().search(_CRDS)
                 if isinstance(crds, KubeFailure) and not crds.permanent:
                     return crds
                 metadata = () if isinstance(crds, KubeFailure) else (crd["metadata"] for crd in crds)
@@ -175,30 +170,30 @@ class DynamicClient:
                 self._crd_annotations[name] = began, crds if isinstance(crds, KubeFailure) else found
             return self._crd_annotations[name][1]
 
-    async def resources(self, deadline: Deadline, fresh: bool = False) -> ApiResources | KubeFailure:
+    async def resources(self, fresh: bool = False) -> ApiResources | KubeFailure:
         """Returns the kinds that the API server serves. `fresh` asks it in any case."""
-        return await self._discovery.resources(self.transport, deadline, fresh)
+        return await self._discovery.resources(self.transport, fresh)
 
-    async def version(self, deadline: Deadline) -> Raw | KubeFailure:
+    async def version(self) -> Raw | KubeFailure:
         """Returns the version of the API server."""
-        response = await self.transport.request("GET", "/version", deadline, resource="discovery")
+        response = await self.transport.request("GET", "/version", resource="discovery")
         if isinstance(response, KubeFailure):
             return response
         return _to_object(response) if response.status_code == 200 else to_failure(response)
 
-    async def get(self, resource: ApiResource, namespace: str, name: str, deadline: Deadline) -> ReadResult:
+    async def get(self, resource: ApiResource, namespace: str, name: str) -> ReadResult:
         """Returns the live object, or None if it does not exist."""
-        found = to_object(await self._request("GET", resource, namespace, name, deadline), parser=None)
+        found = to_object(await self._request("GET", resource, namespace, name), parser=None)
         if self._interceptor is None or isinstance(found, KubeFailure):
             return found
         return await self._interceptor(resource, namespace, name, found)
 
-    async def get_cached(self, resource: ApiResource, namespace: str, name: str, deadline: Deadline) -> ReadResult:
+    async def get_cached(self, resource: ApiResource, namespace: str, name: str) -> ReadResult:
         """Returns the object from the API server's cache, which is cheaper than `get`, but may be outdated."""
-        response = await self._request("GET", resource, namespace, name, deadline, query={"resourceVersion": "0"})
+        response = await self._request("GET", resource, namespace, name, query={"resourceVersion": "0"})
         return to_object(response, parser=None)
 
-    async def list(self, resource: ApiResource, deadline: Deadline, **query: Unpack[ListQuery]) -> ListResult:
+    async def list(self, resource: ApiResource, **query: Unpack[ListQuery]) -> ListResult:
         """Returns the objects that match the query."""
         found: list[Raw] = []
         namespace, summary, limit = query.get("namespace", ""), query.get("summary"), query.get("limit")
@@ -206,7 +201,7 @@ class DynamicClient:
         params = {"limit": str(min(size, limit or size)), **_selector_params(query)}
         headers = {"Accept": METADATA_LIST} if query.get("metadata_only") else {}
         while True:
-            response = await self._request("GET", resource, namespace, None, deadline, query=params, headers=headers)
+            response = await self._request("GET", resource, namespace, None, query=params, headers=headers)
             if isinstance(response, KubeFailure):
                 return response
             if response.status_code == 400 and params.pop("fieldSelector", ""):
@@ -220,9 +215,7 @@ class DynamicClient:
                 return found
             params["continue"] = str(token)
 
-    async def search(
-        self, resource: ApiResource, deadline: Deadline, since: str = "0", **query: Unpack[_Query]
-    ) -> ListResult:
+    async def search(self, resource: ApiResource, since: str = "0", **query: Unpack[_Query]) -> ListResult:
         """Is like `list`, but reads the API server's cache. Without `summary`, it returns only the metadata.
 
         The result may be outdated, but not older than the resourceVersion `since` of an object of this kind. For an
@@ -232,102 +225,100 @@ class DynamicClient:
         params = {"resourceVersion": since, "resourceVersionMatch": "NotOlderThan", **_selector_params(query)}
         limited, headers = copy(self), {} if summary else {"Accept": METADATA_LIST}
         limited.transport = self.transport.with_allowance(MemoryAllowance(SEARCH_BYTES))
-        response = await limited._request("GET", resource, namespace, None, deadline, query=params, headers=headers)  # noqa: SLF001 - the same class
+        response = await limited._request("GET", resource, namespace, None, query=params, headers=headers)  # noqa: SLF001 - the same class
         if isinstance(response, Response) and response.status_code == 429:
             return to_failure(response)
         if isinstance(response, Response) and response.status_code == 200 and "items" in (page := json_body(response)):
             return _items_of(page, resource, summary)
-        return await self.list(resource, deadline, metadata_only=not summary, **query)
+        return await self.list(resource, metadata_only=not summary, **query)
 
-    async def list_with_status(self, resource: ApiResource, deadline: Deadline, selector: str) -> ListResult:
+    async def list_with_status(self, resource: ApiResource, selector: str) -> ListResult:
         """Lists large objects that rarely change, with at least their metadata and status.
 
         They are only read whole if one has a new resourceVersion.
         """
         if self._statuses:
-            found = await self.list(resource, deadline, selector=selector, metadata_only=True)
+            found = await self.list(resource, selector=selector, metadata_only=True)
             if isinstance(found, KubeFailure):
                 return found
             if all(_version_key(item) in self._statuses for item in found):
                 return [{"status": self._statuses[_version_key(item)], **item} for item in found]
-        found = await self.list(resource, deadline, selector=selector)
+        found = await self.list(resource, selector=selector)
         for item in () if isinstance(found, KubeFailure) else found:
             with suppress(ValueError):  # it is too large to keep
                 self._statuses[_version_key(item)] = item.get("status") or {}
         return found
 
-    async def apply(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
+    async def apply(self, resource: ApiResource, obj: Raw) -> WriteResult:
         """Applies the object server-side and takes over fields of other managers.
 
         `metadata.resourceVersion` fences the write; `ABSENT_VERSION` creates the object or gives `Stale`.
         """
-        return await self._write(APPLY_PATCH, resource, obj, obj, deadline, force="true")
+        return await self._write(APPLY_PATCH, resource, obj, obj, force="true")
 
-    async def try_apply(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
+    async def try_apply(self, resource: ApiResource, obj: Raw) -> WriteResult:
         """Returns what `apply` would make of the object, and changes nothing."""
-        return await self._write(APPLY_PATCH, resource, obj, obj, deadline, force="true", dryRun="All")
+        return await self._write(APPLY_PATCH, resource, obj, obj, force="true", dryRun="All")
 
-    async def create(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
+    async def create(self, resource: ApiResource, obj: Raw) -> WriteResult:
         """Creates the object. `Stale` means that it already exists. An unknown field is refused, as by `apply`."""
-        return await self._post(resource, obj, deadline)
+        return await self._post(resource, obj)
 
-    async def try_create(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
+    async def try_create(self, resource: ApiResource, obj: Raw) -> WriteResult:
         """Creates the object as a dry run. The API server reports an existing object only after its other checks."""
-        return await self._post(resource, obj, deadline, dryRun="All")
+        return await self._post(resource, obj, dryRun="All")
 
-    async def _post(self, resource: ApiResource, obj: Raw, deadline: Deadline, **extra: str) -> WriteResult:
+    async def _post(self, resource: ApiResource, obj: Raw, **extra: str) -> WriteResult:
         namespace = obj["metadata"].get("namespace", "")
         query = {"fieldManager": self._manager, "fieldValidation": "Strict", **extra}
-        response = await self._request("POST", resource, namespace, None, deadline, query=query, content=obj)
+        response = await self._request("POST", resource, namespace, None, query=query, content=obj)
         return _to_write_result(resource, response)
 
-    async def replace(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
+    async def replace(self, resource: ApiResource, obj: Raw) -> WriteResult:
         """Replaces the live object, if it still has the given `metadata.resourceVersion`."""
-        return await self._write(JSON, resource, obj, obj, deadline, fieldValidation="Strict")
+        return await self._write(JSON, resource, obj, obj, fieldValidation="Strict")
 
-    async def try_replace(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
+    async def try_replace(self, resource: ApiResource, obj: Raw) -> WriteResult:
         """Returns what `replace` would make of the object, and changes nothing."""
-        return await self._write(JSON, resource, obj, obj, deadline, fieldValidation="Strict", dryRun="All")
+        return await self._write(JSON, resource, obj, obj, fieldValidation="Strict", dryRun="All")
 
-    async def try_set(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
+    async def try_set(self, resource: ApiResource, obj: Raw) -> WriteResult:
         """Returns the live object with the top-level fields of `obj`, after defaulting and admission. Changes nothing.
 
         Unlike `try_replace`, it needs only the permission to patch.
         """
         change = [{"op": "add", "path": f"/{name}", "value": value} for name, value in obj.items()]
-        return await self._write(JSON_PATCH, resource, obj, change, deadline, dryRun="All")
+        return await self._write(JSON_PATCH, resource, obj, change, dryRun="All")
 
-    async def patch(self, resource: ApiResource, obj: Raw, change: Patch, deadline: Deadline) -> WriteResult:
+    async def patch(self, resource: ApiResource, obj: Raw, change: Patch) -> WriteResult:
         """Changes the live object that `obj` names: by a merge patch, or by a list of JSON patch operations.
 
         `metadata.resourceVersion` in the merge patch, or a test of it in the JSON patch, fences the write.
         """
         media = MERGE_PATCH if isinstance(change, dict) else JSON_PATCH
-        return await self._write(media, resource, obj, change, deadline)
+        return await self._write(media, resource, obj, change)
 
-    async def patch_status(self, resource: ApiResource, obj: Raw, status: Raw, deadline: Deadline) -> WriteResult:
+    async def patch_status(self, resource: ApiResource, obj: Raw, status: Raw) -> WriteResult:
         """Merges these fields into the status of the live object that `obj` names."""
-        return await self._write(MERGE_PATCH, resource, obj, {"status": status}, deadline, suffix="/status")
+        return await self._write(MERGE_PATCH, resource, obj, {"status": status}, suffix="/status")
 
-    async def try_patch(self, resource: ApiResource, obj: Raw, change: Raw, deadline: Deadline) -> WriteResult:
+    async def try_patch(self, resource: ApiResource, obj: Raw, change: Raw) -> WriteResult:
         """Returns what a merge patch would make of the object, and changes nothing."""
-        return await self._write(MERGE_PATCH, resource, obj, change, deadline, dryRun="All")
+        return await self._write(MERGE_PATCH, resource, obj, change, dryRun="All")
 
-    async def try_delete(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult | None:
+    async def try_delete(self, resource: ApiResource, obj: Raw) -> WriteResult | None:
         """Deletes the object as a dry run."""
-        return await self._delete(resource, obj, deadline, dryRun=["All"])
+        return await self._delete(resource, obj, dryRun=["All"])
 
-    async def delete(
-        self, resource: ApiResource, obj: Raw, deadline: Deadline, orphan: bool = False
-    ) -> WriteResult | None:
+    async def delete(self, resource: ApiResource, obj: Raw, orphan: bool = False) -> WriteResult | None:
         """Deletes exactly the object that was read: with its uid and resourceVersion.
 
         Returns None if it is gone, or the object if it waits for finalizers. Its dependents are deleted later, unless
         `orphan` is set.
         """
-        return await self._delete(resource, obj, deadline, propagationPolicy="Orphan" if orphan else "Background")
+        return await self._delete(resource, obj, propagationPolicy="Orphan" if orphan else "Background")
 
-    async def _delete(self, resource: ApiResource, obj: Raw, deadline: Deadline, **extra: Any) -> WriteResult | None:
+    async def _delete(self, resource: ApiResource, obj: Raw, **extra: Any) -> WriteResult | None:
         meta = obj["metadata"]
         options = {
             "apiVersion": "v1",
@@ -336,7 +327,7 @@ class DynamicClient:
             **extra,
         }
         response = await self._request(
-            "DELETE", resource, meta.get("namespace", ""), meta["name"], deadline, content=options, media=JSON
+            "DELETE", resource, meta.get("namespace", ""), meta["name"], content=options, media=JSON
         )
         if isinstance(response, KubeFailure):
             return response
@@ -347,38 +338,24 @@ class DynamicClient:
         return to_stale(response) if is_precondition_failed(response) else _to_write_result(resource, response)
 
     async def _write(
-        self,
-        media: str,
-        resource: ApiResource,
-        obj: Raw,
-        content: Patch,
-        deadline: Deadline,
-        suffix: str = "",
-        **params: str,
+        self, media: str, resource: ApiResource, obj: Raw, content: Patch, suffix: str = "", **params: str
     ) -> WriteResult:
         """Sends a PUT if the media type is plain JSON, and else a PATCH, to the object that `obj` names."""
         method, meta = "PUT" if media == JSON else "PATCH", obj["metadata"]
         request = {"query": {"fieldManager": self._manager, **params}, "content": content, "media": media}
         namespace = meta.get("namespace", "")
-        response = await self._request(method, resource, namespace, meta["name"], deadline, suffix, **request)
+        response = await self._request(method, resource, namespace, meta["name"], suffix, **request)
         return _to_write_result(resource, response)
 
     async def _request(
-        self,
-        method: str,
-        resource: ApiResource,
-        namespace: str,
-        name: str | None,
-        deadline: Deadline,
-        suffix: str = "",
-        **request: Any,
+        self, method: str, resource: ApiResource, namespace: str, name: str | None, suffix: str = "", **request: Any
     ) -> Response | KubeFailure:
         root = f"/apis/{resource.group}/{resource.version}" if resource.group else f"/api/{resource.version}"
         parts = [*(("namespaces", namespace) if namespace else ()), resource.plural, *(() if name is None else (name,))]
         if any(part in ("", ".", "..") or "/" in part for part in parts):  # such a part would lead to another path
             return KubeFailure(f"{name!r} in {namespace!r} is not a valid object name", permanent=True)
         path = "/".join([root, *map(_quote_segment, parts)]) + suffix
-        return await self.transport.request(method, path, deadline, resource=resource.plural, **request)
+        return await self.transport.request(method, path, resource=resource.plural, **request)
 
 
 def _selector_params(query: _Query) -> dict[str, str]:

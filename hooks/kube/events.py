@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 from cachetools import TTLCache
 
 from hooks.common.advice.responses import without_traces
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import own_deadline, time_left
 from hooks.common.http import Response
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import format_time
@@ -54,9 +54,9 @@ class EventSender:
             self._recent[event["metadata"]["name"]] = None
             self._queue.put(event, sender=event["metadata"]["namespace"])
 
-    async def drain(self, deadline: Deadline) -> None:
+    async def drain(self) -> None:
         """Sends the queued Events until the deadline."""
-        await self._queue.drain(deadline.remaining(self._transport.time.monotonic()))
+        await self._queue.drain(time_left(self._transport.time))
 
     async def _send(self, event: Raw) -> None:
         status = await create_event(self._transport, event)
@@ -114,6 +114,6 @@ async def _request(transport: KubeTransport, method: str, event: Raw, **request:
         path = path_of(CORE_API, "events", metadata["namespace"], None if method == "POST" else metadata["name"])
     except ValueError:
         return None
-    deadline = Deadline(transport.time.monotonic() + TIMEOUT)
-    response = await transport.request(method, path, deadline, resource="events", **request)
+    with own_deadline(transport.time, TIMEOUT):
+        response = await transport.request(method, path, resource="events", **request)
     return response if isinstance(response, Response) else None

@@ -15,7 +15,7 @@ from cachetools import TTLCache
 from msgspec.json import Decoder
 
 from hooks.common.clock import Clock
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import time_left
 from hooks.common.http import Response
 from hooks.common.http.responses import MemoryAllowance
 from hooks.common.json_depth import parse_any_depth
@@ -70,29 +70,29 @@ class KindLister:
         self._min_count: TTLCache[None, int] = TTLCache(1, COUNT_TTL, clock.monotonic)
         self._small_page_lock = asyncio.Lock()
 
-    async def read(self, selector: str, deadline: Deadline) -> ListResult:
+    async def read(self, selector: str) -> ListResult:
         """Returns the summaries of the objects that match the label selector; of all objects if it is empty."""
-        found = await self._coalescer.join(not selector, self._list_selectors, deadline, selector)
+        found = await self._coalescer.join(not selector, self._list_selectors, selector)
         return found if isinstance(found, KubeFailure) else found[selector]
 
-    async def _list_selectors(self, selectors: Sequence[str], deadline: Deadline) -> dict[str, ListResult]:
+    async def _list_selectors(self, selectors: Sequence[str]) -> dict[str, ListResult]:
         """Answers several selectors from one list of the whole kind, unless the kind has too many objects."""
         limit = min(OBJECTS_PER_REQUEST * len(selectors), PAGE)
         if len(selectors) > 1 and limit > self._min_count.get(None, 0):
-            page = await self._read_page({}, limit, selectors, deadline)
+            page = await self._read_page({}, limit, selectors)
             if isinstance(page, KubeFailure):
                 return dict.fromkeys(selectors, page)
             if not page.continue_token:
                 return dict(page.by_selector)
             self._min_count[None] = limit
-        found = await asyncio.gather(*map(partial(self._read_all_pages, deadline=deadline), selectors))
+        found = await asyncio.gather(*map(partial(self._read_all_pages), selectors))
         return dict(zip(selectors, found, strict=True))
 
-    async def _read_all_pages(self, selector: str, deadline: Deadline) -> ListResult:
+    async def _read_all_pages(self, selector: str) -> ListResult:
         found: list[Raw] = []
         query, limit = {"labelSelector": selector} if selector else {}, PAGE
         while True:
-            page = await self._read_page(query, limit, [""], deadline)
+            page = await self._read_page(query, limit, [""])
             if isinstance(page, KubeFailure):
                 return page
             found += page.by_selector[""]
@@ -100,14 +100,12 @@ class KindLister:
                 return found
             query["continue"], limit = page.continue_token, SMALL_PAGE if page.has_large_items else PAGE
 
-    async def _read_page(
-        self, query: Mapping[str, str], limit: int, selectors: Sequence[str], deadline: Deadline
-    ) -> _Page | KubeFailure:
+    async def _read_page(self, query: Mapping[str, str], limit: int, selectors: Sequence[str]) -> _Page | KubeFailure:
         """Reads at most `limit` objects, or a small page if these are too large."""
         allowance = None if limit == SMALL_PAGE else MemoryAllowance(MAX_PAGE_BYTES, per_value=0)
-        response = await self._request({"limit": str(limit), **query}, allowance, deadline)
+        response = await self._request({"limit": str(limit), **query}, allowance)
         if allowance and allowance.remaining < 0:
-            return await self._read_page(query, SMALL_PAGE, selectors, deadline)
+            return await self._read_page(query, SMALL_PAGE, selectors)
         if isinstance(response, KubeFailure):
             return response
         page = json_body(response, _BODY_DECODER)
@@ -121,15 +119,13 @@ class KindLister:
         has_large_items = len(response.content) * PAGE > MAX_PAGE_BYTES * len(page["items"])
         return _Page(selected, token, has_large_items=has_large_items)
 
-    async def _request(
-        self, query: Mapping[str, str], allowance: MemoryAllowance | None, deadline: Deadline
-    ) -> Response | KubeFailure:
+    async def _request(self, query: Mapping[str, str], allowance: MemoryAllowance | None) -> Response | KubeFailure:
         transport = self._transport.with_allowance(allowance)
-        send = partial(transport.request, "GET", self._path, deadline, resource=self._plural, query=query)
+        send = partial(transport.request, "GET", self._path, resource=self._plural, query=query)
         if allowance:
             return await send()
         try:
-            async with asyncio.timeout(deadline.remaining(self._transport.time.monotonic())), self._small_page_lock:
+            async with asyncio.timeout(time_left(self._transport.time)), self._small_page_lock:
                 return await send()
         except TimeoutError:
             return KubeFailure(f"the Kubernetes API did not list the large objects among the {self._plural} in time")

@@ -2,7 +2,6 @@
 
 from typing import Any
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.kube.responses import is_not_found, is_precondition_failed, json_body, to_failure, to_object, to_stale
@@ -16,30 +15,30 @@ class SecretClient:
         self._transport = transport
         self._query = {"fieldManager": manager}
 
-    async def get(self, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
+    async def get(self, namespace: str, name: str) -> Raw | KubeFailure | None:
         path = path_of("/api/v1", "secrets", namespace, name)
-        return to_object(await self._transport.request("GET", path, deadline, resource="secrets"))
+        return to_object(await self._transport.request("GET", path, resource="secrets"))
 
-    async def create(self, secret: Raw, deadline: Deadline) -> Raw | Stale | KubeFailure:
+    async def create(self, secret: Raw) -> Raw | Stale | KubeFailure:
         path = path_of("/api/v1", "secrets", secret["metadata"]["namespace"])
-        return await self._write("POST", path, deadline, query=self._query, content=secret, media=JSON)
+        return await self._write("POST", path, query=self._query, content=secret, media=JSON)
 
-    async def set_data(self, live: Raw, data: Raw, deadline: Deadline) -> Raw | Stale | KubeFailure:
+    async def set_data(self, live: Raw, data: Raw) -> Raw | Stale | KubeFailure:
         """Replaces all keys."""
         patch = {"metadata": _preconditions(live), "data": dict.fromkeys(live.get("data") or ()) | data}
-        return await self._write("PATCH", _path(live), deadline, query=self._query, content=patch, media=MERGE_PATCH)
+        return await self._write("PATCH", _path(live), query=self._query, content=patch, media=MERGE_PATCH)
 
-    async def set_owners(self, live: Raw, owners: list[Raw], deadline: Deadline) -> Raw | Stale | KubeFailure:
+    async def set_owners(self, live: Raw, owners: list[Raw]) -> Raw | Stale | KubeFailure:
         """Replaces the owner references."""
         patch = {"metadata": _preconditions(live) | {"ownerReferences": owners}}
-        return await self._write("PATCH", _path(live), deadline, query=self._query, content=patch, media=MERGE_PATCH)
+        return await self._write("PATCH", _path(live), query=self._query, content=patch, media=MERGE_PATCH)
 
-    async def delete(self, live: Raw, deadline: Deadline) -> Raw | Stale | KubeFailure:
+    async def delete(self, live: Raw) -> Raw | Stale | KubeFailure:
         options = {"apiVersion": "v1", "kind": "DeleteOptions", "preconditions": _preconditions(live)}
-        return await self._write("DELETE", _path(live), deadline, content=options)
+        return await self._write("DELETE", _path(live), content=options)
 
-    async def _write(self, method: str, path: str, deadline: Deadline, **request: Any) -> Raw | Stale | KubeFailure:
-        response = await self._transport.request(method, path, deadline, resource="secrets", **request)
+    async def _write(self, method: str, path: str, **request: Any) -> Raw | Stale | KubeFailure:
+        response = await self._transport.request(method, path, resource="secrets", **request)
         if isinstance(response, KubeFailure):
             return response
         if response.is_success:

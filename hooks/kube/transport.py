@@ -8,11 +8,12 @@ import re
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from copy import copy
 from functools import lru_cache
+from math import inf
 from typing import Any
 from urllib.parse import quote_plus
 
 from hooks.common.clock import Clock
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import time_left
 from hooks.common.http import URL, AsyncClient, HTTPError, InvalidURL, Response
 from hooks.common.http.clients import ApiServerClient
 from hooks.common.http.errors import describe_connection_error
@@ -26,6 +27,8 @@ Observe = Callable[[str, str, int, float], None]
 MERGE_PATCH = "application/merge-patch+json"
 JSON_PATCH = "application/json-patch+json"
 JSON = "application/json"
+REQUEST_TIMEOUT = 15.0
+"""Seconds for a request outside a pass, which has no deadline."""
 
 _parse_url = lru_cache(1024)(URL)
 """Parsing a URL costs a quarter of a request, and most are used several times in a row."""
@@ -85,7 +88,6 @@ class KubeTransport:
         self,
         method: str,
         path: str,
-        deadline: Deadline,
         *,
         resource: str,
         query: Mapping[str, str] | None = None,
@@ -94,7 +96,9 @@ class KubeTransport:
         headers: Mapping[str, str] | None = None,
     ) -> Response | KubeFailure:
         """Returns the response with any status, or a failure if there is none. `resource` labels the metrics."""
-        remaining = deadline.remaining(self._clock.monotonic())
+        remaining = time_left(self._clock)
+        if remaining == inf:
+            remaining = REQUEST_TIMEOUT
         if remaining <= 0:
             return KubeFailure("no time was left to call the Kubernetes API")
         if self._client.is_closed:

@@ -9,7 +9,6 @@ from dataclasses import dataclass
 from starlette.applications import Starlette
 
 from hooks.common.clock import Clock
-from hooks.common.deadline import Deadline
 from hooks.common.settings import CommonSettings, SettingsWatcher
 from hooks.common.settings.base import S
 from hooks.common.telemetry import Telemetry
@@ -24,7 +23,7 @@ PASS_BUDGET = 22.0
 """Seconds of one pass; less than the webhook timeout in the CompositeControllers."""
 
 
-Close = Callable[[Deadline], Awaitable[None]]
+Close = Callable[[], Awaitable[None]]
 
 
 @dataclass(frozen=True)

@@ -9,7 +9,7 @@ from starlette.requests import Request
 from starlette.responses import Response
 
 from hooks.common.clock import Clock
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import Deadline, until
 from hooks.common.kube_types.conditions import condition_of
 from hooks.common.log_fields import log_context
 from hooks.common.telemetry import Telemetry
@@ -78,7 +78,8 @@ class WebhookHandler:
             meta = call.object["metadata"]
             with log_context(kind=call.object["kind"], namespace=meta["namespace"], name=meta["name"], hook=webhook):
                 try:
-                    reply = await controller.wake(call, deadline)
+                    with until(deadline):
+                        reply = await controller.wake(call)
                 except Exception as error:  # noqa: BLE001 - callers get no details of an unexpected exception
                     return self._report_error(error)
                 if isinstance(reply, RetryLater):
@@ -139,7 +140,8 @@ class WebhookHandler:
         outcome, delay = "cut off", None
         try:
             async with asyncio.timeout(self._limiter.limits.hard_timeout):
-                reply = await reconcile(call, deadline)
+                with until(deadline):
+                    reply = await reconcile(call)
             response = responses.reply_response(webhook, reply)
             outcome = "busy" if isinstance(reply, RetryLater) else "ok"
             delay = controller.reply_delay(call, reply)

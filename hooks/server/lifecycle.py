@@ -11,7 +11,7 @@ import uvicorn
 from starlette.types import ASGIApp
 
 from hooks.common.clock import Clock
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import Deadline, until
 from hooks.server.connections import Listener, PortLimits
 from hooks.server.in_flight import InFlightLimiter
 
@@ -135,7 +135,7 @@ async def run_servers(
     limiter: InFlightLimiter,
     clock: Clock,
     stop: asyncio.Event,
-    closing: Sequence[Callable[[Deadline], Awaitable[None]]] = (),
+    closing: Sequence[Callable[[], Awaitable[None]]] = (),
 ) -> None:
     """Serves until `stop` is set, then ends within `SHUTDOWN_TIMEOUT` seconds.
 
@@ -149,5 +149,6 @@ async def run_servers(
     limiter.stopping = True
     await clock.sleep(SHUTDOWN_DELAY)
     await limiter.drain(DRAIN_TIMEOUT)
-    await asyncio.gather(*(close(deadline) for close in closing))
+    with until(deadline):
+        await asyncio.gather(*(close() for close in closing))
     await asyncio.gather(*(server.stop() for server in servers))

@@ -36,7 +36,6 @@ from hooks.aruba.model.annotations import (
 )
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Listing, Reading
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.times import format_time
 from hooks.common.webhook_api.requests import Parent, SyncCall
@@ -117,15 +116,11 @@ class OneListing(CloudWithoutLimits):
         self.started = at_tick(at)
         self.required_start: datetime | None = None
 
-    async def list_resources(
-        self, tenant: str, path: str, since: datetime, deadline: Deadline, *, proof: bool
-    ) -> Listing:
+    async def list_resources(self, tenant: str, path: str, since: datetime, *, proof: bool) -> Listing:
         self.required_start = self.required_start or since
         return Listing(self.rows, complete=True, started=self.started)
 
-    async def get_resource(
-        self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline, *, proof: bool
-    ) -> Reading:
+    async def get_resource(self, tenant: str, path: str, resource_id: str, since: datetime, *, proof: bool) -> Reading:
         self.required_start = since
         return Reading(next((row for row in self.rows if row.id == resource_id), None), self.started)
 
@@ -214,7 +209,7 @@ def engine_decision(obj: Version, now: int, listed: frozenset[Listed], listed_at
     ctx = build_context(RULE if obj.spec else VPC, CATALOG, call, EngineSettings(), at_tick(now))
     ctx = replace(ctx, metadata_patch=MetadataPatch({}, {}))
     cloud = OneListing(listed, listed_at)
-    observed = run_without_loop(observe(ctx, cloud, Deadline(1e9)))  # a deadline that never comes
+    observed = run_without_loop(observe(ctx, cloud))
     diff = diff_with_replacement(ctx, observed) if obj.spec else Diff()
     is_recorded = obj.resource_id is not None and not ctx.previous.is_replaced(str(obj.resource_id))
     decision = Decision(

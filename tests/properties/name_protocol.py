@@ -21,7 +21,6 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.wire import Listing, Reading
 from hooks.aruba.planning.shadow_cluster import ShadowObjects
-from hooks.common.deadline import Deadline
 from hooks.common.times import format_time
 from hooks.common.webhook_api.replies import FinalizeReply, RetryLater
 from hooks.common.webhook_api.requests import Parent, SyncCall
@@ -136,8 +135,8 @@ class SimulatedRun(CloudWithoutLimits):
         parent, self.actor = Parent.model_validate(item), key[2]  # the key ends with the object's name
         related = self.kube.watch_related(key, parent)
         call = SyncCall(parent=parent, related=related, finalizing=key in self.kube.deleted)
-        ports, never = Ports(self, self.kube, self), Deadline(1e12)
-        reply = await reconcile(self.kind, CATALOG, call, ports, SETTINGS, never)
+        ports = Ports(self, self.kube, self)
+        reply = await reconcile(self.kind, CATALOG, call, ports, SETTINGS)
         if isinstance(reply, FinalizeReply) and reply.finalized:
             self.kube.remove(key)
         elif not isinstance(reply, RetryLater) and reply.status != item.get("status"):

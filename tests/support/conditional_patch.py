@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from hooks.aruba.model.phases import API_VERSION, GROUP, VERSION
 from hooks.common.clock import Clock
-from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.results import Patched, Stale
 from hooks.common.reconcile.fencing import patch_if_fresh
@@ -35,8 +34,7 @@ async def check_conditional_patch(client: AsyncClient, clock: Clock) -> None:
 
     async def patch(parent: dict, **annotations: str | None) -> object:
         named = {f"example.com/{key}": value for key, value in annotations.items()}
-        deadline = Deadline(clock.monotonic() + 60)
-        return await patch_if_fresh(kube, "vpcs", Parent.model_validate(parent), deadline, named, {"linked": "true"})
+        return await patch_if_fresh(kube, "vpcs", Parent.model_validate(parent), named, {"linked": "true"})
 
     try:
         forgeries = [{**raw, "metadata": raw["metadata"] | part} for part in FORGED_METADATA]

@@ -3,12 +3,16 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Awaitable
 from datetime import UTC, datetime, timedelta
+from typing import TypeVar
 
 import looptime
 
+from hooks.common.deadline import own_deadline
 from hooks.common.reconcile.requeue import MAX_WAIT
 
+T = TypeVar("T")
 EPOCH = datetime(2026, 7, 1, 8, 0, 0, tzinfo=UTC)
 
 
@@ -46,3 +50,9 @@ class LoopClock:
         for _ in range(10):
             self.skipped += jump
             await asyncio.sleep(pause.total_seconds())
+
+
+async def within(seconds: float, work: Awaitable[T]) -> T:
+    """Does the work as a pass that has this much time."""
+    with own_deadline(LoopClock(), seconds):
+        return await work

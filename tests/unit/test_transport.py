@@ -17,7 +17,6 @@ import uvloop
 from hooks.aruba.cloud.transport import CloudRequest, CloudTransport
 from hooks.aruba.model.failure import Failure
 from hooks.common.clock import SystemClock
-from hooks.common.deadline import Deadline
 from hooks.common.http import URL, ConnectError, ConnectTimeout, ReadError, ReadTimeout
 from hooks.common.http.clients import ApiServerClient, outbound_client
 from hooks.common.http.responses import RawResponse, RequestLimits
@@ -106,7 +105,7 @@ async def create_at(url: object) -> RawResponse | Failure:
     """Sends a create request to the cloud at this URL, as `serve` does."""
     async with outbound_client() as http:
         message, clock = CloudRequest("POST", f"{url}/projects", "projects", {}), SystemClock()
-        return await CloudTransport(http, clock, "test").exchange(message, Deadline(clock.monotonic() + 60))
+        return await CloudTransport(http, clock, "test").exchange(message)
 
 
 async def test_a_create_counts_as_not_sent_only_without_a_connection() -> None:

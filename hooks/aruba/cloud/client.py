@@ -33,7 +33,7 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.paths import InvalidPath
 from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
 from hooks.common.clock import Clock, Random
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import time_left
 from hooks.common.http import AsyncClient
 from hooks.common.http.responses import RawResponse
 from hooks.common.kube_types.objects import Raw
@@ -110,24 +110,22 @@ class CloudClient:
         """Attributes the next requests of the calling task to this pass."""
         self._current_pass.set(PassTicket(requester))
 
-    async def admit_write(self, tenant: str, deadline: Deadline) -> Failure | None:
+    async def admit_write(self, tenant: str) -> Failure | None:
         """Asks the scheduler to admit a write. A failure has the cause `BUSY` and a requeue time."""
-        connection = await self._get_connection(tenant, deadline)
+        connection = await self._get_connection(tenant)
         # The write itself reports missing credentials, after the pass has checked that its object is not stale.
         return None if isinstance(connection, Failure) else await connection.session.admit_write()
 
-    async def reserve(self, tenant: str, deadline: Deadline) -> Failure | None:
+    async def reserve(self, tenant: str) -> Failure | None:
         """Gets a token and a slot in the rate limit, so that the next `write` is sent at once."""
-        return await self._with_credential(tenant, deadline, lambda conn: conn.session.prepare_write(deadline))
+        return await self._with_credential(tenant, lambda conn: conn.session.prepare_write())
 
-    async def account(self, tenant: str, deadline: Deadline) -> str | Failure:
+    async def account(self, tenant: str) -> str | Failure:
         """Returns the digest of the client ID that the tenant's requests use now."""
-        connection = await self._get_connection(tenant, deadline)
+        connection = await self._get_connection(tenant)
         return connection if isinstance(connection, Failure) else connection.credential.account
 
-    async def list_resources(
-        self, tenant: str, path: str, since: datetime, deadline: Deadline, *, proof: bool
-    ) -> Listing | Failure:
+    async def list_resources(self, tenant: str, path: str, since: datetime, *, proof: bool) -> Listing | Failure:
         """Lists a collection with a read that started at or after `since`; with `proof`, one that proves absence."""
         earliest = to_monotonic(self._clock, since)
 
@@ -136,9 +134,9 @@ class CloudClient:
         async def get(connection: _Connection) -> CollectionRead | Failure:
             nonlocal account
             account = connection.credential.account
-            return await connection.listings.get(paths.validate(path), earliest, deadline, proof=proof)
+            return await connection.listings.get(paths.validate(path), earliest, proof=proof)
 
-        read = await self._with_credential(tenant, deadline, get)
+        read = await self._with_credential(tenant, get)
         if isinstance(read, Failure):
             return read
         self._observe_age(paths.collection_label(path), (monotonic_now(self._clock) - read.started).total_seconds())
@@ -146,7 +144,7 @@ class CloudClient:
         return Listing(read.rows, complete, to_datetime(self._clock, read.started), account)
 
     async def get_resource(
-        self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline, *, proof: bool
+        self, tenant: str, path: str, resource_id: str, since: datetime, *, proof: bool
     ) -> Reading | Failure:
         """Reads one resource of the collection at `path`; with `proof` by its own URL, so that a 404 proves absence."""
         earliest = to_monotonic(self._clock, since)
@@ -157,45 +155,43 @@ class CloudClient:
             nonlocal account
             account = connection.credential.account
             read = connection.items.get if proof else connection.items.find
-            return await read(path, resource_id, earliest, deadline)
+            return await read(path, resource_id, earliest)
 
-        item = await self._with_credential(tenant, deadline, get)
+        item = await self._with_credential(tenant, get)
         if isinstance(item, Failure):
             return item
         return Reading(item.live, to_datetime(self._clock, item.started), item.name_conflicts, account)
 
     async def project_visibility(
-        self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline
+        self, tenant: str, path: str, resource_id: str, since: datetime
     ) -> ProjectVisibility | Failure:
         """Checks whether the project of a missing resource is visible, with reads that started at or after `since`."""
         earliest = to_monotonic(self._clock, since)
         return await self._with_credential(
-            tenant, deadline, lambda connection: connection.visibility.run(path, resource_id, earliest, deadline)
+            tenant, lambda connection: connection.visibility.run(path, resource_id, earliest)
         )
 
-    async def write(self, tenant: str, call: Call, deadline: Deadline, leave_by: float | None = None) -> Live | Failure:
+    async def write(self, tenant: str, call: Call, leave_by: float | None = None) -> Live | Failure:
         """Sends one write, but not after `leave_by`. Returns the resource as far as the response shows it."""
 
         async def write(connection: _Connection) -> RawResponse | Failure:
             paths.validate(call.path)
-            return await connection.session.write(override_request(self._parser.overrides(), call), deadline, leave_by)
+            return await connection.session.write(override_request(self._parser.overrides(), call), leave_by)
 
-        response = await self._with_credential(tenant, deadline, write, no_retry=leave_by is not None)
+        response = await self._with_credential(tenant, write, no_retry=leave_by is not None)
         if isinstance(response, Failure):
             return response
         body = read_json(response.body)
         return self._parser.parse(call.path, body if isinstance(body, dict) else {})
 
-    async def download(
-        self, tenant: str, path: str, deadline: Deadline, query: Mapping[str, str] | None = None
-    ) -> Raw | Failure:
+    async def download(self, tenant: str, path: str, query: Mapping[str, str] | None = None) -> Raw | Failure:
         """Reads data that is neither cached nor shared with other passes, such as a kubeconfig."""
 
         async def read(connection: _Connection) -> RawResponse | Failure:
             session, url = connection.session, paths.validate(path)
-            return session.admit_read(url, joins=False) or await session.read(url, deadline, query)
+            return session.admit_read(url, joins=False) or await session.read(url, query)
 
-        response = await self._with_credential(tenant, deadline, read)
+        response = await self._with_credential(tenant, read)
         if isinstance(response, Failure):
             return response
         body = read_json(response.body)
@@ -206,17 +202,13 @@ class CloudClient:
         await self._transport.tasks.drain(seconds)
 
     async def _with_credential(
-        self,
-        tenant: str,
-        deadline: Deadline,
-        operation: Callable[[_Connection], Awaitable[Result | Failure]],
-        no_retry: bool = False,
+        self, tenant: str, operation: Callable[[_Connection], Awaitable[Result | Failure]], no_retry: bool = False
     ) -> Result | Failure:
         """Runs `operation` with the tenant's credential, and again if that is rejected and has been replaced.
 
         `no_retry` is for a create, which may have had an effect in spite of the 401.
         """
-        connection = await self._get_connection(tenant, deadline)
+        connection = await self._get_connection(tenant)
         if isinstance(connection, Failure):
             return connection
         try:
@@ -231,7 +223,7 @@ class CloudClient:
                 self._credentials.report_rejected(tenant, connection.credential)
             if no_retry or not concerns_key:
                 return self._attribute_failure(result, tenant, connection)
-            renewed = await self._get_connection(tenant, deadline)
+            renewed = await self._get_connection(tenant)
             if isinstance(renewed, Failure):
                 return renewed
             result = result if renewed.credential == connection.credential else await operation(renewed)
@@ -250,8 +242,8 @@ class CloudClient:
             self._observe_refusal(tenant, failure.text)
         return failure
 
-    async def _get_connection(self, tenant: str, deadline: Deadline) -> _Connection | Failure:
-        credential = await self._credentials.get_credential(tenant, deadline.remaining(self._clock.monotonic()))
+    async def _get_connection(self, tenant: str) -> _Connection | Failure:
+        credential = await self._credentials.get_credential(tenant, time_left(self._clock))
         if isinstance(credential, Failure):
             return credential
         endpoints = self._endpoints()

@@ -18,7 +18,7 @@ from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import AFFECT_ALL_REQUESTS, Cause, Failure
 from hooks.aruba.model.live import Live, last_segment
 from hooks.common.clock import Clock
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import own_deadline, time_left
 
 CACHE_SIZE = 2_000
 CACHE_TTL = listing_cache.CACHE_TTL + listing_cache.READ_TIMEOUT
@@ -61,17 +61,17 @@ class ItemCache:
         self._clock = clock
         self._gets: MutableMapping[str, _SharedGet] = TTLCache(CACHE_SIZE, CACHE_TTL, clock.monotonic)
 
-    async def find(self, path: str, resource_id: str, since: timedelta, deadline: Deadline) -> ItemRead | Failure:
+    async def find(self, path: str, resource_id: str, since: timedelta) -> ItemRead | Failure:
         """Looks for a resource in any read that started at or after `since`. A miss does not prove absence."""
         url = paths.item_path(path, resource_id)
         cached, listed = self._cached_read(url, since), self._listings.cached(path, since)
         if cached is not None and (listed is None or listed.started <= cached.started):
             return cached  # the newer of the two: the older one may not show the operator's last change
         if listed is None and not self._prefers_listing(path, resource_id, since):
-            return await self.get(path, resource_id, since, deadline)
-        read = listed or await self._listings.get(path, since, deadline, proof=False)
+            return await self.get(path, resource_id, since)
+        read = listed or await self._listings.get(path, since, proof=False)
         if isinstance(read, Failure):
-            return await self._fall_back_to_get(read, path, resource_id, since, deadline)
+            return await self._fall_back_to_get(read, path, resource_id, since)
         live = _unless_deleted(read.find(resource_id))
         if live is None:
             return ItemRead(None, read.started)
@@ -79,12 +79,12 @@ class ItemCache:
         return ItemRead(live, read.started, namesakes)
 
     async def _fall_back_to_get(
-        self, failure: Failure, path: str, resource_id: str, since: timedelta, deadline: Deadline
+        self, failure: Failure, path: str, resource_id: str, since: timedelta
     ) -> ItemRead | Failure:
         """Reads the resource itself if its collection cannot be listed, unless the failure concerns every request."""
         if failure.cause in AFFECT_ALL_REQUESTS:
             return failure
-        read = await self.get(path, resource_id, since, deadline)
+        read = await self.get(path, resource_id, since)
         return failure if isinstance(read, Failure) else read
 
     def _cached_read(self, url: str, since: timedelta) -> ItemRead | None:
@@ -102,7 +102,7 @@ class ItemCache:
         last.requested.add(resource_id.lower())
         return last.read.pages <= len(last.requested)
 
-    async def get(self, path: str, resource_id: str, since: timedelta, deadline: Deadline) -> ItemRead | Failure:
+    async def get(self, path: str, resource_id: str, since: timedelta) -> ItemRead | Failure:
         """Reads a resource by its own URL. Callers share a GET that is running or recent enough."""
         url = paths.item_path(path, resource_id)
         get = self._gets.get(url)
@@ -113,7 +113,7 @@ class ItemCache:
             if failure is not None:
                 return failure
         get = get or self._start_get(url)
-        remaining = deadline.remaining(self._clock.monotonic())
+        remaining = time_left(self._clock)
         text = f"the Aruba API did not answer GET {url} within {remaining:.0f} s"
         return await wait_for(get.task, remaining) or Failure(Cause.TECHNICAL, text, sent=False)
 
@@ -129,7 +129,8 @@ class ItemCache:
 
     async def _fetch(self, url: str) -> ItemRead | Failure:
         started = monotonic_now(self._clock)
-        response = await self._session.read(url, Deadline(self._clock.monotonic() + READ_TIMEOUT))
+        with own_deadline(self._clock, READ_TIMEOUT):
+            response = await self._session.read(url)
         if isinstance(response, Failure):
             return ItemRead(None, started) if response.cause is Cause.GONE else response
         body = read_json(response.body)

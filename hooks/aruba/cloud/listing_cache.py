@@ -16,7 +16,7 @@ from hooks.aruba.cloud.session import CloudSession
 from hooks.aruba.cloud.tasks import DetachedTasks, wait_for
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.common.clock import Clock
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import own_deadline, time_left
 
 MAX_CACHED_ROWS = 50_000
 """Limit for the rows of all listings of one credential together."""
@@ -65,7 +65,7 @@ class ListingCache:
         running = self._running.get(path)
         return running is not None and running.started >= since and (running.proof or not proof)
 
-    async def get(self, path: str, since: timedelta, deadline: Deadline, *, proof: bool) -> CollectionRead | Failure:
+    async def get(self, path: str, since: timedelta, *, proof: bool) -> CollectionRead | Failure:
         """Returns a read that started at or after `since`, and starts one if none is cached or running."""
         found = self.cached(path, since, proof=proof)
         if found is not None:
@@ -76,7 +76,7 @@ class ListingCache:
             return failure
         if not joins:
             self._start_read(path, proof)
-        remaining = deadline.remaining(self._clock.monotonic())
+        remaining = time_left(self._clock)
         text = f"the Aruba API did not list {path} within {remaining:.0f} s"
         return await wait_for(self._running[path].task, remaining) or Failure(Cause.TECHNICAL, text, sent=False)
 
@@ -86,8 +86,8 @@ class ListingCache:
         running.task.add_done_callback(lambda _: self._forget_running(path, running))
 
     async def _fetch(self, path: str, proof: bool) -> CollectionRead | Failure:
-        deadline = Deadline(self._clock.monotonic() + READ_TIMEOUT)
-        read = await self._pager.read(path, deadline, proof=proof)
+        with own_deadline(self._clock, READ_TIMEOUT):
+            read = await self._pager.read(path, proof=proof)
         if isinstance(read, CollectionRead):
             self._store(path, read)
         return read

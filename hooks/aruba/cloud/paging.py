@@ -18,7 +18,6 @@ from hooks.aruba.cloud.shapes import DEFAULT_PARSER, BodyParser
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.common.clock import Clock
-from hooks.common.deadline import Deadline
 from hooks.common.http.responses import RawResponse
 
 PAGE_SIZE = 100
@@ -89,13 +88,13 @@ class Pager:
         self._clock = clock
         self._size = size
 
-    async def read(self, path: str, deadline: Deadline, *, proof: bool) -> CollectionRead | Failure:
+    async def read(self, path: str, *, proof: bool) -> CollectionRead | Failure:
         """Reads the collection once; with `proof`, up to `MAX_ROUNDS` times until the result proves absence."""
-        first = await self._read_all_pages(path, deadline)
+        first = await self._read_all_pages(path)
         for _ in range(MAX_ROUNDS - 1):
             if isinstance(first, Failure) or not proof or first.proves_absence:
                 break
-            second = await self._read_all_pages(path, deadline)
+            second = await self._read_all_pages(path)
             if isinstance(second, Failure):
                 return second
             if first.count_matches and second.count_matches and first.by_id.keys() == second.by_id.keys():
@@ -103,14 +102,14 @@ class Pager:
             first = second
         return first
 
-    async def _read_all_pages(self, path: str, deadline: Deadline) -> CollectionRead | Failure:
+    async def _read_all_pages(self, path: str) -> CollectionRead | Failure:
         started = monotonic_now(self._clock)
         rows: dict[str, Live] = {}
         totals: set[int | None] = set()
         previous_rows: tuple[Live, ...] = ()
         offset = 0
         for number in range(1, MAX_PAGES + 1):
-            page = await self._read_page(path, offset, deadline)
+            page = await self._read_page(path, offset)
             if isinstance(page, Failure):
                 return page
             totals.add(page.total)
@@ -127,9 +126,9 @@ class Pager:
                 return CollectionRead(rows, number - empty_last_page, count_ok, started, missing=page.missing)
         return CollectionRead(rows, MAX_PAGES, False, started)
 
-    async def _read_page(self, path: str, offset: int, deadline: Deadline) -> ListingPage | Failure:
+    async def _read_page(self, path: str, offset: int) -> ListingPage | Failure:
         params = {"limit": str(self._size), "offset": str(offset)}
-        response = await self._session.read(path, deadline, params, MAX_PAGE_WAIT)
+        response = await self._session.read(path, params, MAX_PAGE_WAIT)
         if isinstance(response, Failure):
             return ListingPage((), 0, offset, missing=True) if response.cause is Cause.GONE else response
         page = _parse_page(response, partial(self._parser.parse, path))

@@ -28,7 +28,7 @@ from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.wire import Call
 from hooks.common.clock import Clock, Random
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import time_left, time_limit
 from hooks.common.http.responses import RawResponse
 
 DEFAULT_THROTTLE = 5.0
@@ -57,7 +57,6 @@ class _Request(NamedTuple):
     """A call with its limits: it waits up to `max_wait` seconds for a rate slot, and is not sent after `leave_by`."""
 
     call: Call
-    deadline: Deadline
     max_wait: float = MAX_SLOT_WAIT
     leave_by: float | None = None
 
@@ -116,30 +115,32 @@ class CloudSession:
             await self._scheduler.wait_in_queue()
         return result is QUEUED
 
-    async def prepare_write(self, deadline: Deadline) -> Failure | None:
+    async def prepare_write(self) -> Failure | None:
         """Gets a token and reserves a rate slot for the write that follows."""
         ticket = self._scheduler.current_pass()
-        token = self._throttles.check(ticket.requester.path if ticket else "") or await self._tokens.get(deadline)
+        token = self._throttles.check(ticket.requester.path if ticket else "") or await self._tokens.get()
         if isinstance(token, Failure):
             return token
-        failure = await self._take_slot(deadline, MAX_SLOT_WAIT)
+        failure = await self._take_slot(MAX_SLOT_WAIT)
         if failure is None:
             self._limiter.reserve()
         return failure
 
     async def read(
-        self, path: str, deadline: Deadline, params: Mapping[str, str] | None = None, max_wait: float = MAX_SLOT_WAIT
+        self, path: str, params: Mapping[str, str] | None = None, max_wait: float = MAX_SLOT_WAIT
     ) -> RawResponse | Failure:
         """Sends a GET, and once more at once after a temporary network or gateway error."""
-        request = _Request(Call("GET", path, query=params or {}), self._read_deadline(deadline), max_wait)
-        response = await self._read_if_responsive(request)
+        request = _Request(Call("GET", path, query=params or {}), max_wait)
+        with time_limit(self._clock, READ_TIMEOUT):
+            response = await self._read_if_responsive(request)
         if not isinstance(response, Failure) or not is_temporary(response):
             return response
         delay = self._rng.uniform(0.1, 0.3)
-        if deadline.remaining(self._clock.monotonic()) < delay + 2 * MIN_REQUEST_TIME:
+        if time_left(self._clock) < delay + 2 * MIN_REQUEST_TIME:
             return response
         await self._clock.sleep(delay)
-        return await self._send(request._replace(deadline=self._read_deadline(deadline)))
+        with time_limit(self._clock, READ_TIMEOUT):
+            return await self._send(request)
 
     async def _read_if_responsive(self, request: _Request) -> RawResponse | Failure:
         """Sends the GET unless its project is unresponsive. After the backoff, one caller at a time tries again."""
@@ -163,9 +164,9 @@ class CloudSession:
             self._unresponsive.pop(project_id, None)
         return response
 
-    async def write(self, call: Call, deadline: Deadline, leave_by: float | None = None) -> RawResponse | Failure:
+    async def write(self, call: Call, leave_by: float | None = None) -> RawResponse | Failure:
         """Sends a write, and once more only if no connection was made."""
-        request = _Request(call, deadline, leave_by=leave_by)
+        request = _Request(call, leave_by=leave_by)
         if call.method == "DELETE":
             self._deleted[call.path.rpartition("/")[2]] = True
         began = self._clock.monotonic()
@@ -200,16 +201,13 @@ class CloudSession:
         others = {name for name in recent if name != project_id and name not in self._deleted}
         return project_id in recent and not others if project_id else len(others) <= 1
 
-    def _read_deadline(self, deadline: Deadline) -> Deadline:
-        return deadline.within(self._clock.monotonic(), READ_TIMEOUT)
-
     def _is_backing_off(self, project_id: str) -> bool:
         now = self._clock.monotonic()
         return bool(project_id) and self._unresponsive.get(project_id, now) > now
 
-    async def _take_slot(self, deadline: Deadline, max_wait: float) -> Failure | None:
+    async def _take_slot(self, max_wait: float) -> Failure | None:
         """Waits for the next slot of the rate limit, unless that takes too long."""
-        remaining = deadline.remaining(self._clock.monotonic()) - MIN_REQUEST_TIME
+        remaining = time_left(self._clock) - MIN_REQUEST_TIME
         wait = self._scheduler.take_slot(min(max_wait, remaining))
         if wait is None:
             return busy_failure("the operator's rate limit for this API key is reached", self._limiter.next_slot_in())
@@ -225,11 +223,11 @@ class CloudSession:
         the failure of its repeat is `unexplained`.
         """
         validate(request.call.path)
-        token = self._throttles.check(request.call.path) or await self._tokens.get(request.deadline)
+        token = self._throttles.check(request.call.path) or await self._tokens.get()
         if isinstance(token, Failure):
             return token
         response = await self._attempt(request, token)
-        new_token = await self._tokens.replace(token, request.deadline) if is_unauthorized(response) else None
+        new_token = await self._tokens.replace(token) if is_unauthorized(response) else None
         if new_token is None or request.leave_by is not None:
             return self._handle_response(request.call, response, [token])
         result = new_token if isinstance(new_token, Failure) else await self._repeat(request, token, new_token)
@@ -248,7 +246,7 @@ class CloudSession:
         reserved = call.method != "GET" and self._limiter.use_reserved()
         failure = self._throttles.check(call.path)
         if failure is None and not reserved:  # a throttle may begin while the request waits
-            failure = await self._take_slot(request.deadline, request.max_wait) or self._throttles.check(call.path)
+            failure = await self._take_slot(request.max_wait) or self._throttles.check(call.path)
         if failure is not None:
             return failure
         headers = {"accept": "application/json", "authorization": f"Bearer {token}"}
@@ -261,7 +259,7 @@ class CloudSession:
         message = CloudRequest(
             call.method, url, name, headers, query, content, leave_by=request.leave_by, credentials=credentials
         )
-        return await self._transport.exchange(message, request.deadline, project_of(call.path))
+        return await self._transport.exchange(message, project_of(call.path))
 
     def _handle_response(self, call: Call, response: RawResponse | Failure, tokens: list[str]) -> RawResponse | Failure:
         """Returns the response, or its failure without secrets. A 429 also starts a throttle."""

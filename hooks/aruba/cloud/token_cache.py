@@ -6,7 +6,7 @@ from hooks.aruba.cloud.tasks import DetachedTasks, wait_for
 from hooks.aruba.cloud.token_endpoint import Token, TokenEndpoint
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.common.clock import Clock
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import time_left
 
 REJECTED_BACKOFF = 10.0
 """Seconds before the next token request after the credential was rejected."""
@@ -35,16 +35,16 @@ class TokenCache:
         token = self._token
         return token if token is not None and token.expires_at > self._clock.monotonic() else None
 
-    async def get(self, deadline: Deadline) -> str | Failure:
+    async def get(self) -> str | Failure:
         """Returns a valid token. Waits only if none is cached."""
         token = self.current
         if token is None:
-            return await self._wait_for_token(deadline)
+            return await self._wait_for_token()
         if token.renew_at <= self._clock.monotonic() and not self._recent_failure():
             self._start_fetch()
         return token.value
 
-    async def replace(self, old_token: str, deadline: Deadline) -> str | Failure | None:
+    async def replace(self, old_token: str) -> str | Failure | None:
         """Returns a new token after the API rejected one, or None if new tokens are rejected too.
 
         If parallel requests report the same token, it is replaced once.
@@ -54,17 +54,17 @@ class TokenCache:
             if self._clock.monotonic() < self._replace_at:
                 return None
             self._token = None
-        return await self.get(deadline)
+        return await self.get()
 
     def record_second_rejection(self) -> None:
         """Records that the API rejected the new token too, so that no further token is requested for a while."""
         self._replace_at = self._clock.monotonic() + REPLACE_BACKOFF
 
-    async def _wait_for_token(self, deadline: Deadline) -> str | Failure:
+    async def _wait_for_token(self) -> str | Failure:
         failure = self._recent_failure()
         if failure is not None:
             return failure
-        remaining = deadline.remaining(self._clock.monotonic())
+        remaining = time_left(self._clock)
         token = await wait_for(self._start_fetch(), remaining)
         if token is None:
             return self._endpoint.technical_failure(f"{self._endpoint.host} did not answer within {remaining:.0f} s")

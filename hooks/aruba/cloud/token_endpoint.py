@@ -10,7 +10,7 @@ from hooks.aruba.cloud.transport import CloudRequest, CloudTransport
 from hooks.aruba.credentials.credential import Credential
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.common.clock import Clock
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import own_deadline
 from hooks.common.http import URL
 from hooks.common.http.responses import RawResponse
 from hooks.common.text import one_line
@@ -76,10 +76,10 @@ class TokenEndpoint:
             headers["authorization"] = f"Basic {self._credential.basic_auth}"
         else:
             form |= {"client_id": client_id, "client_secret": client_secret}
-        deadline = Deadline(self._clock.monotonic() + REQUEST_TIMEOUT)
         secrets = self._credential.secret_encodings
         request = CloudRequest("POST", self._url, "token", headers, data=form, credentials=secrets)
-        return await self._transport.exchange(request, deadline)
+        with own_deadline(self._clock, REQUEST_TIMEOUT):
+            return await self._transport.exchange(request)
 
     def _parse_token(self, response: RawResponse | Failure) -> Token | Failure:
         if isinstance(response, Failure):

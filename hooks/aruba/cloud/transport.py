@@ -15,7 +15,7 @@ from hooks.aruba.cloud.exchanges import Exchange, ExchangeObserver, ignore_excha
 from hooks.aruba.cloud.tasks import DetachedTasks, wait_for
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.common.clock import Clock
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import time_left, time_limit
 from hooks.common.http import URL, AsyncClient, HTTPError, InvalidURL, Request, Response, StreamError, Timeout
 from hooks.common.http.clients import OutboundClient
 from hooks.common.http.responses import RawResponse, RequestLimits
@@ -70,16 +70,16 @@ class CloudTransport:
         self._projects: WeakValueDictionary[tuple[str, bool], asyncio.Semaphore] = WeakValueDictionary()
         self.tasks = DetachedTasks()
 
-    async def exchange(self, message: CloudRequest, deadline: Deadline, project: str = "") -> RawResponse | Failure:
+    async def exchange(self, message: CloudRequest, project: str = "") -> RawResponse | Failure:
         """Sends the request once. It continues if the deadline passes or the caller is cancelled."""
-        slot_deadline = deadline.within(self._clock.monotonic(), MAX_SLOT_WAIT + MIN_REQUEST_TIME)
         with ExitStack() as acquired:
-            for slots in self._semaphores(project, message.method == "GET"):
-                if not await self._acquire(slots, slot_deadline):
-                    return busy_failure("the operator's limit of parallel requests to the cloud is reached")
-                acquired.callback(slots.release)
+            with time_limit(self._clock, MAX_SLOT_WAIT + MIN_REQUEST_TIME):
+                for slots in self._semaphores(project, message.method == "GET"):
+                    if not await self._acquire(slots):
+                        return busy_failure("the operator's limit of parallel requests to the cloud is reached")
+                    acquired.callback(slots.release)
             now = self._clock.monotonic()
-            remaining = deadline.remaining(now)
+            remaining = time_left(self._clock)
             too_late = _check_time_left(message, now, remaining)
             if too_late is not None:
                 return too_late
@@ -96,10 +96,10 @@ class CloudTransport:
             return (shared,)
         return self._projects.setdefault((project, reads), asyncio.Semaphore(SLOTS_PER_PROJECT)), shared
 
-    async def _acquire(self, slots: asyncio.Semaphore, deadline: Deadline) -> bool:
+    async def _acquire(self, slots: asyncio.Semaphore) -> bool:
         if not slots.locked():
             return await slots.acquire()
-        remaining = deadline.remaining(self._clock.monotonic()) - MIN_REQUEST_TIME
+        remaining = time_left(self._clock) - MIN_REQUEST_TIME
         try:
             async with asyncio.timeout(remaining):
                 return await slots.acquire()

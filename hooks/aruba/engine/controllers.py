@@ -14,7 +14,6 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.model.ports import Ports
-from hooks.common.deadline import Deadline
 from hooks.common.webhook_api.controller import Controller
 from hooks.common.webhook_api.replies import CustomizeReply, Reply
 from hooks.common.webhook_api.requests import CustomizeCall, Parent, SyncCall
@@ -51,13 +50,13 @@ def _controller_for(
     cache: ReplicaCache,
     delayer: ReplyDelayer,
 ) -> Controller:
-    def webhook(finalizing: bool) -> Callable[[SyncCall, Deadline], Awaitable[Reply]]:
-        async def run(call: SyncCall, deadline: Deadline) -> Reply:
+    def webhook(finalizing: bool) -> Callable[[SyncCall], Awaitable[Reply]]:
+        async def run(call: SyncCall) -> Reply:
             if call.finalizing != finalizing:
                 call = call.model_copy(update={"finalizing": finalizing})
             try:
                 return await delayer.reconcile_through_polls(
-                    call, lambda: reconcile(kind, catalog, call, ports, settings(), deadline, cache)
+                    call, lambda: reconcile(kind, catalog, call, ports, settings(), cache)
                 )
             except Exception as error:
                 _record_internal_error(call.parent, error, ports)

@@ -56,7 +56,7 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import omitted
 from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.ports import Ports
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import time_limit
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.common.log_fields import add_log_fields
 from hooks.common.reconcile.fencing import SchemaChanged, check_fresh
@@ -89,25 +89,18 @@ async def reconcile(
     call: SyncCall,
     ports: Ports,
     settings: EngineSettings,
-    deadline: Deadline,
     cache: ReplicaCache | None = None,
 ) -> Reply:
     """Reads the object, observes the cloud, decides one step, carries it out, and reports the status."""
     cache = cache or ReplicaCache.empty(ports.clock)
-    reply = await _run_pass(kind, catalog, call, ports, settings, deadline, cache)
+    reply = await _run_pass(kind, catalog, call, ports, settings, cache)
     if isinstance(reply, SchemaChanged):  # the call shows the object under an old schema: repeat with the live one
-        reply = await _run_pass(kind, catalog, call.with_parent(reply.raw), ports, settings, deadline, cache)
+        reply = await _run_pass(kind, catalog, call.with_parent(reply.raw), ports, settings, cache)
     return RetryLater(1, "the schema of the CRD is changing") if isinstance(reply, SchemaChanged) else reply
 
 
 async def _run_pass(
-    kind: Kind,
-    catalog: Catalog,
-    call: SyncCall,
-    ports: Ports,
-    settings: EngineSettings,
-    deadline: Deadline,
-    cache: ReplicaCache,
+    kind: Kind, catalog: Catalog, call: SyncCall, ports: Ports, settings: EngineSettings, cache: ReplicaCache
 ) -> Reply | SchemaChanged:
     meta = call.parent.metadata
     if meta.deleting and not call.finalizing:  # Metacontroller calls `finalize` next
@@ -116,10 +109,10 @@ async def _run_pass(
     if freshness is CallFreshness.BEHIND:
         return RETRY_WHEN_STORED
     may_be_stale = freshness is CallFreshness.UNKNOWN
-    if may_be_stale and (retry := await _reject_stale_deletion(kind, call, ports, settings, deadline)):
+    if may_be_stale and (retry := await _reject_stale_deletion(kind, call, ports, settings)):
         return retry
 
-    read = await _read_context(kind, catalog, call, ports, settings, deadline)
+    read = await _read_context(kind, catalog, call, ports, settings)
     if isinstance(read, KubeFailure):
         subject = "Namespace or Project" if omitted(kind, call.parent.spec) else "Namespace"
         return retry_kubernetes(call.parent, read, ports.clock.now(), f"cannot read the {subject}: ")
@@ -128,33 +121,34 @@ async def _run_pass(
     ctx.first_poll_delay = cache.durations.first_poll(kind, meta.uid, ctx.previous)
     ctx.shows_last_reply = freshness is CallFreshness.CURRENT
     ctx.is_flapping = ctx.previous.phase == Phase.ACTIVE and cache.replies.is_flapping(call.parent)
-    return await _observe_and_act(ctx, dependents, call, ports, deadline, cache)
+    return await _observe_and_act(ctx, dependents, call, ports, cache)
 
 
 async def _observe_and_act(
-    ctx: Context, dependents: Dependents | None, call: SyncCall, ports: Ports, deadline: Deadline, cache: ReplicaCache
+    ctx: Context, dependents: Dependents | None, call: SyncCall, ports: Ports, cache: ReplicaCache
 ) -> Reply | SchemaChanged:
-    references = await with_boot_waits(ctx, ports.kube, deadline)
+    references = await with_boot_waits(ctx, ports.kube)
     if isinstance(references, KubeFailure):
         return retry_kubernetes(call.parent, references, ports.clock.now())
     ctx.references = references
     ports.cloud.begin_pass(rate_limit_identity(ctx))
-    observation = await _observe_cloud(ctx, ports, deadline.within(ports.clock.monotonic(), LOOKUP_TIMEOUT))
+    with time_limit(ports.clock, LOOKUP_TIMEOUT):
+        observation = await _observe_cloud(ctx, ports)
     if observation.failure is not None and observation.failure.cause is Cause.BUSY:
         return retry_cloud(observation.failure, 2)
-    observation = await observe_health(ctx, observation, cache.health, ports, deadline)
-    observation = await forget_moved(ctx, observation, ports.kube, deadline)
+    observation = await observe_health(ctx, observation, cache.health, ports)
+    observation = await forget_moved(ctx, observation, ports.kube)
     ctx.references = with_minimums(ctx, observation)
     deletion = DeletionState(dependents) if dependents else None
-    deletion = deletion or await observe_deletion(ctx, observation, cache.candidates, ports, deadline)
-    owners = await find_owners(ctx, observation, ports.kube, deadline)
+    deletion = deletion or await observe_deletion(ctx, observation, cache.candidates, ports)
+    owners = await find_owners(ctx, observation, ports.kube)
 
-    diff = await _find_changes(ctx, observation, ports, deadline)
+    diff = await _find_changes(ctx, observation, ports)
     assessment = assess(ctx, observation, diff, deletion, owners)
     step = restrict_step(assessment.decided_step, ctx)
 
-    outcome = diff.failure or await act(step, assessment, ports, deadline)
-    connection = await sync_secret(step, assessment, ports, deadline) if isinstance(outcome, Done | Failure) else None
+    outcome = diff.failure or await act(step, assessment, ports)
+    connection = await sync_secret(step, assessment, ports) if isinstance(outcome, Done | Failure) else None
     if not isinstance(connection, SecretState):
         if step is Step.DONE and connection:  # after any other step, a failed check must not hide what the step did
             outcome = connection
@@ -171,26 +165,26 @@ async def _observe_and_act(
     return reply
 
 
-async def _find_changes(ctx: Context, observation: Observation, ports: Ports, deadline: Deadline) -> Diff:
+async def _find_changes(ctx: Context, observation: Observation, ports: Ports) -> Diff:
     """Compares the spec with the resource, and holds back the changes that must wait for other objects."""
     diff = with_rotation(ctx, diff_with_replacement(ctx, observation), observation.ready)
-    diff = await block_protected_detach(ctx, diff, ports.kube, deadline)
-    diff = await await_new_rules(ctx, diff, ports.kube, deadline)
-    diff = await compare_user_data(ctx, diff, observation.ready, ports.kube, deadline)
-    diff = await await_turn(ctx, diff, ports.kube, deadline)
-    return prioritize_changes(ctx, await detach_first(ctx, diff, ports.kube, deadline))
+    diff = await block_protected_detach(ctx, diff, ports.kube)
+    diff = await await_new_rules(ctx, diff, ports.kube)
+    diff = await compare_user_data(ctx, diff, observation.ready, ports.kube)
+    diff = await await_turn(ctx, diff, ports.kube)
+    return prioritize_changes(ctx, await detach_first(ctx, diff, ports.kube))
 
 
-async def _observe_cloud(ctx: Context, ports: Ports, deadline: Deadline) -> Observation:
-    observation = await observe(ctx, ports.cloud, deadline)
-    observation = await observe_attachments(ctx, observation, ports.cloud, deadline)
-    observation = await observe_use(ctx, observation, ports.cloud, deadline)
-    observation = await observe_contents(ctx, observation, ports.cloud, deadline)
-    return await check_sibling_consent(ctx, observation, ports, deadline)
+async def _observe_cloud(ctx: Context, ports: Ports) -> Observation:
+    observation = await observe(ctx, ports.cloud)
+    observation = await observe_attachments(ctx, observation, ports.cloud)
+    observation = await observe_use(ctx, observation, ports.cloud)
+    observation = await observe_contents(ctx, observation, ports.cloud)
+    return await check_sibling_consent(ctx, observation, ports)
 
 
 async def _reject_stale_deletion(
-    kind: Kind, call: SyncCall, ports: Ports, settings: EngineSettings, deadline: Deadline
+    kind: Kind, call: SyncCall, ports: Ports, settings: EngineSettings
 ) -> RetryLater | None:
     """Rejects a stale call before a deletion reads its whole tree: a broken watch repeats the call every second.
 
@@ -199,24 +193,24 @@ async def _reject_stale_deletion(
     began = call.parent.metadata.deletionTimestamp
     if began is None or ports.clock.now() < began + max(settings.deletion_delay, timedelta(seconds=2)):
         return None
-    stale = await check_fresh(ports.kube, kind.names.plural, call.parent, deadline)
+    stale = await check_fresh(ports.kube, kind.names.plural, call.parent)
     if isinstance(stale, KubeFailure) and not stale.permanent and own_deletion_policy(call.parent.metadata) != "orphan":
         return retry_kubernetes(call.parent, stale, ports.clock.now())
     return RetryLater(1, stale.text) if isinstance(stale, Stale) else None
 
 
 async def _read_context(
-    kind: Kind, catalog: Catalog, call: SyncCall, ports: Ports, settings: EngineSettings, deadline: Deadline
+    kind: Kind, catalog: Catalog, call: SyncCall, ports: Ports, settings: EngineSettings
 ) -> tuple[Context, Dependents | None] | KubeFailure:
     """Returns the context, and the dependents if a deletion only waits for them. Other deletions read policies live."""
-    live = await read_live_state(kind, catalog, call, settings, ports.kube, deadline)
+    live = await read_live_state(kind, catalog, call, settings, ports.kube)
     if isinstance(live, KubeFailure):
         return live
     ctx = build_context(kind, catalog, call, settings, ports.clock.now(), live)
     awaited = awaited_dependents(ctx, call.related)
     if not call.parent.metadata.deleting or ctx.previous.deletion_sent or (awaited and is_deletion_recent(ctx)):
         return ctx, awaited
-    live = await read_deletion_state(kind, catalog, call.parent, live, ports.kube, deadline)
+    live = await read_deletion_state(kind, catalog, call.parent, live, ports.kube)
     if not (live.failure or live.crd_deleting) and have_same_policies(live.own_namespace, ctx.namespace):
         ctx.ancestors = live.owners
         return ctx, awaited

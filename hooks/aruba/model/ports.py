@@ -8,7 +8,6 @@ from hooks.aruba.model.asker import Requester
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.common.reconcile.ports import KubePort, PassClock
@@ -20,22 +19,20 @@ class CloudPort(Protocol):
     def begin_pass(self, requester: Requester) -> None:
         """Tells the client for which object the calling task makes its next requests."""
 
-    async def admit_write(self, tenant: str, deadline: Deadline) -> Failure | None:
+    async def admit_write(self, tenant: str) -> Failure | None:
         """Asks whether the pass may write now under its fair share. A failure is `BUSY` and says when to ask again."""
 
-    async def reserve(self, tenant: str, deadline: Deadline) -> Failure | None:
+    async def reserve(self, tenant: str) -> Failure | None:
         """Gets a token and a slot in the rate limit, so that the next `write` is sent at once."""
 
-    async def account(self, tenant: str, deadline: Deadline) -> str | Failure:
+    async def account(self, tenant: str) -> str | Failure:
         """Returns a digest that tells the API keys of different accounts apart."""
 
-    async def list_resources(
-        self, tenant: str, path: str, since: datetime, deadline: Deadline, *, proof: bool
-    ) -> Listing | Failure:
+    async def list_resources(self, tenant: str, path: str, since: datetime, *, proof: bool) -> Listing | Failure:
         """Lists a collection with a read that started at or after `since`; with `proof`, one that proves absence."""
 
     async def get_resource(
-        self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline, *, proof: bool
+        self, tenant: str, path: str, resource_id: str, since: datetime, *, proof: bool
     ) -> Reading | Failure:
         """Reads one resource, from any read that started at or after `since`.
 
@@ -44,11 +41,11 @@ class CloudPort(Protocol):
         """
 
     async def project_visibility(
-        self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline
+        self, tenant: str, path: str, resource_id: str, since: datetime
     ) -> ProjectVisibility | Failure:
         """Checks whether the project of a missing resource is visible: only then does a 404 prove absence."""
 
-    async def write(self, tenant: str, call: Call, deadline: Deadline, leave_by: float | None = None) -> Live | Failure:
+    async def write(self, tenant: str, call: Call, leave_by: float | None = None) -> Live | Failure:
         """Sends one write. A response without a body is an empty `Live`.
 
         Nothing is sent after `leave_by`, in monotonic seconds, not even a second attempt.
@@ -58,25 +55,25 @@ class CloudPort(Protocol):
 class SecretsPort(Protocol):
     """Single Secrets. A write is `Stale` unless the Secret is still missing, or still has the version of `live`."""
 
-    async def get(self, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None: ...
+    async def get(self, namespace: str, name: str) -> Raw | KubeFailure | None: ...
 
-    async def create(self, secret: Raw, deadline: Deadline) -> Raw | Stale | KubeFailure: ...
+    async def create(self, secret: Raw) -> Raw | Stale | KubeFailure: ...
 
-    async def set_data(self, live: Raw, data: Raw, deadline: Deadline) -> Raw | Stale | KubeFailure: ...
+    async def set_data(self, live: Raw, data: Raw) -> Raw | Stale | KubeFailure: ...
 
-    async def set_owners(self, live: Raw, owners: list[Raw], deadline: Deadline) -> Raw | Stale | KubeFailure: ...
+    async def set_owners(self, live: Raw, owners: list[Raw]) -> Raw | Stale | KubeFailure: ...
 
-    async def delete(self, live: Raw, deadline: Deadline) -> Raw | Stale | KubeFailure: ...
+    async def delete(self, live: Raw) -> Raw | Stale | KubeFailure: ...
 
 
 class Outputs(NamedTuple):
     """What connection Secrets need. `download` takes a tenant and a path."""
 
     secrets: SecretsPort
-    download: Callable[[str, str, Deadline], Awaitable[Raw | Failure]]
+    download: Callable[[str, str], Awaitable[Raw | Failure]]
 
 
-ReadUncached = Callable[[str, str, Deadline, Mapping[str, str]], Awaitable[Raw | Failure]]
+ReadUncached = Callable[[str, str, Mapping[str, str]], Awaitable[Raw | Failure]]
 """Sends a GET. It takes a tenant, a path, a deadline and a query."""
 
 

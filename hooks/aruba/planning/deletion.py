@@ -22,14 +22,10 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import GROUP
 from hooks.aruba.planning.shadow_cluster import ShadowObjects
 from hooks.common.advice import Message
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.common.kube_types.results import checked
 from hooks.common.times import format_time
 from hooks.common.webhook_api.requests import Parent, SyncCall
-
-_NO_DEADLINE = Deadline(float("inf"))
-"""The objects are in memory."""
 
 
 class DeletionForecast(NamedTuple):
@@ -52,7 +48,7 @@ async def forecast_deletion(item: Raw, catalog: Catalog, objects: ShadowObjects,
     ctx = await _build_context(item, catalog, objects, now)
     may_exist = bool(ctx.previous.resource_id or ctx.attempt.at)
     facts = DeletionFacts(ctx.goal is Goal.DELETE, deletes_children=False, may_exist=may_exist)
-    lister = ObjectLister(CandidateCache(), objects, _NO_DEADLINE)
+    lister = ObjectLister(CandidateCache(), objects)
     found = (await observe_objects(ctx, Observation(ResourceState.NOT_CHECKED), facts, lister)).facts
     assert found is not None, "objects in memory can always be read"
     objections = find_objections(ctx, found)
@@ -77,8 +73,8 @@ async def _build_context(item: Raw, catalog: Catalog, objects: ShadowObjects, no
     parent = Parent.model_validate(item | {"metadata": metadata})
     call = SyncCall(parent=parent, related=objects.watch_related(objects.key(item), parent), finalizing=True)
     settings = EngineSettings(default_policies=_default_policies(item), deletion_delay=timedelta())
-    live = checked(await read_live_state(kind, catalog, call, settings, objects, _NO_DEADLINE))
-    live = await read_deletion_state(kind, catalog, parent, live, objects, _NO_DEADLINE)
+    live = checked(await read_live_state(kind, catalog, call, settings, objects))
+    live = await read_deletion_state(kind, catalog, parent, live, objects)
     return build_context(kind, catalog, call, settings, now, live)
 
 

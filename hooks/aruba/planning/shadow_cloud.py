@@ -17,7 +17,6 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live, in_use, last_segment, users
 from hooks.aruba.model.states import States
 from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 
 _CollectionKey = tuple[str, str]
@@ -113,25 +112,23 @@ class ShadowCloud:
     def begin_pass(self, requester: Requester) -> None:
         """Does nothing: passes do not compete here."""
 
-    async def admit_write(self, tenant: str, deadline: Deadline) -> Failure | None:
+    async def admit_write(self, tenant: str) -> Failure | None:
         return None
 
-    async def reserve(self, tenant: str, deadline: Deadline) -> Failure | None:
+    async def reserve(self, tenant: str) -> Failure | None:
         return None
 
-    async def account(self, tenant: str, deadline: Deadline) -> str | Failure:
+    async def account(self, tenant: str) -> str | Failure:
         return ""
 
-    async def list_resources(
-        self, tenant: str, path: str, since: datetime, deadline: Deadline, *, proof: bool
-    ) -> Listing | Failure:
+    async def list_resources(self, tenant: str, path: str, since: datetime, *, proof: bool) -> Listing | Failure:
         rows = await self._load_collection(tenant, path)
         if isinstance(rows, Failure):
             return rows
         return Listing(tuple(rows.values()), True, self._clock.now(), finder=rows.find)
 
     async def get_resource(
-        self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline, *, proof: bool
+        self, tenant: str, path: str, resource_id: str, since: datetime, *, proof: bool
     ) -> Reading | Failure:
         rows = await self._load_collection(tenant, path)
         if isinstance(rows, Failure):
@@ -161,7 +158,7 @@ class ShadowCloud:
         return not any(call.path.lower() == f"{path}/{row.id}".lower() for call in self.sent)
 
     async def project_visibility(
-        self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline
+        self, tenant: str, path: str, resource_id: str, since: datetime
     ) -> ProjectVisibility | Failure:
         projects = await self._load_collection(tenant, PROJECTS)
         if isinstance(projects, Failure):
@@ -173,7 +170,7 @@ class ShadowCloud:
             return ProjectVisibility.NOTHING_VISIBLE
         return ProjectVisibility.PROJECT_GONE if project_id else ProjectVisibility.PROJECT_EXISTS
 
-    async def write(self, tenant: str, call: Call, deadline: Deadline, leave_by: float | None = None) -> Live | Failure:
+    async def write(self, tenant: str, call: Call, leave_by: float | None = None) -> Live | Failure:
         self.sent.append(call)
         self.last_change = None
         if call.method == "POST" and call.path.rpartition("/")[2] in self._kinds:

@@ -18,7 +18,6 @@ from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.model.published import repeats_refused_value
 from hooks.aruba.planning.secret_keys import followed_keys, written_keys
 from hooks.aruba.planning.suspension import infer_defaults, resume
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.conditions import condition_of, conditions_by_type
 from hooks.common.kube_types.labels import selector_matches
 from hooks.common.kube_types.merging import merge_applied
@@ -356,7 +355,7 @@ class ShadowObjects(KubePort):
     # The methods of `KubePort`
 
     async def patch_metadata(
-        self, target: FencedObject, annotations: Changes, labels: Changes, deadline: Deadline
+        self, target: FencedObject, annotations: Changes, labels: Changes
     ) -> Patched | Stale | KubeFailure:
         item = self._items.get(target[:3])
         if item is None or item["metadata"].get("resourceVersion") != target.resource_version:
@@ -368,45 +367,41 @@ class ShadowObjects(KubePort):
         self._write(target[:3], item, meta)
         return Patched(self._items[target[:3]])
 
-    async def set_finalizers(
-        self, target: FencedObject, finalizers: list[str], deadline: Deadline
-    ) -> Patched | Stale | KubeFailure:
+    async def set_finalizers(self, target: FencedObject, finalizers: list[str]) -> Patched | Stale | KubeFailure:
         return Patched(self._items[target[:3]])
 
-    async def get_object(self, plural: str, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
+    async def get_object(self, plural: str, namespace: str, name: str) -> Raw | KubeFailure | None:
         return self._items.get((plural, namespace, name))
 
-    async def get_namespace(self, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
+    async def get_namespace(self, name: str) -> Raw | KubeFailure | None:
         return self._namespaces.get(name)
 
     async def secret_value(
-        self, namespace: str, name: str, key: str, secret_types: tuple[str, ...], deadline: Deadline
+        self, namespace: str, name: str, key: str, secret_types: tuple[str, ...]
     ) -> SecretValue | KubeFailure | None:
         secret = self._secrets.get((namespace, name))
         if secret is not None:
             return secret_value_of(secret, key, secret_types)
         return SecretValue(b"unknown", "") if key in self._expected_keys.get((namespace, name), {key}) else None
 
-    async def create_secret(self, secret: Raw, deadline: Deadline) -> Raw | Stale | KubeFailure:
+    async def create_secret(self, secret: Raw) -> Raw | Stale | KubeFailure:
         self.expect_secret((secret["metadata"]["namespace"], secret["metadata"]["name"]), set(secret["data"]))
         return secret
 
-    async def cluster_id(self, deadline: Deadline) -> str | KubeFailure:
+    async def cluster_id(self) -> str | KubeFailure:
         return ""
 
-    async def is_crd_deleting(self, plural: str, deadline: Deadline) -> bool | KubeFailure:
+    async def is_crd_deleting(self, plural: str) -> bool | KubeFailure:
         return False
 
-    async def list_objects(self, plural: str, selector: str, deadline: Deadline) -> list[Raw] | KubeFailure:
+    async def list_objects(self, plural: str, selector: str) -> list[Raw] | KubeFailure:
         if selector.startswith("!"):
             return [self._items[key] for key in self._without_label(plural, selector[1:])]
         label, is_set, values = selector.partition(" in (")
         labels = [f"{label}={value}" for value in values.removesuffix(")").split(",")] if is_set else [selector]
         return [self._items[key] for term in dict.fromkeys(labels) for key in self._index.get((plural, term), ())]
 
-    async def delete(
-        self, plural: str, namespace: str, name: str, uid: str, deadline: Deadline
-    ) -> Stale | KubeFailure | None:
+    async def delete(self, plural: str, namespace: str, name: str, uid: str) -> Stale | KubeFailure | None:
         self._request_deletion((plural, namespace, name))
         return None
 

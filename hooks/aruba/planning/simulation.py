@@ -35,7 +35,7 @@ from hooks.aruba.planning.shadow_cluster import ObjectKey, ShadowObjects
 from hooks.aruba.planning.values import FieldChange, changed_values, created_values, disruptions, removed_items
 from hooks.common.advice import Message
 from hooks.common.advice.details import read_message
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import own_deadline
 from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.tool_keys import CONFIRMATION_REQUIRED, CONFIRMED_DATA, DELETION_CONFIRMED
@@ -245,8 +245,8 @@ class PlanSimulation:
         parent = Parent.model_validate(item)
         call = SyncCall(parent=parent, related=self._objects.watch_related(key, parent), finalizing=finalizing)
         calls_before, events_before = len(self._resources.sent), len(self._objects.events)
-        deadline = Deadline(self._clock.monotonic() + PASS_TIMEOUT)
-        reply = await reconcile(kind, self._catalog, call, self._ports, self._settings, deadline)
+        with own_deadline(self._clock, PASS_TIMEOUT):
+            reply = await reconcile(kind, self._catalog, call, self._ports, self._settings)
         events = self._objects.events[events_before:]
         status = {} if isinstance(reply, RetryLater) else reply.status
         self._record_calls(key, self._resources.sent[calls_before:], events, status)

@@ -24,7 +24,7 @@ from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.aruba.schedules.decide import ScheduleRun, build_copy
 from hooks.aruba.schedules.observe import CloudCopies, CloudCopy, CopyState, ScheduleFacts, awaited_id
 from hooks.aruba.schedules.schedule import Schedule
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import time_limit
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.log_fields import add_log_fields
 from hooks.common.times import parse_time
@@ -37,35 +37,26 @@ BATCH_SIZE = 10
 
 
 async def with_cloud_copies(
-    schedule: Schedule,
-    facts: ScheduleFacts,
-    catalog: Catalog,
-    settings: EngineSettings,
-    ports: Ports,
-    deadline: Deadline,
+    schedule: Schedule, facts: ScheduleFacts, catalog: Catalog, settings: EngineSettings, ports: Ports
 ) -> ScheduleFacts | KubeFailure:
     """Adds what the cloud lists in the project of the source."""
-    ctx = await _context_of_new_copy(schedule, facts, catalog, settings, ports, deadline)
+    ctx = await _context_of_new_copy(schedule, facts, catalog, settings, ports)
     if isinstance(ctx, KubeFailure):
         return ctx
     add_log_fields(tenant=ctx.tenant or None)
     if ctx.path is None or ctx.tenant_violations:
         return facts
-    search = _CloudSearch(schedule, facts, ctx, ports, deadline.within(ports.clock.monotonic(), READ_TIMEOUT))
+    search = _CloudSearch(schedule, facts, ctx, ports)
     ports.cloud.begin_pass(Requester(schedule.namespace, ctx.path, Activity.AT_REST))
     is_urgent = facts.policies.restoring or bool(facts.awaiting_adoption)
     since = ctx.now - (MaxAge.TO_CONFIRM if is_urgent else settings.listing_age)
-    found = await search.find(not_before_failure(schedule.status, since, ctx.now), proof=is_urgent)
+    with time_limit(ports.clock, READ_TIMEOUT):
+        found = await search.find(not_before_failure(schedule.status, since, ctx.now), proof=is_urgent)
     return facts._replace(cloud=CloudCopies(is_unread=True)) if isinstance(found, Failure) else found
 
 
 async def _context_of_new_copy(
-    schedule: Schedule,
-    facts: ScheduleFacts,
-    catalog: Catalog,
-    settings: EngineSettings,
-    ports: Ports,
-    deadline: Deadline,
+    schedule: Schedule, facts: ScheduleFacts, catalog: Catalog, settings: EngineSettings, ports: Ports
 ) -> Context | KubeFailure:
     """Lets the engine determine the tenant and the collection, as it does for a new copy."""
     now, source = ports.clock.now(), facts.source
@@ -74,15 +65,13 @@ async def _context_of_new_copy(
     manifest["status"] = {"phase": Phase.PENDING}  # in its first pass, an object follows no renamed reference
     related = {f"{source.kind}.{API_VERSION}": {str(source.key): source.raw} if source.raw else {}}
     call = SyncCall(parent=Parent.model_validate(manifest), related=related)
-    live = await read_live_state(schedule.kind, catalog, call, settings, ports.kube, deadline)
+    live = await read_live_state(schedule.kind, catalog, call, settings, ports.kube)
     return live if isinstance(live, KubeFailure) else build_context(schedule.kind, catalog, call, settings, now, live)
 
 
 class _CloudSearch:
-    def __init__(
-        self, schedule: Schedule, facts: ScheduleFacts, ctx: Context, ports: Ports, deadline: Deadline
-    ) -> None:
-        self._schedule, self._facts, self._ctx, self._ports, self._deadline = schedule, facts, ctx, ports, deadline
+    def __init__(self, schedule: Schedule, facts: ScheduleFacts, ctx: Context, ports: Ports) -> None:
+        self._schedule, self._facts, self._ctx, self._ports = schedule, facts, ctx, ports
         self._path = ctx.path or ""
         self._parents = schedule.kind.collection.ids(self._path)
         self._names = tuple(filter(None, (schedule.meta.name, facts.rename.old_name)))
@@ -90,9 +79,7 @@ class _CloudSearch:
     async def find(self, since: datetime, *, proof: bool) -> ScheduleFacts | Failure | KubeFailure:
         """Returns the facts with what listings show that began after this time."""
         kind, facts = self._schedule.kind, self._facts
-        listing = await self._ports.cloud.list_resources(
-            self._ctx.tenant, self._path, since, self._deadline, proof=proof
-        )
+        listing = await self._ports.cloud.list_resources(self._ctx.tenant, self._path, since, proof=proof)
         if isinstance(listing, Failure):
             return listing
         rows = [row for row in listing.rows if _exists(row)]
@@ -116,7 +103,7 @@ class _CloudSearch:
             if kind.source is None or kind is self._schedule.kind:
                 continue
             path = kind.collection.at(self._parents)
-            listing = await self._ports.cloud.list_resources(self._ctx.tenant, path, since, self._deadline, proof=False)
+            listing = await self._ports.cloud.list_resources(self._ctx.tenant, path, since, proof=False)
             if isinstance(listing, Failure):
                 return listing
             unclaimed = await self._without_object(kind, [row for row in listing.rows if self._own_record(row)])
@@ -131,16 +118,14 @@ class _CloudSearch:
         Each is read again, because a listing may omit the tags, or show a copy that retention has just deleted.
         """
         rows = _unclaimed(rows, self._facts.neighbours, trusted=True)
-        listed = await self._ports.kube.list_objects(kind.names.plural, "", self._deadline) if rows else []
+        listed = await self._ports.kube.list_objects(kind.names.plural, "") if rows else []
         if isinstance(listed, KubeFailure):
             return listed
         rows = _unclaimed(rows, (wrap_object(kind, raw) for raw in listed), trusted=False)
         rows.sort(key=lambda row: (bool(self._own_record(row)), creation_time(row) or "", row.id), reverse=True)
         ctx, path, confirmed = self._ctx, kind.collection.at(self._parents), []
         for row in rows[:BATCH_SIZE]:
-            reading = await self._ports.cloud.get_resource(
-                ctx.tenant, path, row.id, ctx.now, self._deadline, proof=True
-            )
+            reading = await self._ports.cloud.get_resource(ctx.tenant, path, row.id, ctx.now, proof=True)
             if isinstance(reading, Failure):
                 return reading
             confirmed += [reading.live] if reading.live is not None and _exists(reading.live) else []

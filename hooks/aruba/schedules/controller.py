@@ -30,7 +30,6 @@ from hooks.aruba.schedules.observe import ScheduledCopy, ScheduleFacts, find_use
 from hooks.aruba.schedules.rename import find_successor, take_over
 from hooks.aruba.schedules.report import ScheduleOutcome, agree_on_status, build_status, invalid_status, moved_status
 from hooks.aruba.schedules.schedule import Schedule, read_schedule
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.common.reconcile.fencing import SchemaChanged, check_fresh
@@ -50,24 +49,24 @@ RECOVERY_DELAY = timedelta(seconds=15)
 class SchedulePort(KubePort, PassClock, Protocol):
     """The Kubernetes API and the clock, as a schedule uses them."""
 
-    async def create(self, plural: str, obj: Raw, deadline: Deadline) -> Stale | KubeFailure | None:
+    async def create(self, plural: str, obj: Raw) -> Stale | KubeFailure | None:
         """Creates an object. Returns `Stale` if its name is taken."""
 
 
 def schedule_controller(
     catalog: Catalog, kube: SchedulePort, cloud: CloudPort, settings: Callable[[], EngineSettings]
 ) -> Controller:
-    async def sync(call: SyncCall, deadline: Deadline) -> Reply:
+    async def sync(call: SyncCall) -> Reply:
         parent = call.parent
-        stale = await check_fresh(kube, SCHEDULE.plural, parent, deadline, compare_content=True)
+        stale = await check_fresh(kube, SCHEDULE.plural, parent, compare_content=True)
         if isinstance(stale, SchemaChanged):
             parent, stale = call.with_parent(stale.raw).parent, None
-        reply = stale or await _SchedulePass(catalog, kube, cloud, settings(), deadline).run(parent)
+        reply = stale or await _SchedulePass(catalog, kube, cloud, settings()).run(parent)
         if isinstance(reply, Stale):
             return RetryLater(1, reply.text)
         return retry_kubernetes(parent, reply, kube.now()) if isinstance(reply, KubeFailure) else reply
 
-    async def finalize(call: SyncCall, _deadline: Deadline) -> Reply:
+    async def finalize(call: SyncCall) -> Reply:
         return FinalizeReply(status=call.parent.status or {}, finalized=True)
 
     return Controller(SCHEDULE.plural, SCHEDULE.kind, API_VERSION, sync, finalize, partial(_customize, catalog))
@@ -93,12 +92,11 @@ class _SchedulePass(NamedTuple):
     kube: SchedulePort
     cloud: CloudPort
     settings: EngineSettings
-    deadline: Deadline
 
     async def run(self, parent: Parent) -> SyncReply | Stale | KubeFailure:
         if parent.metadata.deleting:
             return SyncReply(status=parent.status or {})
-        successor = await find_successor(parent.metadata, self.kube, self.deadline)
+        successor = await find_successor(parent.metadata, self.kube)
         if not isinstance(successor, str):
             return successor
         if successor:
@@ -119,11 +117,11 @@ class _SchedulePass(NamedTuple):
         return SyncReply(status=status, resyncAfterSeconds=after)
 
     async def _observe(self, schedule: Schedule) -> ScheduleFacts | KubeFailure:
-        facts = await observe_schedule(schedule, self.catalog, self.settings, self.kube, self.deadline)
+        facts = await observe_schedule(schedule, self.catalog, self.settings, self.kube)
         if isinstance(facts, KubeFailure):
             return facts
         ports = Ports(self.cloud, self.kube, self.kube)
-        return await with_cloud_copies(schedule, facts, self.catalog, self.settings, ports, self.deadline)
+        return await with_cloud_copies(schedule, facts, self.catalog, self.settings, ports)
 
     async def _act(
         self, schedule: Schedule, facts: ScheduleFacts, now: datetime
@@ -153,7 +151,7 @@ class _SchedulePass(NamedTuple):
         inherited = [copy for copy in copies if copy.schedule != schedule.meta.name and not copy.deleting]
         if is_paused(facts) or not (inherited or facts.rename.unmarked):
             return None
-        failure = await take_over(schedule.meta, facts.rename.unmarked, inherited, self.kube, self.deadline)
+        failure = await take_over(schedule.meta, facts.rename.unmarked, inherited, self.kube)
         return failure or Stale("the copies have a new label")
 
     async def _recover(self, schedule: Schedule, facts: ScheduleFacts, now: datetime) -> KubeFailure | None:
@@ -167,13 +165,13 @@ class _SchedulePass(NamedTuple):
     async def _exempt_from_retention(self, copies: list[ScheduledCopy]) -> Stale | KubeFailure | None:
         """Records this before anything is deleted, because the newer copies that show it will be deleted in turn."""
         for copy in copies:
-            if failure := await patch_other(copy.object, {SCHEDULED_FOR: None}, {}, self.kube, self.deadline):
+            if failure := await patch_other(copy.object, {SCHEDULED_FOR: None}, {}, self.kube):
                 return failure
         return Stale("copies have left the retention") if copies else None
 
     async def _create(self, manifest: Raw) -> KubeFailure | None:
         """Creates the object of a copy, unless another pass has done so."""
-        result = await self.kube.create(self.catalog[manifest["kind"]].names.plural, manifest, self.deadline)
+        result = await self.kube.create(self.catalog[manifest["kind"]].names.plural, manifest)
         if isinstance(result, KubeFailure):
             return result._replace(
                 text=f"cannot create {manifest['kind']} {manifest['metadata']['name']}: {result.text}"
@@ -182,13 +180,13 @@ class _SchedulePass(NamedTuple):
 
     async def _delete(self, copy: ScheduledCopy, facts: ScheduleFacts) -> str | Stale | KubeFailure:
         """Deletes a copy, or returns the reason for keeping it."""
-        obj, kube, deadline = copy.object, self.kube, self.deadline
-        user = await find_user(copy, facts, self.catalog, kube, deadline)
+        obj, kube = copy.object, self.kube
+        user = await find_user(copy, facts, self.catalog, kube)
         if user is not None:
             return user if isinstance(user, KubeFailure) else f"used by {user}"
-        if failure := await patch_other(obj, release_annotations(copy), {}, kube, deadline):
+        if failure := await patch_other(obj, release_annotations(copy), {}, kube):
             return failure
-        result = await kube.delete(obj.kind.names.plural, obj.namespace, obj.name, obj.uid, deadline)
+        result = await kube.delete(obj.kind.names.plural, obj.namespace, obj.name, obj.uid)
         return result if isinstance(result, KubeFailure) else ""
 
     def _next_pass(self, status: Raw, facts: ScheduleFacts, outcome: ScheduleOutcome, now: datetime) -> float:

@@ -13,7 +13,6 @@ from hooks.aruba.model.annotations import HANDED_OVER, SCHEDULE_LABEL
 from hooks.aruba.model.moves import moved_from
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.aruba.schedules.schedule import Schedule
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.common.reconcile.ports import KubePort
@@ -33,15 +32,13 @@ class ScheduleRename(NamedTuple):
     """The old schedule, if it does not know of the rename yet."""
 
 
-async def read_schedule_meta(
-    namespace: str, name: str, kube: KubePort, deadline: Deadline
-) -> ObjectMeta | KubeFailure | None:
-    raw = await kube.get_object(SCHEDULE.plural, namespace, name, deadline)
+async def read_schedule_meta(namespace: str, name: str, kube: KubePort) -> ObjectMeta | KubeFailure | None:
+    raw = await kube.get_object(SCHEDULE.plural, namespace, name)
     return ObjectMeta.model_validate(raw["metadata"]) if isinstance(raw, dict) else raw
 
 
 async def read_rename(
-    schedule: Schedule, copies: Sequence[OtherObject], restoring: bool, kube: KubePort, deadline: Deadline
+    schedule: Schedule, copies: Sequence[OtherObject], restoring: bool, kube: KubePort
 ) -> ScheduleRename | KubeFailure:
     """Reads the old schedule. One that is not older than this one only uses the name again.
 
@@ -51,7 +48,7 @@ async def read_rename(
     meta, status = schedule.meta, schedule.status
     if (named := moved_from(meta)) is None:
         return ScheduleRename()
-    old = await read_schedule_meta(*named, kube, deadline)
+    old = await read_schedule_meta(*named, kube)
     if isinstance(old, KubeFailure):
         return old
     if old is not None and _successor_name(old) == meta.name:
@@ -73,37 +70,35 @@ def _age(earlier: ObjectMeta, later: ObjectMeta) -> timedelta:
 
 
 async def take_over(
-    meta: ObjectMeta, old: ObjectMeta | None, copies: Sequence[OtherObject], kube: KubePort, deadline: Deadline
+    meta: ObjectMeta, old: ObjectMeta | None, copies: Sequence[OtherObject], kube: KubePort
 ) -> Stale | KubeFailure | None:
     """Stops the old schedule, and then gives its copies the label of the new one."""
-    if old and (failure := await _mark(old, meta.path, kube, deadline)):
+    if old and (failure := await _mark(old, meta.path, kube)):
         return failure
     for copy in copies:
-        if failure := await patch_other(copy, {}, {SCHEDULE_LABEL: meta.name}, kube, deadline):
+        if failure := await patch_other(copy, {}, {SCHEDULE_LABEL: meta.name}, kube):
             return failure
     return None
 
 
-async def find_successor(meta: ObjectMeta, kube: KubePort, deadline: Deadline) -> str | Stale | KubeFailure:
+async def find_successor(meta: ObjectMeta, kube: KubePort) -> str | Stale | KubeFailure:
     """Returns the name of the schedule that has taken this one over; empty if this one should run.
 
     If the successor is gone, the mark is removed, so that the source does not remain without new copies.
     """
     if not (name := _successor_name(meta)):
         return ""
-    successor = await read_schedule_meta(meta.namespace or "", name, kube, deadline)
+    successor = await read_schedule_meta(meta.namespace or "", name, kube)
     if successor is not None:
         return successor if isinstance(successor, KubeFailure) else name
-    return await _mark(meta, None, kube, deadline) or ""
+    return await _mark(meta, None, kube) or ""
 
 
 def _successor_name(meta: ObjectMeta) -> str:
     return meta.annotations.get(HANDED_OVER, "").partition(" ")[0].partition("/")[2]
 
 
-async def _mark(
-    old: ObjectMeta, successor: str | None, kube: KubePort, deadline: Deadline
-) -> Stale | KubeFailure | None:
+async def _mark(old: ObjectMeta, successor: str | None, kube: KubePort) -> Stale | KubeFailure | None:
     annotations = {HANDED_OVER: successor and f"{successor} {old.uid}"}
-    outcome = await kube.patch_metadata(old.fenced(SCHEDULE.plural), annotations, {}, deadline)
+    outcome = await kube.patch_metadata(old.fenced(SCHEDULE.plural), annotations, {})
     return None if isinstance(outcome, Patched) else outcome

@@ -17,7 +17,6 @@ from hooks.cli.connection.cluster import ApiClient
 from hooks.cli.objects.views import ObjectKey, parse_component
 from hooks.common.advice import Advice
 from hooks.common.advice.details import advice_as_json
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, or_failure
@@ -173,11 +172,8 @@ class LiveEditFinder:
     async def _read_kinds(self, items: list[Item]) -> None:
         if not self._has_read_kinds and any(is_custom(item.key) for item in items):
             client = DynamicClient(self._cluster.client, self._cluster.clock, SAP_OPERATOR_NAME)
-            served, deadline = (
-                ApiResources(await self._reader.served_kinds()),
-                Deadline(self._cluster.clock.monotonic() + 30),
-            )
-            found = await or_failure(read_kinds(served, client, deadline))
+            served = ApiResources(await self._reader.served_kinds())
+            found = await or_failure(read_kinds(served, client))
             self._kinds, self._has_read_kinds = self._kinds if isinstance(found, KubeFailure) else found, True
 
     async def _read_manifests(self, component: Component) -> Mapping[Key, Raw] | str:

@@ -19,7 +19,7 @@ from hooks.aruba.settings import Settings
 from hooks.cli.remedies import START_LOCAL
 from hooks.common.advice import Message
 from hooks.common.clock import Clock, system_random
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import own_deadline
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw
 
@@ -106,33 +106,32 @@ class RetryingCloud:
     async def list_resources(self, path: str) -> Listing | Failure:
         """Reads a collection, and checks that it is complete as far as the cloud allows it."""
         return await self._with_retries(
-            lambda: self._cloud.list_resources(self._tenant, path, self._clock.now(), self._deadline(), proof=True)
+            lambda: self._cloud.list_resources(self._tenant, path, self._clock.now(), proof=True)
         )
 
     async def get_resource(self, path: str, resource_id: str) -> Reading | Failure:
         """Reads a resource by its own URL."""
         return await self._with_retries(
-            lambda: self._cloud.get_resource(
-                self._tenant, path, resource_id, self._clock.now(), self._deadline(), proof=True
-            )
+            lambda: self._cloud.get_resource(self._tenant, path, resource_id, self._clock.now(), proof=True)
         )
 
     async def download(self, path: str) -> Raw | Failure:
-        return await self._with_retries(lambda: self._cloud.download(self._tenant, path, self._deadline()))
+        return await self._with_retries(lambda: self._cloud.download(self._tenant, path))
 
     async def write(self, call: Call) -> Live | Failure:
         """Sends a write once, because it may have had an effect even if it failed."""
-        return await self._cloud.write(self._tenant, call, self._deadline())
+        return await self._in_time(self._cloud.write(self._tenant, call))
 
     async def write_with_retries(self, call: Call) -> Live | Failure:
         """Sends a write that changes no resource, such as the request for a link."""
         return await self._with_retries(lambda: self.write(call))
 
-    def _deadline(self) -> Deadline:
-        return Deadline(self._clock.monotonic() + REQUEST_TIMEOUT)
+    async def _in_time(self, request: Awaitable[T]) -> T:
+        with own_deadline(self._clock, REQUEST_TIMEOUT):
+            return await request
 
     async def _with_retries(self, read: Callable[[], Awaitable[T | Failure]]) -> T | Failure:
-        result = await read()
+        result = await self._in_time(read())
         for attempt in range(1, MAX_ATTEMPTS):
             if not isinstance(result, Failure) or result.cause not in TEMPORARY_CAUSES:
                 break
@@ -141,5 +140,5 @@ class RetryingCloud:
                 break
             self._log(f"{result.text}; next attempt in {delay:.0f} s")
             await self._clock.sleep(delay)
-            result = await read()
+            result = await self._in_time(read())
         return result

@@ -24,7 +24,6 @@ from hooks.cli.machine.host import Host, this_host
 from hooks.cli.output.formatting import report_failure
 from hooks.cli.output.progress import ProgressLine
 from hooks.common.clock import Clock, SystemClock
-from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient, InvalidURL, Response
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw, dict_at, dig
@@ -38,8 +37,6 @@ ARUBA_API = f"/apis/{API_VERSION}"
 METACONTROLLER_API = "/apis/metacontroller.k8s.io/v1alpha1"
 ADMISSION_API = "/apis/admissionregistration.k8s.io/v1"
 CRD_API = "/apis/apiextensions.k8s.io/v1"
-REQUEST_TIMEOUT = 15.0
-"""Seconds."""
 PAGE_SIZE = "500"
 PROGRESS_LABEL = "Objects read"
 
@@ -66,8 +63,7 @@ class ApiClient:
 
     async def request(self, method: str, path: str, **options: Any) -> Response | KubeFailure:
         """Sends a request and returns the response with any status."""
-        deadline = Deadline(self.clock.monotonic() + REQUEST_TIMEOUT)
-        return await self._transport.request(method, path, deadline, resource="", **options)
+        return await self._transport.request(method, path, resource="", **options)
 
     async def send(self, method: str, path: str, **options: Any) -> Response | KubeFailure:
         """Like `request`, but a response without success is a failure too, whose `code` is the HTTP status."""
@@ -76,7 +72,7 @@ class ApiClient:
 
     async def discover_resources(self) -> ApiResources | KubeFailure:
         """Returns the kinds that the API server serves."""
-        return await Discovery().resources(self._transport, Deadline(self.clock.monotonic() + REQUEST_TIMEOUT))
+        return await Discovery().resources(self._transport)
 
     async def get(self, path: str, headers: Mapping[str, str] | None = None) -> Raw | KubeFailure | None:
         """Returns the JSON at a path, or None for a 404: the object does not exist, or its kind is not served."""

@@ -5,7 +5,6 @@ from collections.abc import Iterable, Sequence
 from hooks.cli.connection.cluster import ApiClient
 from hooks.cli.objects.object_client import CommandError, require
 from hooks.common.advice import Message, Subject
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure, or_failure
@@ -28,17 +27,14 @@ from hooks.component.model.remedies import ORPHAN
 from hooks.component.model.status import Item, Key
 from hooks.kube.dynamic import DynamicClient
 
-READ_TIMEOUT = 120.0
-"""Seconds for reading all objects."""
 UNDESCRIBED = "whether it holds data is unknown, because you cannot read its CRD"
 
 
 async def open_access(cluster: ApiClient) -> PreviewAccess | KubeFailure:
     client = DynamicClient(cluster.client, cluster.clock, SAP_OPERATOR_NAME)
     client.is_preview = True
-    deadline = Deadline(cluster.clock.monotonic() + READ_TIMEOUT)
-    resources = await client.resources(deadline)
-    return resources if isinstance(resources, KubeFailure) else PreviewAccess(resources, client, deadline)
+    resources = await client.resources()
+    return resources if isinstance(resources, KubeFailure) else PreviewAccess(resources, client)
 
 
 async def preview_deletions(cluster: ApiClient, request: DeletionRequest) -> DeletionPreview:
@@ -83,7 +79,7 @@ async def find_undescribed(keys: Iterable[Key], access: PreviewAccess) -> list[K
     custom = [key for key in keys if is_custom(key) and key[:2] not in described and key.group != GROUP]
     if not custom:
         return []
-    descriptions = await access.client.crd_annotations(KIND_DESCRIPTION, access.deadline, fresh=False)
+    descriptions = await access.client.crd_annotations(KIND_DESCRIPTION, fresh=False)
     return custom if isinstance(descriptions, KubeFailure) else []
 
 

@@ -75,9 +75,9 @@ class _PruningFinder:
         return RootPruning(list(map(_plan_removed, removed)), changes, self._notes)
 
     async def _read_kustomizations(self) -> dict[Applier, FluxObject]:
-        resources, client, deadline = self._access
+        resources, client = self._access
         resource = resources.find(KUSTOMIZATION.group, KUSTOMIZATION.kind)
-        listed = await client.list(resource, deadline) if resource else []
+        listed = await client.list(resource) if resource else []
         found = [] if isinstance(listed, KubeFailure) else map(FluxObject, listed)
         return {Applier(Tool.FLUX, f"{obj.key.namespace}/{obj.key.name}"): obj for obj in found}
 
@@ -96,9 +96,9 @@ class _PruningFinder:
         return self._keys.isdisjoint((key, key._replace(namespace=self._checkout.namespace)))
 
     async def _list_pvcs(self) -> list[Raw]:
-        resources, client, deadline = self._access
+        resources, client = self._access
         resource = resources.find(*PVC)
-        listed = await client.list(resource, deadline, metadata_only=True) if resource else []
+        listed = await client.list(resource, metadata_only=True) if resource else []
         if isinstance(listed, KubeFailure):
             self._notes.append(f"the plan does not show which PVCs Flux or Argo CD prunes: {listed.text}")
             return []
@@ -106,11 +106,11 @@ class _PruningFinder:
 
     async def _read_missing(self, kustomization: FluxObject) -> AsyncIterator[Raw]:
         """Yields the objects of the inventory that may have data, and that the checkout lacks."""
-        resources, client, deadline = self._access
+        resources, client = self._access
         for key in sorted(kustomization.inventory or ()):
             resource = resources.find(key.group, key.kind)
             if resource and may_hold_data(key) and key[:2] != COMPONENT_KIND and self._is_missing(key):
-                live = await client.get(resource, key.namespace, key.name, deadline)
+                live = await client.get(resource, key.namespace, key.name)
                 if isinstance(live, KubeFailure):
                     self._notes.append(f"{kustomization.key} may prune {key}, which cannot be read: {live.text}")
                 elif live:

@@ -2,7 +2,6 @@
 
 from collections.abc import Container, Iterable, Iterator, Sequence
 from datetime import datetime
-from math import inf
 
 from hooks.aruba.derived_settings import engine_settings
 from hooks.aruba.engine.act.outcome import patch_other
@@ -23,15 +22,12 @@ from hooks.aruba.settings import Settings
 from hooks.cli.connection.cluster import ARUBA_API, ApiClient, path_name
 from hooks.cli.previews.manifests import CannotPlan
 from hooks.common.advice import Message
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.labels import selector_matches
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import format_time
 from hooks.common.webhook_api.requests import Parent
 from hooks.kube.transport import path_of
-
-_NO_DEADLINE = Deadline(inf)
 
 
 def split_schedules(manifests: Sequence[Raw]) -> tuple[list[Raw], list[Raw]]:
@@ -114,7 +110,7 @@ class SchedulePlanner:
 
     async def _plan_retention(self, schedule: Schedule, now: datetime) -> None:
         catalog, objects = self._catalog, self._objects
-        facts = await observe_schedule(schedule, catalog, engine_settings(self._settings), objects, _NO_DEADLINE)
+        facts = await observe_schedule(schedule, catalog, engine_settings(self._settings), objects)
         assert not isinstance(facts, KubeFailure), "the objects are in memory"
         # A source that the same files create has no resource yet.
         missing = facts.source_problem if facts.source.raw is None or facts.source.deleting else ""
@@ -125,8 +121,8 @@ class SchedulePlanner:
             self.notes.append(f"{SCHEDULE.kind} {schedule.meta.path} {effect}")
         source = schedule.source.kind, f"{schedule.namespace}/{schedule.source.name}"
         for copy in surplus_copies(schedule, facts, now):
-            if not (reason_to_keep(copy, facts) or await find_user(copy, facts, catalog, objects, _NO_DEADLINE)):
-                await patch_other(copy.object, release_annotations(copy), {}, objects, _NO_DEADLINE)
+            if not (reason_to_keep(copy, facts) or await find_user(copy, facts, catalog, objects)):
+                await patch_other(copy.object, release_annotations(copy), {}, objects)
                 self.surplus.append(copy.object.raw or {})
                 name = schedule.kind.names.kind, copy.object.meta.path
                 self._delayed_by[name] = {(SCHEDULE.kind, schedule.meta.path), source}

@@ -2,7 +2,6 @@
 
 from typing import NamedTuple
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Changes, Raw
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.common.reconcile.ports import KubePort
@@ -23,7 +22,6 @@ async def patch_metadata(
     kube: KubePort,
     plural: str,
     parent: Parent,
-    deadline: Deadline,
     annotations: Changes,
     labels: Changes,
     resource_version: str | None = None,
@@ -33,11 +31,11 @@ async def patch_metadata(
     if not version:
         return Stale("the webhook call has no resourceVersion, so the object cannot be written safely")
     target = parent.metadata.fenced(plural)._replace(resource_version=version)
-    return await kube.patch_metadata(target, annotations, labels, deadline)
+    return await kube.patch_metadata(target, annotations, labels)
 
 
 async def patch_if_fresh(
-    kube: KubePort, plural: str, parent: Parent, deadline: Deadline, annotations: Changes, labels: Changes
+    kube: KubePort, plural: str, parent: Parent, annotations: Changes, labels: Changes
 ) -> Patched | Stale | KubeFailure | SchemaChanged:
     """Combines `check_fresh` with `compare_content` and `patch_metadata`, usually in one request."""
     meta = {name: value or None for name, value in parent.metadata.model_dump(mode="json").items()}
@@ -48,21 +46,21 @@ async def patch_if_fresh(
         if changes
     }
     return (
-        await kube.patch_if_equal(plural, expected, merged, deadline)
-        or await check_fresh(kube, plural, parent, deadline, compare_content=True)
-        or await patch_metadata(kube, plural, parent, deadline, annotations, labels)
+        await kube.patch_if_equal(plural, expected, merged)
+        or await check_fresh(kube, plural, parent, compare_content=True)
+        or await patch_metadata(kube, plural, parent, annotations, labels)
     )
 
 
 async def check_fresh(
-    kube: KubePort, plural: str, parent: Parent, deadline: Deadline, compare_content: bool = False
+    kube: KubePort, plural: str, parent: Parent, compare_content: bool = False
 ) -> Stale | KubeFailure | SchemaChanged | None:
     """Reads the live object and rejects the webhook call if it shows another version.
 
     `compare_content`: also compares the content, so that a forged call cannot cause a write.
     """
     meta = parent.metadata
-    raw = await kube.get_object(plural, meta.namespace or "", meta.name, deadline)
+    raw = await kube.get_object(plural, meta.namespace or "", meta.name)
     if isinstance(raw, KubeFailure):
         return raw
     live = (raw or {}).get("metadata", {})

@@ -5,7 +5,6 @@ from dataclasses import dataclass, field
 
 from pydantic import BaseModel
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.webhook_api.replies import CustomizeReply, DecoratorReply, Reply, RetryLater
 from hooks.common.webhook_api.requests import CustomizeCall, DecoratorCall, SyncCall
@@ -42,10 +41,10 @@ class Controller:
     plural: str
     kind: str
     api_version: str
-    sync: Callable[[SyncCall, Deadline], Awaitable[Reply]]
-    finalize: Callable[[SyncCall, Deadline], Awaitable[Reply]]
+    sync: Callable[[SyncCall], Awaitable[Reply]]
+    finalize: Callable[[SyncCall], Awaitable[Reply]]
     customize: Callable[[CustomizeCall], CustomizeReply | Awaitable[CustomizeReply]]
-    wake: Callable[[DecoratorCall, Deadline], Awaitable[DecoratorReply | RetryLater]] | None = None
+    wake: Callable[[DecoratorCall], Awaitable[DecoratorReply | RetryLater]] | None = None
     """The sync webhook of DecoratorControllers that report other objects, of any kind, to this controller."""
     stops_on_disconnect: bool = False
     """Whether a pass makes no further calls once its caller has closed the connection. Otherwise it runs to its end."""

@@ -11,7 +11,6 @@ import json
 from collections.abc import Collection, Iterable
 from typing import NamedTuple
 
-from hooks.common.deadline import Deadline
 from hooks.common.json_depth import KEPT_DEPTH, is_too_deep
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.labels import selector_matches
@@ -64,20 +63,18 @@ class LookupReader:
         self._listings: dict[tuple[_Kind, str], _Listing | None] = {}
 
     async def read(
-        self, client: ClusterClient, kubeconfig: str, resource: ApiResource, lookup: Lookup, deadline: Deadline
+        self, client: ClusterClient, kubeconfig: str, resource: ApiResource, lookup: Lookup
     ) -> Found | KubeFailure:
         kind = kubeconfig, resource
         earlier = self._earlier.get(kind, {}).get(lookup)
         found: Found | KubeFailure
-        if earlier and earlier.versions == await self._read_versions(client, kind, lookup, deadline):
+        if earlier and earlier.versions == await self._read_versions(client, kind, lookup):
             found = json.loads(earlier.text)
         elif lookup.name is not None:
-            found = await client.get(resource, lookup.namespace, lookup.name, deadline)
+            found = await client.get(resource, lookup.namespace, lookup.name)
         else:
             limit = MAX_LIST_ITEMS + 1
-            found = await client.list(
-                resource, deadline, selector=lookup.selector, namespace=lookup.namespace, limit=limit
-            )
+            found = await client.list(resource, selector=lookup.selector, namespace=lookup.namespace, limit=limit)
         if not (isinstance(found, KubeFailure) or client.is_preview):  # the writes of a plan have no real versions
             self._found.setdefault(kind, {})[lookup] = found
         return found
@@ -90,23 +87,21 @@ class LookupReader:
             for kind, of_kind in many.items()
         }
 
-    async def _read_versions(
-        self, client: ClusterClient, kind: _Kind, lookup: Lookup, deadline: Deadline
-    ) -> _Versions | None:
+    async def _read_versions(self, client: ClusterClient, kind: _Kind, lookup: Lookup) -> _Versions | None:
         """Returns the versions of the objects that a lookup would find now, or None if no list shows them."""
         lookups = self._earlier[kind]
         is_spread = len({other.namespace for other in lookups}) > MAX_NAMESPACE_LISTS
         for scope in ("", lookup.namespace) if is_spread else (lookup.namespace,):
             if (kind, scope) not in self._listings:
                 inside = [other for other in lookups if scope in ("", other.namespace)]
-                self._listings[kind, scope] = await _list_metadata(client, kind[1], scope, inside, deadline)
+                self._listings[kind, scope] = await _list_metadata(client, kind[1], scope, inside)
             if (listing := self._listings[kind, scope]) is not None:
                 return _select_versions(listing, lookup)
         return None
 
 
 async def _list_metadata(
-    client: ClusterClient, resource: ApiResource, namespace: str, lookups: Collection[Lookup], deadline: Deadline
+    client: ClusterClient, resource: ApiResource, namespace: str, lookups: Collection[Lookup]
 ) -> _Listing | None:
     """Lists at least the objects that these lookups can find. Returns None if that is not possible, or not worth it."""
     if len(lookups) <= MAX_SINGLE_READS:
@@ -115,7 +110,7 @@ async def _list_metadata(
     fields = {"metadata.name": name} if name else None
     limit = MAX_LIST_ITEMS + 1
     found = await client.list(
-        resource, deadline, namespace=namespace, selector=selector, fields=fields, metadata_only=True, limit=limit
+        resource, namespace=namespace, selector=selector, fields=fields, metadata_only=True, limit=limit
     )
     if isinstance(found, KubeFailure) or len(found) > MAX_LIST_ITEMS:
         return None

@@ -9,7 +9,7 @@ from math import inf
 from typing import NamedTuple, TypeVar
 
 from hooks.common.clock import Clock
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import own_deadline
 from hooks.common.http import AsyncClient
 from hooks.common.http.responses import MemoryAllowance
 from hooks.common.kube_types.results import KubeFailure
@@ -90,8 +90,9 @@ class RemoteCluster:
         await self._client.aclose()
 
     async def _read_id(self) -> None:
-        deadline = Deadline(self._clock.monotonic() + CHECK_TIMEOUT)
-        match await catch_malformed(self.new_client(CHECK_MEMORY).get(NAMESPACES, "", "kube-system", deadline)):
+        with own_deadline(self._clock, CHECK_TIMEOUT):
+            found = await catch_malformed(self.new_client(CHECK_MEMORY).get(NAMESPACES, "", "kube-system"))
+        match found:
             case {"metadata": {"uid": str(uid)}} if uid.isprintable():
                 self._check_result = uid[:64]
             case KubeFailure(permanent=False) as failure:

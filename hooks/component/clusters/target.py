@@ -11,7 +11,6 @@ from typing import NamedTuple, TypeVar
 from pydantic import ValidationError
 
 from hooks.common.advice import Message
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, or_failure
 from hooks.component.clusters.remotes import RemoteCluster, RemoteClusterCache, catch_malformed
 from hooks.component.engine.read.component import Component
@@ -76,7 +75,7 @@ class ClusterResolver(NamedTuple):
     remotes: RemoteClusterCache
     options: Callable[[], Options]
 
-    async def resolve(self, component: Component, deadline: Deadline) -> TargetCluster:
+    async def resolve(self, component: Component) -> TargetCluster:
         """Returns the clients for a Component."""
         await self.remotes.close_unused()
         try:
@@ -88,19 +87,19 @@ class ClusterResolver(NamedTuple):
         user = f"system:serviceaccount:{component.namespace}:{account}"
         local = self.own_client.impersonating(user) if account else self.own_client
         if spec.kubeConfig is None:
-            cluster_id = checked(await self.kube.cluster_id(deadline))
+            cluster_id = checked(await self.kube.cluster_id())
             return TargetCluster(local, local, ClusterLocation(LOCAL, cluster_id), {})
         if not self.options().remote_clusters:
             raise FaultError(refused(f"spec.kubeConfig is set, but {_NO_REMOTE_CLUSTERS}"))
         ref = spec.kubeConfig.secretRef
-        text, uid = require(await read_kubeconfig(component.namespace, ref, self.own_client, deadline))
+        text, uid = require(await read_kubeconfig(component.namespace, ref, self.own_client))
         component.redactor.learn_kubeconfig(text)
         target = await self._resolve_remote(text, component.namespace, ref.name, local)
         if spec.kubeConfig.clusterGoesWithSecret:
             return target._replace(location=target.location._replace(secret=f"{ref.name}/{uid}"))
         return target
 
-    async def is_gone(self, component: Component, deadline: Deadline) -> bool:
+    async def is_gone(self, component: Component) -> bool:
         """Says whether the cluster was deleted together with its Secret. An unreachable cluster may return."""
         try:
             config = _ClusterFields.model_validate(component.raw.get("spec") or {}).kubeConfig
@@ -108,7 +107,7 @@ class ClusterResolver(NamedTuple):
             return False
         if not (config and config.clusterGoesWithSecret and is_cluster_secret(component, config.secretRef.name)):
             return False
-        return await self.own_client.get(SECRET, component.namespace, config.secretRef.name, deadline) is None
+        return await self.own_client.get(SECRET, component.namespace, config.secretRef.name) is None
 
     async def connect(self, kubeconfig: str, namespace: str) -> RemoteCluster:
         """Returns the connections for the kubeconfig of a user. Raises `KubeconfigError`."""

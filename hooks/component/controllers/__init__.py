@@ -10,7 +10,6 @@ from dataclasses import replace
 from functools import partial
 from types import MappingProxyType
 
-from hooks.common.deadline import Deadline
 from hooks.common.webhook_api.controller import Controller
 from hooks.common.webhook_api.replies import Reply
 from hooks.common.webhook_api.requests import SyncCall
@@ -33,8 +32,8 @@ def build_controllers(ports: Ports, recorder: Recorder) -> Mapping[str, Controll
     """
     backoff = BackoffTracker(ports.clock)
 
-    async def webhook(call: SyncCall, deadline: Deadline) -> Reply:
-        return await handle_call(call, ports, recorder, backoff, deadline)
+    async def webhook(call: SyncCall) -> Reply:
+        return await handle_call(call, ports, recorder, backoff)
 
     component = Controller(
         COMPONENT.plural,

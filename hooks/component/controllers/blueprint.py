@@ -10,7 +10,6 @@ from datetime import timedelta
 from itertools import chain
 from math import inf
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked
 from hooks.common.reconcile.requeue import retry_kubernetes
@@ -58,11 +57,11 @@ class BlueprintController:
             spec=BlueprintSpec,
         )
 
-    async def sync(self, call: SyncCall, deadline: Deadline) -> Reply:
-        return await self._retry_on_failure(call.parent, self._sync(call, deadline))
+    async def sync(self, call: SyncCall) -> Reply:
+        return await self._retry_on_failure(call.parent, self._sync(call))
 
-    async def finalize(self, call: SyncCall, deadline: Deadline) -> Reply:
-        return await self._retry_on_failure(call.parent, self._finalize(call, deadline))
+    async def finalize(self, call: SyncCall) -> Reply:
+        return await self._retry_on_failure(call.parent, self._finalize(call))
 
     async def _retry_on_failure(self, parent: Parent, work: Awaitable[Reply]) -> Reply:
         try:
@@ -70,7 +69,7 @@ class BlueprintController:
         except RequestFailed as error:
             return retry_kubernetes(parent, error.failure, self.kube.now())
 
-    async def _sync(self, call: SyncCall, deadline: Deadline) -> Reply:
+    async def _sync(self, call: SyncCall) -> Reply:
         """Wakes the outdated users, and deletes unused versions, except for the current version and new ones.
 
         If only the current version exists, no user has an older one, so the search for users is skipped. Its cost
@@ -81,70 +80,70 @@ class BlueprintController:
         """
         meta = call.parent.metadata
         # The versions are listed before the Components, so that a version in a new status is never seen as unused.
-        versions = await self._list_versions(call.parent, deadline)
+        versions = await self._list_versions(call.parent)
         current = BlueprintVersionId.of(meta.namespace or "", meta.name, BlueprintSpec.model_validate(call.parent.spec))
         superseded = [version for version in versions if version["metadata"]["name"] != current.object_name]
         may_have_outdated_users = _is_edited(call.parent) or superseded or not versions
-        wake_again_after = await self._wake_users(call.parent, deadline) if may_have_outdated_users else inf
+        wake_again_after = await self._wake_users(call.parent) if may_have_outdated_users else inf
         recent = [version for version in superseded if self._is_recent(version)]
         for version in (item for item in superseded if item not in recent):
-            users = await self.search.find_version_users(_id_of(version, call.parent), deadline)
+            users = await self.search.find_version_users(_id_of(version, call.parent))
             if not users:
-                await self._delete_versions([version], deadline)
+                await self._delete_versions([version])
         resync_after = GRACE_PERIOD if _is_edited(call.parent) or recent else CLEANUP_INTERVAL
         return SyncReply(
             status={"observedGeneration": meta.generation}, resyncAfterSeconds=min(resync_after, wake_again_after)
         )
 
-    async def _finalize(self, call: SyncCall, deadline: Deadline) -> Reply:
+    async def _finalize(self, call: SyncCall) -> Reply:
         """Waits until no Component uses the Blueprint, then deletes its versions."""
         parent = call.parent
         status: Raw = {"observedGeneration": parent.metadata.generation}
-        versions = await self._list_versions(parent, deadline)
-        components = await self._find_all_users(parent, versions, deadline)
+        versions = await self._list_versions(parent)
+        components = await self._find_all_users(parent, versions)
         if users := sorted({str(ComponentName.of(raw)) for raw in components}):
             # A deletion increments the generation.
             is_new = (parent.status or {}).get("observedGeneration") != parent.metadata.generation
             if is_new:
-                await self.labels.wake(components, (parent.metadata.uid, "deleting"), deadline)
+                await self.labels.wake(components, (parent.metadata.uid, "deleting"))
             advice = f"Delete them, or give them another source; the next check is in {BLOCKED_INTERVAL:.0f} s"
             message = f"Deletion blocked: this Blueprint is the source of the Components {list_first(users)}. {advice}"
             self._warn(parent, "DeletionBlocked", message)
             blocked = {**status, "message": message}
             return FinalizeReply(status=blocked, resyncAfterSeconds=BLOCKED_INTERVAL, finalized=False)
-        await self._delete_versions(versions, deadline)
+        await self._delete_versions(versions)
         return FinalizeReply(status=status, finalized=True)
 
-    async def _wake_users(self, parent: Parent, deadline: Deadline) -> float:
+    async def _wake_users(self, parent: Parent) -> float:
         """Returns the seconds after which to try again, which are infinite unless a user could not be woken.
 
         It runs in several passes, because the search after an edit may miss a Component that is just as new.
         """
         meta = parent.metadata
-        users = await self.search.find_source_users(_source_name(parent), deadline)
+        users = await self.search.find_source_users(_source_name(parent))
         outdated = outdated_users(
             users, ("artifact", "revision"), revision_of(meta.generation), just_changed=_is_edited(parent)
         )
-        failure = await self.labels.wake(outdated, (meta.uid, meta.generation), deadline)
+        failure = await self.labels.wake(outdated, (meta.uid, meta.generation))
         return retry_delay(failure) if failure else inf
 
-    async def _find_all_users(self, parent: Parent, versions: list[Raw], deadline: Deadline) -> list[Raw]:
+    async def _find_all_users(self, parent: Parent, versions: list[Raw]) -> list[Raw]:
         """Returns the users of the Blueprint, then those of its versions: a Component changes its spec first."""
-        users = await self.search.find_source_users(_source_name(parent), deadline, consistent=True)
+        users = await self.search.find_source_users(_source_name(parent), consistent=True)
         ids = (_id_of(version, parent) for version in versions)
-        others = await gather_or_fail(self.search.find_version_users(version, deadline) for version in ids)
+        others = await gather_or_fail(self.search.find_version_users(version) for version in ids)
         return list({ComponentName.of(raw): raw for raw in chain(users, *others)}.values())
 
-    async def _list_versions(self, parent: Parent, deadline: Deadline) -> list[Raw]:
+    async def _list_versions(self, parent: Parent) -> list[Raw]:
         """Returns the metadata of the Blueprint's versions."""
         _, namespace, name = _source_name(parent)
         fields = {"spec.blueprint": name}
-        found = checked(await self.client.search(BLUEPRINT_VERSION, deadline, namespace=namespace, fields=fields))
+        found = checked(await self.client.search(BLUEPRINT_VERSION, namespace=namespace, fields=fields))
         return [version for version in found if is_version_of(version["metadata"]["name"], name)]
 
-    async def _delete_versions(self, versions: Iterable[Raw], deadline: Deadline) -> None:
+    async def _delete_versions(self, versions: Iterable[Raw]) -> None:
         for version in versions:
-            result = checked(await self.client.delete(BLUEPRINT_VERSION, version, deadline))
+            result = checked(await self.client.delete(BLUEPRINT_VERSION, version))
             if isinstance(result, Stale):
                 text = f"BlueprintVersion {version['metadata']['name']} has changed: {result.text}"
                 raise RequestFailed(KubeFailure(text))

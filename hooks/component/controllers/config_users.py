@@ -5,7 +5,6 @@ These kinds are not watched by default, so the child would notice the change onl
 
 from collections.abc import Iterable, Mapping
 
-from hooks.common.deadline import Deadline
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.dependent import Dependent
@@ -15,7 +14,7 @@ from hooks.component.sources.secrets import referenced_objects
 
 
 async def wake_config_users(
-    before: Iterable[Item], after: Iterable[Item], objects: Mapping[Key, Dependent], ports: Ports, deadline: Deadline
+    before: Iterable[Item], after: Iterable[Item], objects: Mapping[Key, Dependent], ports: Ports
 ) -> None:
     """`before` and `after` are the inventories around this pass. If a wake-up fails, the child is only late."""
     earlier = _applied_digests(before)
@@ -25,7 +24,7 @@ async def wake_config_users(
         return
     children = (obj for key, obj in objects.items() if key[:2] == COMPONENT_KIND and key in earlier)
     users = [child.body for child in children if not written.keys().isdisjoint(_config_of(child))]
-    await ports.labels.wake(users, sorted(written.items()), deadline)
+    await ports.labels.wake(users, sorted(written.items()))
 
 
 def _applied_digests(inventory: Iterable[Item]) -> dict[Key, str]:

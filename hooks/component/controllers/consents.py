@@ -3,7 +3,6 @@
 The answer names only the object. If it stayed, the next commit that removes the object would delete it without asking.
 """
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.confirmed_data import is_list
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked
 from hooks.component.controllers.ports import Ports
@@ -15,7 +14,7 @@ from hooks.component.model.names import CONFIRM
 from hooks.component.model.resources import COMPONENT
 
 
-async def withdraw_consents(component: Component, outcome: Outcome, ports: Ports, deadline: Deadline) -> None:
+async def withdraw_consents(component: Component, outcome: Outcome, ports: Ports) -> None:
     """Removes the tokens of the objects that this pass needs again.
 
     Only this pass sees that change, so a failure ends it before its status is stored.
@@ -30,6 +29,6 @@ async def withdraw_consents(component: Component, outcome: Outcome, ports: Ports
     has_consent = not all(map(is_list, remaining))
     annotations = {CONFIRM: ",".join(remaining) if has_consent else None}
     change = {"metadata": {"annotations": annotations, "resourceVersion": component.raw["metadata"]["resourceVersion"]}}
-    result = await ports.client.patch(COMPONENT, component.raw, change, deadline)
+    result = await ports.client.patch(COMPONENT, component.raw, change)
     if isinstance(checked(result), Stale):
         raise RequestFailed(KubeFailure("the Component has changed during the pass"))

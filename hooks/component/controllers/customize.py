@@ -8,7 +8,7 @@ The webhook asks which kinds exist, because a rule for a Flux kind that is not i
 from collections.abc import Iterator
 from datetime import datetime
 
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import own_deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.webhook_api.controller import decorated_plurals
 from hooks.common.webhook_api.replies import CustomizeReply, RelatedRule
@@ -42,8 +42,9 @@ async def customize(ports: Ports, call: CustomizeCall) -> CustomizeReply:
     component = read_component({"metadata": call.parent.metadata.model_dump(), "spec": call.parent.spec})
     if not isinstance(component, Component) or component.spec is None:
         return CustomizeReply(relatedResources=[])
-    spec, deadline = component.spec, Deadline(ports.clock.monotonic() + DISCOVERY_TIMEOUT)
-    rules = [] if spec.kubeConfig else await _rules_for_dependents(component, ports, deadline)
+    spec = component.spec
+    with own_deadline(ports.clock, DISCOVERY_TIMEOUT):
+        rules = [] if spec.kubeConfig else await _rules_for_dependents(component, ports)
     if not call.parent.metadata.deleting:
         if plural_of(spec.sourceRef) not in decorated_plurals(call.controller):
             rules += await ports.sources.watch_rules(component.namespace, spec.sourceRef)
@@ -56,13 +57,13 @@ async def customize(ports: Ports, call: CustomizeCall) -> CustomizeReply:
     return CustomizeReply(relatedResources=rules)
 
 
-async def _rules_for_dependents(component: Component, ports: Ports, deadline: Deadline) -> list[RelatedRule]:
+async def _rules_for_dependents(component: Component, ports: Ports) -> list[RelatedRule]:
     """Selects dependents by the owner label, in served kinds only: a rule for any other would stop all passes."""
     watched = ports.options().watched
     if not watched:
         return []
-    cluster_id = await ports.kube.cluster_id(deadline)
-    served = await ports.client.resources(deadline)
+    cluster_id = await ports.kube.cluster_id()
+    served = await ports.client.resources()
     if isinstance(cluster_id, KubeFailure) or isinstance(served, KubeFailure):
         return []
     kinds = [kind for kind in served if "watch" in kind.verbs and f"{kind.plural}.{kind.group}".rstrip(".") in watched]

@@ -8,7 +8,6 @@ from math import inf
 from cachetools import LRUCache, TTLCache
 
 from hooks.common.advice import Message
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, or_failure
 from hooks.common.text import MAX_LISTED, list_first
@@ -47,7 +46,7 @@ MAX_LISTINGS = 100
 LiveDependencies = dict[ComponentName, Raw | None]
 Subscribe = Callable[[LiveDependencies], Awaitable[None]]
 """Makes sure that the next change of these dependencies starts a pass."""
-ListGraph = Callable[[str, Deadline], Awaitable[DependencyGraph]]
+ListGraph = Callable[[str], Awaitable[DependencyGraph]]
 
 
 @dataclass
@@ -76,13 +75,11 @@ class DependencyChecker:
         names = dependency_names(component, self._options().cross_namespace_dependencies)
         return [name for name in names if name.valid][:MAX_DEPENDENCIES]
 
-    async def read(
-        self, component: Component, deadline: Deadline, subscribe: Subscribe | None = None
-    ) -> LiveDependencies | Outcome:
+    async def read(self, component: Component, subscribe: Subscribe | None = None) -> LiveDependencies | Outcome:
         """Returns the live dependencies, or an error if they can never be met."""
         if fault := check_dependency_names(component.raw, self._options().cross_namespace_dependencies):
             return failed(fault)
-        found = await self._get_all(self.allowed_names(component.raw), deadline)
+        found = await self._get_all(self.allowed_names(component.raw))
         if subscribe:
             await subscribe(found)
         # The edit that closes a cycle makes its Component fail, and then the other members search too.
@@ -93,23 +90,21 @@ class DependencyChecker:
         if not found or (spec_key in self._acyclic and not any(map(has_failed, found.values()))):
             return found
         self._acyclic.pop(spec_key, None)
-        cycle = await self._find_cycle(component, found, deadline)
+        cycle = await self._find_cycle(component, found)
         if cycle:
             return failed(f"{_describe_cycle(cycle)}: remove one of these from spec.dependencies")
         self._acyclic[spec_key] = None
         return found
 
-    async def check_deletion(self, component: Component, deadline: Deadline) -> Outcome | None:
+    async def check_deletion(self, component: Component) -> Outcome | None:
         """Returns the outcome of a deletion that must wait for Components that depend on this one."""
         name, listing = ComponentName.of(component.raw), self._listing_for(component.raw)
         listed = None
         if component.is_newly_deleted and not self._is_listed_as_deleting(component.raw):
             async with listing.lock:  # the listing of the pass before may show this deletion too
                 is_listed = self._is_listed_as_deleting(component.raw)
-                listed = None if is_listed else await self._read_graph(listing, deadline)
-        graph = (
-            listed or await self._update_last_graph(component, deadline) or await self._read_graph(listing, deadline)
-        )
+                listed = None if is_listed else await self._read_graph(listing)
+        graph = listed or await self._update_last_graph(component) or await self._read_graph(listing)
         blockers = graph.blockers(name)
         if not blockers:
             return None
@@ -122,7 +117,7 @@ class DependencyChecker:
         message = Message(text, objects=tuple(blocker.object_name for blocker in blockers[:MAX_LISTED]))
         return deletion_pending(message, component.retry_after).merge(NextPass(blockers=tuple(map(str, blockers))))
 
-    async def _update_last_graph(self, component: Component, deadline: Deadline) -> DependencyGraph | None:
+    async def _update_last_graph(self, component: Component) -> DependencyGraph | None:
         """Checks the dependers of a recent listing until one still exists. Returns None if a new listing is needed."""
         graph, name = self._listing_for(component.raw).graph, ComponentName.of(component.raw)
         if not self._is_listed_as_deleting(component.raw) or find_cycle(name, graph.dependencies):
@@ -131,20 +126,20 @@ class DependencyChecker:
         # A Component that added this dependency after the listing was never applied with it. It waits and says why.
         if component.is_newly_deleted and not dependers:
             return graph
-        if not await self._are_all_dependers(dependers, component.raw, deadline):
+        if not await self._are_all_dependers(dependers, component.raw):
             return None
         for depender in dependers[:MAX_SINGLE_READS]:
-            live = checked(await self._kube.get_shared(COMPONENT.plural, *depender, deadline))
+            live = checked(await self._kube.get_shared(COMPONENT.plural, *depender))
             if live and name in dependency_names(live):
                 return graph
             graph.remove_dependency(depender, name)
         return None if graph.dependers.get(name) else graph
 
-    async def _are_all_dependers(self, known: list[ComponentName], component: Raw, deadline: Deadline) -> bool:
+    async def _are_all_dependers(self, known: list[ComponentName], component: Raw) -> bool:
         """Says whether the labels show that there is no further depender. Without the label, that is unknown."""
         if HAS_DEPENDERS not in (component["metadata"].get("labels") or {}):
             return False
-        labelled = await or_failure(self._search.find_dependers(component, deadline))
+        labelled = await or_failure(self._search.find_dependers(component))
         return not isinstance(labelled, KubeFailure) and set(map(ComponentName.of, labelled)) <= set(known)
 
     def _listing_for(self, component: Raw) -> GraphListing:
@@ -157,26 +152,24 @@ class DependencyChecker:
         recent = self._kube.monotonic() < listing.listed_at + DELETION_LISTING_TTL
         return recent and listing.graph.deleting.get(ComponentName.of(component)) == component["metadata"]["uid"]
 
-    async def _find_cycle(
-        self, component: Component, level: LiveDependencies, deadline: Deadline
-    ) -> list[ComponentName]:
+    async def _find_cycle(self, component: Component, level: LiveDependencies) -> list[ComponentName]:
         start = ComponentName.of(component.raw)
         edges = {start: list(level)}
         while level:
             edges |= {name: self.allowed_names(raw) if raw else [] for name, raw in level.items()}
             unread = list({other for name in level for other in edges[name]} - edges.keys())
             if unread and len(edges) + len(unread) > MAX_SINGLE_READS + len(edges[start]):
-                graph = await self._read_graph(self._listing_for(component.raw), deadline)
+                graph = await self._read_graph(self._listing_for(component.raw))
                 return find_cycle(start, graph.dependencies)
-            level = await self._get_all(unread, deadline)
+            level = await self._get_all(unread)
         return find_cycle(start, edges)
 
-    async def _get_all(self, names: list[ComponentName], deadline: Deadline) -> LiveDependencies:
-        found = await gather_or_fail(self._kube.get_shared(COMPONENT.plural, *name, deadline) for name in names)
+    async def _get_all(self, names: list[ComponentName]) -> LiveDependencies:
+        found = await gather_or_fail(self._kube.get_shared(COMPONENT.plural, *name) for name in names)
         return dict(zip(names, found, strict=True))
 
-    async def _read_graph(self, listing: GraphListing, deadline: Deadline) -> DependencyGraph:
-        graph = await or_failure(self._list_graph(listing.scope, deadline))
+    async def _read_graph(self, listing: GraphListing) -> DependencyGraph:
+        graph = await or_failure(self._list_graph(listing.scope))
         listing.listed_at = self._kube.monotonic()
         if isinstance(graph, KubeFailure):
             listing.graph.deleting.clear()  # it must not seem as recent as this attempt

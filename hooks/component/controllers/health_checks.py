@@ -7,7 +7,7 @@ from functools import partial
 
 from cachetools import LRUCache, TTLCache
 
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import time_left
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.common.reconcile.ports import PassClock
@@ -45,7 +45,7 @@ class HealthChecker:
         self._valid_rules: LRUCache[str, None] = LRUCache(CACHE_SIZE)
         self._faults: TTLCache[tuple[str, str], Fault] = TTLCache(CACHE_SIZE, FAILURE_TTL, clock.monotonic)
 
-    async def build_check(self, component: Component, deadline: Deadline, live: Mapping[Key, Raw]) -> ReadinessCheck:
+    async def build_check(self, component: Component, live: Mapping[Key, Raw]) -> ReadinessCheck:
         """Returns the readiness check for these live objects. Even without objects, it validates the syntax."""
         rules = rules_of(component.spec)
         own = [rule for rule in rules.values() if rule.field]
@@ -62,7 +62,7 @@ class HealthChecker:
         if uncached or own_digest not in self._valid_rules:
             objects = [(checked[key], texts[key]) for key in uncached]
             try:
-                results = await self._evaluate(component, own, objects, deadline)
+                results = await self._evaluate(component, own, objects)
             except FaultError as error:
                 self._faults[component.uid, own_digest] = error.fault
                 raise
@@ -72,7 +72,7 @@ class HealthChecker:
         return partial(_assess_cached, checked, found)
 
     async def _evaluate(
-        self, component: Component, own: Sequence[Rule], objects: Sequence[tuple[Rule, str]], deadline: Deadline
+        self, component: Component, own: Sequence[Rule], objects: Sequence[tuple[Rule, str]]
     ) -> list[ReadinessResult]:
         """Sends the bundled rules that are in use. The Component's own rules are always sent, to validate them."""
         rules = list(own)
@@ -81,7 +81,7 @@ class HealthChecker:
                 rules.append(rule)
         job = health_check_job(rules, [(rules.index(rule), text) for rule, text in objects], component.namespace)
         try:
-            async with asyncio.timeout(deadline.remaining(self._clock.monotonic())):
+            async with asyncio.timeout(time_left(self._clock)):
                 result = await self._pool.run(job)
         except (NamespaceBusyError, TimeoutError):
             text = "the render workers are too busy to evaluate the health checks"

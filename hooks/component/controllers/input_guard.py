@@ -9,7 +9,6 @@ checked whenever the status changes. The status records the inputs, so that thei
 An input that cannot be labelled is still used, because stopping the Component would not keep anybody from editing it.
 """
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw, dig, list_at
 from hooks.common.kube_types.results import KubeFailure, checked, none_if_refused, or_failure
@@ -38,12 +37,11 @@ def summarize_component(plural: str, component: Raw) -> Raw:
 class InputGuard:
     """Keeps the labels of one Component's inputs up to date during one pass."""
 
-    def __init__(self, component: Component, ports: Ports, deadline: Deadline) -> None:
+    def __init__(self, component: Component, ports: Ports) -> None:
         assert isinstance(ports.client, DynamicClient), "a preview labels nothing"
         self._component = component
         self._ports = ports
         self._client = ports.client
-        self._deadline = deadline
         self._has_default_account = bool(ports.options().default_service_account)
         self._named = set() if self._has_default_account else privileged_inputs(component.raw)
         self._recorded = _recorded_inputs(component.raw)
@@ -135,7 +133,7 @@ class InputGuard:
 
     async def _without_inputs_of_others(self, keys: set[Key]) -> set[Key]:
         """Asks the live specs, so that two Components that drop an input together do not leave it to each other."""
-        listed = checked(await self._ports.kube.list_objects(COMPONENT.plural, "", self._deadline))
+        listed = checked(await self._ports.kube.list_objects(COMPONENT.plural, ""))
         own_name = ComponentName.of(self._component.raw)
         others = [raw["inputs"] for raw in listed if ComponentName.of(raw) != own_name and not is_deleting(raw)]
         keys = keys.difference(*(inputs["named"] for inputs in others))
@@ -146,15 +144,15 @@ class InputGuard:
 
     async def _read(self, key: Key) -> Raw | None:
         resource = await self._find_kind(key)
-        return resource and checked(await self._client.get(resource, key.namespace, key.name, self._deadline))
+        return resource and checked(await self._client.get(resource, key.namespace, key.name))
 
     async def _set_label(self, resource: ApiResource, key: Key, value: str | None) -> WriteResult:
         target = {"metadata": {"namespace": key.namespace, "name": key.name}}
         change = {"metadata": {"labels": {PRIVILEGED_INPUT: value}}}
-        return await self._client.as_manager(INPUT_MANAGER).patch(resource, target, change, self._deadline)
+        return await self._client.as_manager(INPUT_MANAGER).patch(resource, target, change)
 
     async def _find_kind(self, key: Key) -> ApiResource | None:
-        return checked(await self._client.resources(self._deadline)).find(key.group, key.kind)
+        return checked(await self._client.resources()).find(key.group, key.kind)
 
 
 def _recorded_inputs(component: Raw) -> set[Key]:

@@ -8,7 +8,6 @@ from contextlib import closing
 from functools import partial
 from typing import Any, TypeVar
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, or_failure
 from hooks.component.clusters.remotes import no_slot_failure
 from hooks.component.clusters.target import TargetCluster
@@ -57,25 +56,23 @@ from hooks.component.render.renderer import ResolveQuery
 _WorkResult = TypeVar("_WorkResult", bound=Outcome | None)
 
 
-async def hand_over(component: Component, target: TargetCluster, ports: Ports, deadline: Deadline) -> Outcome | None:
+async def hand_over(component: Component, target: TargetCluster, ports: Ports) -> Outcome | None:
     """Ends the work of a Component whose objects another Component has taken over."""
-    check = check_handed_over(component, target, ports, deadline)
+    check = check_handed_over(component, target, ports)
     handed_over = await or_failure(_run_in_cluster(check, component, target, ports))
     if handed_over is None:
         return None
-    await wake_parent_after_handover(component, ports, deadline)
+    await wake_parent_after_handover(component, ports)
     return checked(handed_over)
 
 
-async def restore(
-    component: Component, stored: Release, target: TargetCluster, ports: Ports, deadline: Deadline
-) -> Outcome:
+async def restore(component: Component, stored: Release, target: TargetCluster, ports: Ports) -> Outcome:
     """Rebuilds the status from the release that an earlier Component of this name has stored."""
-    return await _run_in_cluster(restore_status(component, stored, target, ports, deadline), component, target, ports)
+    return await _run_in_cluster(restore_status(component, stored, target, ports), component, target, ports)
 
 
 async def roll_back(
-    component: Component, inputs: FetchResult, stored: Release, target: TargetCluster, ports: Ports, deadline: Deadline
+    component: Component, inputs: FetchResult, stored: Release, target: TargetCluster, ports: Ports
 ) -> Outcome | None:
     """Applies a revision of the history. Returns None if a newer change supersedes the rollback."""
     status = component.status
@@ -84,7 +81,7 @@ async def roll_back(
             return RESTARTING
     elif pending_rollback(component) and (digest := component_digest(component.raw, {})) != status.processingDigest:
         return RESTARTING.merge(StatusChanges(attempt=Attempt(digest, status.sourceRef or SourceStatus())))
-    work = continue_rollback(component, inputs, stored, target, ports, deadline)
+    work = continue_rollback(component, inputs, stored, target, ports)
     return await _run_in_cluster(work, component, target, ports)
 
 
@@ -95,7 +92,6 @@ async def wait(
     stored: Release,
     target: TargetCluster,
     ports: Ports,
-    deadline: Deadline,
 ) -> Outcome | ComponentName | None:
     """Waits until the status has noted changed inputs, and then for the dependencies and for the parent.
 
@@ -108,7 +104,7 @@ async def wait(
     synced_with = None if source == component.sticky_source(ports.clock.now()) else source.artifact
     waiting = check_dependencies(component, dependencies, synced_with)
     if waiting is None:
-        awaited = await wait_for_parent(component, ports, deadline)
+        awaited = await wait_for_parent(component, ports)
         if not isinstance(awaited, Outcome):
             holders = (
                 name for name, raw in dependencies.items() if is_held_by_dependency(component.raw, raw, synced_with)
@@ -120,7 +116,7 @@ async def wait(
     known = (component.status.operation, component.status.pendingChange)
     if any(record and record.processingDigest == inputs.digest for record in known):
         return waiting
-    announcement = _announce_change(component, waiting, inputs, stored, target, ports, deadline)
+    announcement = _announce_change(component, waiting, inputs, stored, target, ports)
     try:
         announced = await _run_in_cluster(announcement, component, target, ports)
     except RequestFailed:
@@ -135,7 +131,6 @@ async def release(
     stored: Release,
     target: TargetCluster,
     ports: Ports,
-    deadline: Deadline,
 ) -> Outcome:
     """Installs or upgrades: renders the manifests, rolls them out, records the revision, and remediates a failure.
 
@@ -151,16 +146,16 @@ async def release(
         return result
 
     noting_ports = ports._replace(steps=ports.steps._replace(render=render))
-    work = _render_and_apply(component, inputs, holder, stored, target, noting_ports, deadline)
+    work = _render_and_apply(component, inputs, holder, stored, target, noting_ports)
     outcome = await _run_in_cluster(work, component, target, ports)
     return outcome.merge(NextPass(follows_config=polls_lookups))
 
 
 async def repair(
-    component: Component, blocked: Outcome, stored: Release, target: TargetCluster, ports: Ports, deadline: Deadline
+    component: Component, blocked: Outcome, stored: Release, target: TargetCluster, ports: Ports
 ) -> Outcome:
     """Creates the missing objects of the running version. If that fails, the outcome of the blocked release remains."""
-    work = repair_running_version(component, blocked, stored, target, ports, deadline)
+    work = repair_running_version(component, blocked, stored, target, ports)
     try:
         repaired = await _run_in_cluster(work, component, target, ports)
     except RequestFailed:
@@ -191,17 +186,16 @@ async def _render_and_apply(
     stored: Release,
     target: TargetCluster,
     ports: Ports,
-    deadline: Deadline,
 ) -> Outcome:
     rendered: Desired | Question | Fault
     if component.fault:
         rendered = refused(component.fault)
     else:
-        rendered = await or_fault(render_or_ask(component, inputs, stored, target, ports, deadline))
-    apply = partial(_apply_render, component, rendered, inputs, stored, target, ports, deadline)
+        rendered = await or_fault(render_or_ask(component, inputs, stored, target, ports))
+    apply = partial(_apply_render, component, rendered, inputs, stored, target, ports)
     if not (component.has_gate or component.status.gate or holder):
         return await apply()
-    return await Gatekeeper(component, inputs, holder, stored, target, ports, deadline).run(rendered, apply)
+    return await Gatekeeper(component, inputs, holder, stored, target, ports).run(rendered, apply)
 
 
 async def _apply_render(
@@ -211,21 +205,20 @@ async def _apply_render(
     stored: Release,
     target: TargetCluster,
     ports: Ports,
-    deadline: Deadline,
 ) -> Outcome:
     assert component.spec is not None, "the pass has checked the spec"
     # Marks the rollback annotation as handled. With a pending request, this pass would have rolled back instead.
     handled = StatusChanges(handled_rollback=component.annotations.get(ROLLBACK, ""))
     if isinstance(desired, Fault):
-        return await remediate(component, not_started(desired).merge(handled), ports, deadline)
+        return await remediate(component, not_started(desired).merge(handled), ports)
     if isinstance(desired, Question):
-        result = await ask_about_values(component, desired, target, ports, deadline)
+        result = await ask_about_values(component, desired, target, ports)
     else:
-        takers = TakerReader(component, inputs.source, ports, deadline)
-        result = await roll_out(component, desired, stored, target, ports, deadline, takers.read)
+        takers = TakerReader(component, inputs.source, ports)
+        result = await roll_out(component, desired, stored, target, ports, takers.read)
         await takers.wake_claimants()
         result = await record_revision(
-            component, desired, partial(describe_origin, component.spec, inputs), result, ports, deadline
+            component, desired, partial(describe_origin, component.spec, inputs), result, ports
         )
         if desired.operation.parentRollback and component.parent_is_rolled_back:
             result = result.without_advice(*MANIFEST_EDITS)
@@ -234,17 +227,11 @@ async def _apply_render(
     has_received = any(item.received and item.is_unwritten for item in component.status.inventory)
     if isinstance(desired, Question) and has_received:  # a rollback would prune what the question is about
         return result
-    return await remediate(component, result, ports, deadline)
+    return await remediate(component, result, ports)
 
 
 async def _announce_change(
-    component: Component,
-    waiting: Outcome,
-    inputs: Inputs,
-    stored: Release,
-    target: TargetCluster,
-    ports: Ports,
-    deadline: Deadline,
+    component: Component, waiting: Outcome, inputs: Inputs, stored: Release, target: TargetCluster, ports: Ports
 ) -> Outcome:
     """Says what the manifests add and drop, because a hand-over must not wait for a dependency or for the parent.
 
@@ -252,7 +239,7 @@ async def _announce_change(
     It is tried once for each version, because the templates may need what the dependency creates.
     """
     try:
-        desired = await render_or_ask(component, inputs, stored, target, ports, deadline)
+        desired = await render_or_ask(component, inputs, stored, target, ports)
     except (FaultError, RequestFailed):
         return waiting.merge(StatusChanges(pending_change=PendingChange(processingDigest=inputs.digest)))
     change = find_pending_change(desired.objects, component.status.inventory, inputs.digest)

@@ -3,7 +3,6 @@
 from datetime import timedelta
 
 from hooks.common.advice import Message
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.handover.progress import is_dropped, ready_reason
@@ -26,7 +25,7 @@ MIN_POLL_DELAY = 0.2
 USUAL_WAIT = timedelta(seconds=5)
 
 
-async def wait_for_parent(component: Component, ports: Ports, deadline: Deadline) -> Outcome | ComponentName | None:
+async def wait_for_parent(component: Component, ports: Ports) -> Outcome | ComponentName | None:
     """Returns an outcome while the parent may still change this Component with the revision that it has just read.
 
     If that change waits at the parent's gate, it returns the parent's name.
@@ -38,7 +37,7 @@ async def wait_for_parent(component: Component, ports: Ports, deadline: Deadline
         return None
     if is_dropped(component.raw) or ports.client.is_preview:
         return None
-    parent = await ports.kube.get_shared(COMPONENT.plural, *name, deadline)
+    parent = await ports.kube.get_shared(COMPONENT.plural, *name)
     if parent is None or isinstance(parent, KubeFailure):
         return None
     if is_held_by_parent(component.raw, parent, status.lastAttemptedDigest):
@@ -57,7 +56,7 @@ def has_waited_long(component: Component, ports: Ports) -> bool:
     return revised_at is not None and ports.clock.now() - revised_at > USUAL_WAIT
 
 
-async def wake_parent_after_handover(component: Component, ports: Ports, deadline: Deadline) -> None:
+async def wake_parent_after_handover(component: Component, ports: Ports) -> None:
     """Tells the parent that it can prune this Component, or must ask, once the stored status shows that.
 
     A parent that waits only for a confirmation is Ready, and would not look again for minutes. After a failure, the
@@ -67,9 +66,9 @@ async def wake_parent_after_handover(component: Component, ports: Ports, deadlin
     reason = ready_reason(component.raw)
     if name is None or reason not in (Reason.HANDED_OVER, Reason.PARTLY_HANDED_OVER):
         return
-    parent = await ports.kube.get_shared(COMPONENT.plural, *name, deadline)
+    parent = await ports.kube.get_shared(COMPONENT.plural, *name)
     if parent is not None and not isinstance(parent, KubeFailure):
-        await ports.labels.wake([parent], (component.uid, reason), deadline)
+        await ports.labels.wake([parent], (component.uid, reason))
 
 
 def explain_dropped(component: Component, outcome: Outcome) -> Outcome:

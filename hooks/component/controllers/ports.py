@@ -5,7 +5,6 @@ from typing import NamedTuple
 
 from cachetools import LRUCache
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.clusters.lookup_reader import LookupResults
 from hooks.component.clusters.target import ClusterResolver, TargetCluster
@@ -32,23 +31,19 @@ from hooks.component.sources.source import ResolveResult
 from hooks.component.stored.manifests import StoredManifests
 from hooks.kube.dynamic import ClusterClient
 
-ReadDependencies = Callable[[Component, Deadline, Subscribe | None], Awaitable[LiveDependencies | Outcome]]
+ReadDependencies = Callable[[Component, Subscribe | None], Awaitable[LiveDependencies | Outcome]]
 StoredRevision = tuple[str, str]
-PrepareStored = Callable[[Deadline], Awaitable[StoredManifests]]
+PrepareStored = Callable[[], Awaitable[StoredManifests]]
 
 
 class PassSteps(NamedTuple):
     """The steps of a pass that the command `plan` wraps or replaces. A pass calls them only through this tuple."""
 
     read_dependencies: ReadDependencies
-    resolve_cluster: Callable[[Component, Deadline], Awaitable[TargetCluster]]
-    resolve_source: Callable[
-        [str, ComponentSpec, Deadline, SourceStatus | None, SourceStatus | None], Awaitable[ResolveResult]
-    ]
+    resolve_cluster: Callable[[Component], Awaitable[TargetCluster]]
+    resolve_source: Callable[[str, ComponentSpec, SourceStatus | None, SourceStatus | None], Awaitable[ResolveResult]]
     render: Callable[[str, RenderJob, ResolveQuery], Awaitable[RenderResult | KubeFailure]]
-    store_revision: Callable[
-        [Component, StoredManifests, dict[str, str], Revision, Deadline], Awaitable[StoredRevision]
-    ]
+    store_revision: Callable[[Component, StoredManifests, dict[str, str], Revision], Awaitable[StoredRevision]]
     new_listener: Callable[[Component, TargetCluster], PassListener | None]
 
 

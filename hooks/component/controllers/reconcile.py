@@ -19,7 +19,6 @@ failed request is a `RequestFailed`: `backoff` retries a temporary failure, and 
 """
 
 from hooks.common.advice import Message
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import RequestFailed, checked, or_failure
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers import operations
@@ -55,87 +54,78 @@ from hooks.component.sources.source import Fetch
 
 
 async def reconcile_component(
-    component: Component, ports: Ports, deadline: Deadline, subscribe: Subscribe | None, *, deletes: bool
+    component: Component, ports: Ports, subscribe: Subscribe | None, *, deletes: bool
 ) -> Outcome:
     """Deletes the Component's objects, or applies what it asks for."""
     if deletes:
-        return await delete_component(_with_settings(component, ports), ports, deadline)
-    outcome = await apply_component(component, ports, deadline, subscribe)
-    await withdraw_consents(component, outcome, ports, deadline)
-    return with_reported_state(await trim_history(component, outcome, ports, deadline))
+        return await delete_component(_with_settings(component, ports), ports)
+    outcome = await apply_component(component, ports, subscribe)
+    await withdraw_consents(component, outcome, ports)
+    return with_reported_state(await trim_history(component, outcome, ports))
 
 
-async def apply_component(
-    component: Component, ports: Ports, deadline: Deadline, subscribe: Subscribe | None = None
-) -> Outcome:
+async def apply_component(component: Component, ports: Ports, subscribe: Subscribe | None = None) -> Outcome:
     """Runs the pass of a Component that is not being deleted. `plan` runs this function too."""
     if component.spec is None or (component.fault and not component.has_only_invalid_window):
         return failed(component.fault)
     if component.spec.suspend:
         return SUSPENDED
     try:
-        return await _run_operations(_with_settings(component, ports), ports, deadline, subscribe)
+        return await _run_operations(_with_settings(component, ports), ports, subscribe)
     except FaultError as error:
         return fault_result(error.fault)
 
 
-async def _run_operations(
-    component: Component, ports: Ports, deadline: Deadline, subscribe: Subscribe | None
-) -> Outcome:
-    dependencies = await ports.steps.read_dependencies(component, deadline, subscribe)
+async def _run_operations(component: Component, ports: Ports, subscribe: Subscribe | None) -> Outcome:
+    dependencies = await ports.steps.read_dependencies(component, subscribe)
     if not isinstance(dependencies, dict):
         return dependencies
     try:
-        target = await ports.steps.resolve_cluster(component, deadline)
+        target = await ports.steps.resolve_cluster(component)
     except (FaultError, RequestFailed):
         # A dependency may create the cluster, or the Secret with its kubeconfig.
         if waiting := check_dependencies(component, dependencies, None):
             return waiting
         raise
-    if is_dropped(component.raw) and (handed_over := await operations.hand_over(component, target, ports, deadline)):
+    if is_dropped(component.raw) and (handed_over := await operations.hand_over(component, target, ports)):
         return handed_over
 
-    stored = await ports.releases.load(component, deadline)
+    stored = await ports.releases.load(component)
     component = with_former_cluster(component, stored, target)
     if needs_restore(component, stored):
-        return explain_dropped(component, await operations.restore(component, stored, target, ports, deadline))
+        return explain_dropped(component, await operations.restore(component, stored, target, ports))
 
     try:
-        outcome = await _roll_back_or_release(component, dependencies, stored, target, ports, deadline)
+        outcome = await _roll_back_or_release(component, dependencies, stored, target, ports)
     except RequestFailed as error:
         if not error.failure.permanent:
             raise
         outcome = request_refused(error.failure, component.namespace).merge(Progress(cannot_start=True))
     if outcome.progress.cannot_start and outcome.state is not State.PROCESSING:  # such a pass is repeated in a moment
-        outcome = await operations.repair(component, outcome, stored, target, ports, deadline)
+        outcome = await operations.repair(component, outcome, stored, target, ports)
     return explain_dropped(component, outcome)
 
 
 async def _roll_back_or_release(
-    component: Component,
-    dependencies: LiveDependencies,
-    stored: Release,
-    target: TargetCluster,
-    ports: Ports,
-    deadline: Deadline,
+    component: Component, dependencies: LiveDependencies, stored: Release, target: TargetCluster, ports: Ports
 ) -> Outcome:
     """Fetches the source, and runs the operations that depend on what it contains."""
     # While the source fails, these are the files of the last version, as long as they are available.
-    inputs = await or_failure(or_fault(fetch_inputs(component, target, ports, deadline)))
+    inputs = await or_failure(or_fault(fetch_inputs(component, target, ports)))
 
     # A rollback continues while the source is unavailable. An edit of the spec or of the annotation ends it, and so do
     # new inputs that render something other than the rejected manifests (`is_superseded`).
     if wants_rollback(component):
-        rolled_back = await operations.roll_back(component, inputs, stored, target, ports, deadline)
+        rolled_back = await operations.roll_back(component, inputs, stored, target, ports)
         if rolled_back is not None:
             return _with_source(rolled_back, component, inputs) if isinstance(inputs, Inputs) else rolled_back
     if not isinstance(inputs, Inputs):
         return not_started(checked(inputs))  # `checked` raises the failure of a request
 
-    awaited = await operations.wait(component, inputs, dependencies, stored, target, ports, deadline)
+    awaited = await operations.wait(component, inputs, dependencies, stored, target, ports)
     if isinstance(awaited, Outcome):
         return _with_source(awaited, component, inputs)
-    outcome = await operations.release(component, inputs, awaited, stored, target, ports, deadline)
+    outcome = await operations.release(component, inputs, awaited, stored, target, ports)
     return _with_source(outcome, component, inputs)
 
 

@@ -11,7 +11,6 @@ Each step can end the pass with an outcome. The next pass begins with the first 
 from collections.abc import Mapping
 from functools import partial
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import checked, or_failure
 from hooks.component.clusters.target import TargetCluster
@@ -58,26 +57,25 @@ async def roll_out(
     release: Release,
     target: TargetCluster,
     ports: Ports,
-    deadline: Deadline,
     read_takers: ReadTakers | None = None,
 ) -> Outcome:
     """Runs the steps of a release, and wakes the Components that its writes concern."""
     component = component._replace(is_chart=desired.rendered.crds is not None)
     try:
-        await _build_readiness(component, ports, deadline, {})  # validates the health checks before a hook runs
+        await _build_readiness(component, ports, {})  # validates the health checks before a hook runs
     except FaultError as error:
         return not_started(error.fault)
     ports.note_manifests(desired.prepare_stored)
-    offers = OfferReader(component, ports, deadline)
-    rollout = _new_rollout(component, desired, target, ports, deadline)
+    offers = OfferReader(component, ports)
+    rollout = _new_rollout(component, desired, target, ports)
     rollout = rollout._replace(read_offers=offers.read, read_takers=read_takers)
 
-    admitted = await _admit_new_objects(component, desired, rollout, ReplacedReader(component, target, ports, deadline))
+    admitted = await _admit_new_objects(component, desired, rollout, ReplacedReader(component, target, ports))
     if isinstance(admitted, Outcome):
         return admitted.merge(Progress(cannot_start=True))
     component, desired = admitted
 
-    writer = ReleaseWriter(component, desired, release, ports, deadline)
+    writer = ReleaseWriter(component, desired, release, ports)
     try:
         result = await or_failure(_store_run_and_finish(component, desired, rollout, writer))
     except FaultError as error:
@@ -88,18 +86,16 @@ async def roll_out(
         return outcome
 
     if component.spec and not component.spec.kubeConfig:
-        await wake_config_users(component.status.inventory, inventory, desired.objects, ports, deadline)
+        await wake_config_users(component.status.inventory, inventory, desired.objects, ports)
     changes = StatusChanges(release=writer.status, location=target.location, fingerprint=desired.seed_fingerprint)
     return outcome.merge(changes, _watch_objects(desired)).with_sentences(after=writer.status.problem or "")
 
 
-async def ask_about_values(
-    component: Component, question: Question, target: TargetCluster, ports: Ports, deadline: Deadline
-) -> Outcome:
+async def ask_about_values(component: Component, question: Question, target: TargetCluster, ports: Ports) -> Outcome:
     """Takes over what other Components offer, and then asks. An offer would end long before anybody answers."""
     if operation := component.status.operation:
-        offers = OfferReader(component, ports, deadline)
-        rollout = Rollout(target.client, ports.kube, deadline, operation.version, read_offers=offers.read)
+        offers = OfferReader(component, ports)
+        rollout = Rollout(target.client, ports.kube, operation.version, read_offers=offers.read)
         plan = await rollout.take_offers(component, question.objects)
         await offers.wake_givers()
         if not plan.done:
@@ -107,26 +103,21 @@ async def ask_about_values(
     return not_started(question.fault)
 
 
-def _new_rollout(
-    component: Component, desired: Desired, target: TargetCluster, ports: Ports, deadline: Deadline
-) -> Rollout:
+def _new_rollout(component: Component, desired: Desired, target: TargetCluster, ports: Ports) -> Rollout:
     return Rollout(
         target.client,
         ports.kube,
-        deadline,
         desired.operation.version,
         listener=ports.steps.new_listener(component, target),
         readiness=ports.wrap_readiness(assess_readiness),
-        build_readiness=partial(_build_readiness, component, ports, deadline),
+        build_readiness=partial(_build_readiness, component, ports),
         absent_cache=ports.absent_cache.setdefault(component.uid, set()),
         sees_other_namespaces=ports.options().cross_namespace_dependencies,
     )
 
 
-async def _build_readiness(
-    component: Component, ports: Ports, deadline: Deadline, live: Mapping[Key, Raw]
-) -> ReadinessCheck:
-    return ports.wrap_readiness(await ports.health.build_check(component, deadline, live))
+async def _build_readiness(component: Component, ports: Ports, live: Mapping[Key, Raw]) -> ReadinessCheck:
+    return ports.wrap_readiness(await ports.health.build_check(component, live))
 
 
 def _find_new_objects(component: Component, desired: Desired) -> dict[Key, Dependent]:

@@ -6,7 +6,6 @@ It applies only stored manifests whose digest is in the status. It changes and p
 from collections.abc import Sequence
 from contextlib import suppress
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import checked
 from hooks.common.text import MAX_LISTED, list_first
 from hooks.component.clusters.target import TargetCluster
@@ -31,27 +30,27 @@ _REPAIRED_PHASES = (Phase.SCHEDULED_FOR_APPLICATION, Phase.CREATING, Phase.UPDAT
 
 
 async def repair_running_version(
-    component: Component, blocked: Outcome, release: Release, target: TargetCluster, ports: Ports, deadline: Deadline
+    component: Component, blocked: Outcome, release: Release, target: TargetCluster, ports: Ports
 ) -> Outcome:
     """Returns the outcome of the blocked upgrade, together with what was repaired and what is still missing."""
     records = [item for item in component.status.inventory if _is_running(item)]
     if not records or is_dropped(component.raw) or _is_hook_running(component, blocked):
         return blocked
-    owner, resources = await read_owner_and_kinds(component, target.client, ports.kube, deadline)
-    live = await read_live_objects(records, {}, owner, resources, target.client, deadline)
+    owner, resources = await read_owner_and_kinds(component, target.client, ports.kube)
+    live = await read_live_objects(records, {}, owner, resources, target.client)
     missing = [item for item in records if item.key not in live]
     stored, problem = blocked.changes.release or component.status.release or StoredRelease(), ""
-    dependents = await _read_dependents(component, missing, stored, release, target, ports, deadline) if missing else {}
+    dependents = await _read_dependents(component, missing, stored, release, target, ports) if missing else {}
     if unstored := [str(item.key) for item in missing if item.key not in dependents]:
         cause = f"the Secret {release_secret_name(component.name)} has no usable manifests of that version"
         problem = f"Missing from the running version: {list_first(unstored)}. No repair is possible, because {cause}"
     if dependents:  # an object that another Component has taken over is not among the live ones, but is not missing
-        existing = await read_live_objects((), dependents, owner, resources, target.client, deadline)
+        existing = await read_live_objects((), dependents, owner, resources, target.client)
         dependents = {key: obj for key, obj in dependents.items() if key not in existing}
     created: list[str] = []
     if dependents:
         version = component.status.operation.version if component.status.operation else ""
-        rollout = Rollout(target.client, ports.kube, deadline, version, ports.steps.new_listener(component, target))
+        rollout = Rollout(target.client, ports.kube, version, ports.steps.new_listener(component, target))
         plan = await rollout.create_missing(component, dependents)
         if plan.faults:
             problem = f"The repair of the running version fails: {join_messages(plan.faults).cause}"
@@ -88,17 +87,16 @@ async def _read_dependents(
     release: Release,
     target: TargetCluster,
     ports: Ports,
-    deadline: Deadline,
 ) -> dict[Key, Dependent]:
     """An object that an unfinished upgrade has not written yet gets the manifest of the last finished one."""
     assert component.spec is not None, "the caller has checked the spec"
     version = component.status.operation.version if component.status.operation else ""
     defaults = read_defaults(component.spec, component.namespace, version, component.annotations, component.advisor)
-    resources = checked(await target.client.resources(deadline))
+    resources = checked(await target.client.resources())
     found: dict[Key, Dependent] = {}
     for digest, is_unwritten in ((stored.target, False), (stored.applied, True)):
         keys = {item.key for item in missing if (item.phase is Phase.SCHEDULED_FOR_APPLICATION) == is_unwritten}
-        manifests = await ports.releases.read_manifests(component, release, digest, deadline) if keys else None
+        manifests = await ports.releases.read_manifests(component, release, digest) if keys else None
         if manifests is None:
             continue
         with suppress(FaultError):  # the caller names the objects that have no usable manifest

@@ -7,7 +7,6 @@ release are never applied here, because no status vouches for them. Those of the
 from collections.abc import Mapping, Sequence
 
 from hooks.common.advice import Message
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import checked, failure_of
@@ -49,30 +48,28 @@ def needs_restore(component: Component, release: Release) -> bool:
     return release.record is not None and release.record.uid != component.uid and not has_past
 
 
-async def restore_status(
-    component: Component, release: Release, target: TargetCluster, ports: Ports, deadline: Deadline
-) -> Outcome:
+async def restore_status(component: Component, release: Release, target: TargetCluster, ports: Ports) -> Outcome:
     """Takes over the restored objects. The operation continues only if the application exists.
 
     A rollback to a restored revision continues in any case, because an installation would apply what was rejected.
     """
     record, items = release.record, read_items(release.secret)
     assert record is not None, "`needs_restore` has checked that"
-    owner, resources = await read_owner_and_kinds(component, target.client, ports.kube, deadline)
+    owner, resources = await read_owner_and_kinds(component, target.client, ports.kube)
     former = owner_id(record.cluster, component.namespace, component.name)
     live: dict[Key, Raw] = {}
     # The former owner comes first, because an interrupted pass may still change an object's owner between the reads.
     possible_owners = [owner] if former.label == owner.label else [former, owner]
     for candidate in possible_owners:
-        found = await read_live_objects(items, {}, candidate, resources, target.client, deadline)
+        found = await read_live_objects(items, {}, candidate, resources, target.client)
         live |= {key: obj for key, obj in found.items() if is_owned_by(obj, candidate) and not is_deleting(obj)}
     is_installed = _is_installed(items, live)
     inventory = [item for item in items if is_installed and _has_run(item, record) and item.key not in live]
     # In the same cluster, the objects were left behind on purpose, so they must not be pruned.
     if component.former_cluster == record.cluster:
-        await _take_objects(live, owner, resources, target, deadline)
+        await _take_objects(live, owner, resources, target)
         inventory += [_restored_item(item, live[item.key], ports) for item in items if item.key in live]
-    history = await restore_history(component, record, ports, deadline)
+    history = await restore_history(component, record, ports)
     rollback = record.operation.rollback
     continues = is_installed or bool(rollback and find_revision(history, rollback.to))
     # A new installation must not reuse the numbers of the history.
@@ -108,14 +105,12 @@ def _has_run(item: Item, record: ReleaseRecord) -> bool:
 
 
 async def _take_objects(
-    live: Mapping[Key, Raw], owner: OwnerId, resources: ApiResources, target: TargetCluster, deadline: Deadline
+    live: Mapping[Key, Raw], owner: OwnerId, resources: ApiResources, target: TargetCluster
 ) -> None:
     """Changes only the owner's label and annotation."""
     others = ((resources.find(*key[:2]), obj) for key, obj in live.items() if not is_owned_by(obj, owner))
     patch = {"metadata": owner.metadata}
-    for result in await run_concurrently(
-        target.client.patch(kind, obj, patch, deadline) for kind, obj in others if kind
-    ):
+    for result in await run_concurrently(target.client.patch(kind, obj, patch) for kind, obj in others if kind):
         checked(failure_of(result))
 
 

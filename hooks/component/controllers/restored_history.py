@@ -6,7 +6,6 @@ the sealed index has the digest of its manifests.
 
 from collections.abc import Mapping
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.rollback.history import add_revision, kept_revisions, valid_entries
@@ -18,20 +17,18 @@ from hooks.component.stored.manifests import verified_content
 from hooks.component.stored.release import ReleaseRecord
 
 
-async def restore_history(
-    component: Component, record: ReleaseRecord, ports: Ports, deadline: Deadline
-) -> tuple[Revision, ...]:
+async def restore_history(component: Component, record: ReleaseRecord, ports: Ports) -> tuple[Revision, ...]:
     """Returns the revisions that are intact, deletes the other Secrets, and reports a loss as an Event."""
     policy = component.spec.rollback if component.spec else None
     if policy is None and not record.history:
         return ()
-    secrets = await ports.history.find_secrets(component, record.uid, record.history.values(), deadline)
-    index = await ports.history.read_index(component, secrets.values(), deadline)
+    secrets = await ports.history.find_secrets(component, record.uid, record.history.values())
+    index = await ports.history.read_index(component, secrets.values())
     recorded = valid_entries(add_revision(index[:-1], index[-1])) if index else []
     expected = kept_revisions(_in_order_of_use(recorded, record), policy.history if policy else 1)
     history = tuple(entry for entry in expected if _is_intact(entry, secrets))
     unused = secrets.keys() - {entry.secret for entry in history}
-    await gather_or_fail(ports.history.remove(component, name, deadline) for name in sorted(unused))
+    await gather_or_fail(ports.history.remove(component, name) for name in sorted(unused))
     if loss := _describe_loss(expected, history, record):
         ports.kube.record_event(component.raw, COMPONENT.kind, True, "HistoryLost", loss)
     return history

@@ -8,7 +8,6 @@ from collections.abc import Awaitable, Callable
 
 from cachetools import TTLCache
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, or_failure
@@ -39,7 +38,7 @@ FORECAST_INTERVAL = 300.0
 """Seconds until an unchanged Component gets a new forecast, which costs two requests for each dependent."""
 NO_CHANGES = "Would change nothing"
 
-Webhook = Callable[[SyncCall, Deadline], Awaitable[Reply]]
+Webhook = Callable[[SyncCall], Awaitable[Reply]]
 
 
 class SapTakeover:
@@ -53,34 +52,34 @@ class SapTakeover:
             10_000, FORECAST_INTERVAL, ports.clock.monotonic
         )
 
-    async def handle(self, webhook: Webhook, call: SyncCall, deadline: Deadline) -> Reply:
+    async def handle(self, webhook: Webhook, call: SyncCall) -> Reply:
         if self._resource is COMPONENT:
             self._recorder.counters.count_pass()
         if self._ports.options().mode == "observe":
-            return await self._observe(call, deadline)
-        reply = await webhook(call, deadline)
+            return await self._observe(call)
+        reply = await webhook(call)
         meta = call.parent.metadata
         is_finalized = isinstance(reply, FinalizeReply) and reply.finalized
         if is_finalized and meta.deleting and SAP_OPERATOR_NAME in meta.finalizers:
-            live = await self._read_live(call, deadline)
+            live = await self._read_live(call)
             if isinstance(live, RetryLater):
                 return live
-            return await self._remove_finalizer(SAP_OPERATOR_NAME, live, deadline) or reply
+            return await self._remove_finalizer(SAP_OPERATOR_NAME, live) or reply
         return reply
 
-    async def _observe(self, call: SyncCall, deadline: Deadline) -> RetryLater:
-        live = await self._read_live(call, deadline)
+    async def _observe(self, call: SyncCall) -> RetryLater:
+        live = await self._read_live(call)
         if isinstance(live, RetryLater):
             return live
         meta, status = live["metadata"], live.get("status") or {}
         # SAP's operator deletes nothing while there is another finalizer. Without its own, ours guards the objects.
         if call.finalizing and (SAP_OPERATOR_NAME in meta.get("finalizers", ()) or not status.get("inventory")):
             own_finalizer = finalizer_name(self._resource.plural, GROUP)
-            if failure := await self._remove_finalizer(own_finalizer, live, deadline):
+            if failure := await self._remove_finalizer(own_finalizer, live):
                 return failure
         cache_key = meta["uid"], meta.get("generation"), status.get("processingDigest"), status.get("state")
         if self._resource is COMPONENT and cache_key not in self._forecasted:
-            text = await _forecast_message(read_component(live), self._ports, self._recorder, deadline)
+            text = await _forecast_message(read_component(live), self._ports, self._recorder)
             if isinstance(text, KubeFailure) and text.throttled:
                 return self._retry(call, text, OBSERVING.retry_after)
             if isinstance(text, KubeFailure):
@@ -90,9 +89,9 @@ class SapTakeover:
             self._ports.kube.record_event(live, COMPONENT.kind, text != NO_CHANGES, "Observing", text)
         return OBSERVING
 
-    async def _read_live(self, call: SyncCall, deadline: Deadline) -> Raw | RetryLater:
+    async def _read_live(self, call: SyncCall) -> Raw | RetryLater:
         meta = call.parent.metadata
-        live = await self._ports.client.get(self._resource, meta.namespace or "", meta.name, deadline)
+        live = await self._ports.client.get(self._resource, meta.namespace or "", meta.name)
         if isinstance(live, KubeFailure):
             return self._retry(call, live, 5)
         return live if live and live["metadata"]["uid"] == meta.uid else RetryLater(1, "the object is gone")
@@ -101,25 +100,25 @@ class SapTakeover:
         failure = failure._replace(retry_after=failure.retry_after or default_wait)
         return retry_kubernetes(call.parent, failure, self._ports.clock.now())
 
-    async def _remove_finalizer(self, finalizer: str, live: Raw, deadline: Deadline) -> RetryLater | None:
+    async def _remove_finalizer(self, finalizer: str, live: Raw) -> RetryLater | None:
         meta = live["metadata"]
         if finalizer not in meta.get("finalizers", ()):
             return None
         remaining = [name for name in meta["finalizers"] if name != finalizer]
         change = {"metadata": {"finalizers": remaining, "resourceVersion": meta["resourceVersion"]}}
-        result = await self._ports.client.patch(self._resource, live, change, deadline)
+        result = await self._ports.client.patch(self._resource, live, change)
         return None if isinstance(result, dict) else RetryLater(2, f"cannot remove {finalizer}: {result.text}")
 
 
 async def _forecast_message(
-    component: Component | UnreadableComponent, ports: Ports, recorder: Recorder, deadline: Deadline
+    component: Component | UnreadableComponent, ports: Ports, recorder: Recorder
 ) -> str | KubeFailure:
     """Describes what the mode `manage` would do once the dependencies are ready, with secrets redacted."""
     if isinstance(component, UnreadableComponent):
         return f"Would stop: {component.text}"
     async with recorder.redactor.redact_exceptions(component):
         try:
-            message = await or_failure(_describe_pass(component, ports, deadline))
+            message = await or_failure(_describe_pass(component, ports))
         except FaultError as error:
             message = f"Would stop: {error}"
     if isinstance(message, KubeFailure):
@@ -127,32 +126,32 @@ async def _forecast_message(
     return message if message == NO_CHANGES else await recorder.redactor.redact(component, message)
 
 
-async def _describe_pass(component: Component, ports: Ports, deadline: Deadline) -> str:
+async def _describe_pass(component: Component, ports: Ports) -> str:
     if not component.deleting and (component.spec is None or component.fault or component.spec.suspend):
         return f"Would stop: {component.fault or 'spec.suspend is true'}"
-    target = await ports.steps.resolve_cluster(component, deadline)
+    target = await ports.steps.resolve_cluster(component)
     async with ports.clusters.slot(component, target) as has_slot:
         if not has_slot:
             raise RequestFailed(KubeFailure("its cluster is busy"))
-        return await _describe_changes(target, component, ports, deadline)
+        return await _describe_changes(target, component, ports)
 
 
-async def _describe_changes(target: TargetCluster, component: Component, ports: Ports, deadline: Deadline) -> str:
+async def _describe_changes(target: TargetCluster, component: Component, ports: Ports) -> str:
     objects: dict[Key, Dependent] = {}
     parts = []
     if not component.deleting:
-        inputs = await fetch_inputs(component, target, ports, deadline)
-        release = await ports.releases.load(component, deadline)
-        desired = await render_desired(component, inputs, release, target, ports, deadline)
+        inputs = await fetch_inputs(component, target, ports)
+        release = await ports.releases.load(component)
+        desired = await render_desired(component, inputs, release, target, ports)
         objects = desired.objects
         component = convert_hook_records(component, desired.hook_names, objects)
         if inputs.digest != component.status.processingDigest:
             parts.append(f"start revision {(component.status.revision or 0) + 1}")
         if hooks := pending_hooks(component, desired):
             parts.append(f"run the hooks {list_first(hooks)}")
-    cluster_id = checked(await ports.kube.cluster_id(deadline))
+    cluster_id = checked(await ports.kube.cluster_id())
     owner = owner_id(cluster_id, component.namespace, component.name)
-    verbs = await forecast_writes(component, objects, owner, target.client, deadline)
+    verbs = await forecast_writes(component, objects, owner, target.client)
     for verb in sorted(set(verbs.values())):
         parts.append(f"{verb} {list_first([str(key) for key in verbs if verbs[key] == verb])}")
     return f"Would {'; '.join(parts)}" if parts else NO_CHANGES

@@ -10,7 +10,6 @@ that are deleted together share that list.
 from collections.abc import Callable, Collection
 from typing import NamedTuple
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import checked
 from hooks.component.engine.decide.other_components.dependencies import ComponentName, DependencyGraph, dependency_names
@@ -52,36 +51,34 @@ class ComponentSearch(NamedTuple):
         """Returns the Namespace with the possible dependencies and dependers of the Components in this one."""
         return ALL_NAMESPACES if self.options().cross_namespace_dependencies else namespace
 
-    async def read_graph(self, scope: str, deadline: Deadline) -> DependencyGraph:
+    async def read_graph(self, scope: str) -> DependencyGraph:
         """Returns the dependencies in a `dependency_scope`. It relies on no label and no cache."""
         if scope == ALL_NAMESPACES:
-            found = await self.kube.list_objects(COMPONENT.plural, "", deadline)
+            found = await self.kube.list_objects(COMPONENT.plural, "")
         else:
-            found = await self.kube.list_in_namespace(COMPONENT.plural, scope, "", deadline)
+            found = await self.kube.list_in_namespace(COMPONENT.plural, scope, "")
         return DependencyGraph(checked(found), scope == ALL_NAMESPACES)
 
-    async def find_dependers(self, dependency: Raw, deadline: Deadline, unseen: str = "") -> list[Raw]:
+    async def find_dependers(self, dependency: Raw, unseen: str = "") -> list[Raw]:
         """Returns the labelled Components that depend on this one; with `unseen`, those without that label value."""
         name = ComponentName.of(dependency)
         label = depends_on_label(name)
-        found = await self._find_labelled(f"{label},{label}!={unseen}" if unseen else label, dependency, deadline)
+        found = await self._find_labelled(f"{label},{label}!={unseen}" if unseen else label, dependency)
         return [raw for raw in found if name in dependency_names(raw)]
 
-    async def find_dependencies(self, depender: Raw, short_ids: Collection[str], deadline: Deadline) -> list[Raw]:
+    async def find_dependencies(self, depender: Raw, short_ids: Collection[str]) -> list[Raw]:
         """Returns the labelled Components with these IDs, as far as this Component may depend on them."""
-        found = await self._find_labelled(f"{HAS_DEPENDERS} in ({','.join(sorted(short_ids))})", depender, deadline)
+        found = await self._find_labelled(f"{HAS_DEPENDERS} in ({','.join(sorted(short_ids))})", depender)
         return [raw for raw in found if ComponentName.of(raw).short_id in short_ids]
 
-    async def _find_labelled(self, selector: str, origin: Raw, deadline: Deadline) -> list[Raw]:
+    async def _find_labelled(self, selector: str, origin: Raw) -> list[Raw]:
         """Returns the candidates in the dependency scope of `origin`, in a state that is not older than `origin`."""
         meta = origin["metadata"]
         scope, since = self.dependency_scope(meta["namespace"]), meta["resourceVersion"]
-        found = await self.client.search(
-            COMPONENT, deadline, selector=selector, namespace=scope, since=since, summary=_summary
-        )
+        found = await self.client.search(COMPONENT, selector=selector, namespace=scope, since=since, summary=_summary)
         return list(checked(found))
 
-    async def find_source_users(self, source: SourceName, deadline: Deadline, *, consistent: bool = False) -> list[Raw]:
+    async def find_source_users(self, source: SourceName, *, consistent: bool = False) -> list[Raw]:
         """Returns the Components whose spec names this source. A `consistent` search misses none."""
 
         def names_source(raw: Raw) -> bool:
@@ -97,24 +94,23 @@ class ComponentSearch(NamedTuple):
             implicit, explicit = (by_name | {f"{path}.namespace": value} for value in ("", source.namespace))
             queries = [(source.namespace, implicit), (ALL_NAMESPACES, explicit)]
         lists = await gather_or_fail(
-            read(COMPONENT, deadline, namespace=namespace, fields=fields, summary=_summary)
-            for namespace, fields in queries
+            read(COMPONENT, namespace=namespace, fields=fields, summary=_summary) for namespace, fields in queries
         )
         users = {ComponentName.of(raw): raw for found in lists for raw in found if names_source(raw)}
         return [raw for raw in users.values() if not is_deleting(raw)]
 
-    async def find_version_users(self, version: BlueprintVersionId, deadline: Deadline) -> list[Raw]:
+    async def find_version_users(self, version: BlueprintVersionId) -> list[Raw]:
         """Returns the Components whose status names this version of a Blueprint."""
         path = ("status", "sourceRef", "artifact", "url")
         fields = {".".join(path): version.url}
-        found = checked(await self.client.search(COMPONENT, deadline, fields=fields, summary=_summary))
+        found = checked(await self.client.search(COMPONENT, fields=fields, summary=_summary))
         return [raw for raw in found if dig(raw, *path) == version.url and not is_deleting(raw)]
 
-    async def find_owner(self, key: Key, claimed: ComponentName, deadline: Deadline) -> Component | None:
+    async def find_owner(self, key: Key, claimed: ComponentName) -> Component | None:
         """Returns the whole Component that an object claims as its owner, if its inventory has the object."""
         if not all(map(OBJECT_NAME.fullmatch, claimed)):
             return None
-        raw = checked(await self.client.get_cached(COMPONENT, *claimed, deadline))
+        raw = checked(await self.client.get_cached(COMPONENT, *claimed))
         found = None if raw is None else read_component(raw)
         if not isinstance(found, Component):
             return None

@@ -7,7 +7,6 @@ make it stop. A pass that changes none of this writes nothing.
 import asyncio
 from collections.abc import Iterable
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import RequestFailed, checked, or_failure
 from hooks.component.controllers.desired.notes import may_store_notes
 from hooks.component.controllers.desired.own_objects import looks_up_own_secret
@@ -49,14 +48,11 @@ _NO_REPAIR = "so nothing is repaired while an upgrade cannot start"
 class ReleaseWriter:
     """Stores the release of one pass. `status` is what the Component's status must say about it afterwards."""
 
-    def __init__(
-        self, component: Component, desired: Desired, release: Release, ports: Ports, deadline: Deadline
-    ) -> None:
+    def __init__(self, component: Component, desired: Desired, release: Release, ports: Ports) -> None:
         self._component = component
         self._desired = desired
         self._release = release
         self._ports = ports
-        self._deadline = deadline
         self._hooks: bytes | None = None
         self._stored_operation: Operation | None = None
         self.status = component.status.release or StoredRelease()
@@ -115,9 +111,9 @@ class ReleaseWriter:
             parts |= await self._pack_hooks(hooks_digest)
         is_stored = operation.storedHooks in parts or f"{SEALED_HOOKS_PREFIX}{operation.storedHooks}" in parts
         if operation.storedHooks and not is_stored:
-            parts |= await self._ports.releases.find_missing_hooks(component, operation.storedHooks, self._deadline)
+            parts |= await self._ports.releases.find_missing_hooks(component, operation.storedHooks)
         status = await self._add_manifests(parts, operation)
-        secret = await self._ports.releases.write(component, release, parts, self._deadline)
+        secret = await self._ports.releases.write(component, release, parts)
         if release.record is None and self.status.target:
             name = release_secret_name(component.name)
             text = f"The Secret {name} was missing, damaged or outdated, and was written again"
@@ -132,12 +128,12 @@ class ReleaseWriter:
             return {key: part for key, part in stored.items() if part}
         # Hooks that are already stored without encryption are not worth a write.
         if self._desired.has_foreign_secrets and not read_by_digest(secret, hooks_digest):
-            return {sealed_key: await self._ports.releases.seal(self._component, self._hooks, self._deadline)}
+            return {sealed_key: await self._ports.releases.seal(self._component, self._hooks)}
         return {hooks_digest: self._hooks}
 
     async def _pack_record(self, operation: Operation) -> bytes:
         component, desired, old = self._component, self._desired, self._release.record
-        cluster = checked(await self._ports.kube.cluster_id(self._deadline))
+        cluster = checked(await self._ports.kube.cluster_id())
         lasting = _lasting_operation(operation)
         # Many revisions change nothing that is rendered, and are not worth a write.
         is_same = old is not None and (old.uid, old.operation) == (component.uid, lasting)
@@ -169,7 +165,7 @@ class ReleaseWriter:
         if is_unchanged and release.record and release.record.uid == self._component.uid:
             return stored
         packed = desired.private.pack()
-        sealed = {SEALED_KEY: await self._ports.releases.seal(self._component, packed, self._deadline)}
+        sealed = {SEALED_KEY: await self._ports.releases.seal(self._component, packed)}
         return sealed | ({VALUES_KEY: packed} if desired.stays_in_namespace else {})
 
     async def _add_manifests(self, parts: dict[str, bytes], operation: Operation) -> StoredRelease:
@@ -203,11 +199,11 @@ class ReleaseWriter:
     async def _pack_manifests(self) -> bytes:
         component, rendered = self._component, self._desired.rendered
         objects = split_hooks(rendered.objects, chart=rendered.crds is not None).objects
-        manifests = (await self._desired.prepare_stored(self._deadline))._replace(objects=objects)
+        manifests = (await self._desired.prepare_stored())._replace(objects=objects)
         packed = await asyncio.to_thread(pack_manifests, manifests, component.redactor)
         if self._desired.stays_in_namespace and not self._desired.has_foreign_secrets:
             return packed
-        return SEALED_PREFIX + await self._ports.releases.seal(component, packed, self._deadline)
+        return SEALED_PREFIX + await self._ports.releases.seal(component, packed)
 
 
 def _lasting_operation(operation: Operation) -> Operation:

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from datetime import UTC, datetime
 from typing import NamedTuple
 
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import half_of_time_left, time_limit
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.common.reconcile.ports import PassClock
@@ -39,25 +39,24 @@ class LabelWriter(NamedTuple):
     clock: PassClock
     log: Log
 
-    async def set_labels(self, components: Iterable[Raw], labels: Raw, deadline: Deadline) -> KubeFailure | None:
+    async def set_labels(self, components: Iterable[Raw], labels: Raw) -> KubeFailure | None:
         """Changes these labels of each Component that still exists. None removes a label.
 
         The writes get half of the remaining time, so that the caller can still do its own work.
         """
-        now = self.clock.monotonic()
-        share = deadline.within(now, deadline.remaining(now) / 2)
-        results = await or_failure(gather_or_fail(self._patch(raw, labels, share) for raw in components))
+        with half_of_time_left(self.clock):
+            results = await or_failure(gather_or_fail(self._patch(raw, labels) for raw in components))
         return results if isinstance(results, KubeFailure) else None
 
-    async def wake(self, components: Iterable[Raw], cause: object, deadline: Deadline) -> KubeFailure | None:
+    async def wake(self, components: Iterable[Raw], cause: object) -> KubeFailure | None:
         """Starts a pass of each Component, unless its last wake-up had the same cause, which is any JSON value."""
         suffix, millis = f"-{short_digest(cause)}", round(self.clock.now().timestamp() * 1000)
         due = (raw for raw in components if not labels_of(raw).get(WOKEN, "").endswith(suffix))
-        return await self.set_labels(due, {WOKEN: f"{millis}{suffix}"}, deadline)
+        return await self.set_labels(due, {WOKEN: f"{millis}{suffix}"})
 
-    async def _patch(self, component: Raw, labels: Raw, deadline: Deadline) -> KubeFailure | None:
-        deadline = deadline.within(self.clock.monotonic(), WRITE_TIMEOUT)
-        result = await self.client.patch(COMPONENT, component, {"metadata": {"labels": labels}}, deadline)
+    async def _patch(self, component: Raw, labels: Raw) -> KubeFailure | None:
+        with time_limit(self.clock, WRITE_TIMEOUT):
+            result = await self.client.patch(COMPONENT, component, {"metadata": {"labels": labels}})
         if not isinstance(result, KubeFailure):
             return None
         self.log.warning("cannot label a Component", target=str(ComponentName.of(component)), error=result.text)

@@ -7,7 +7,6 @@ Around the pass, this module reads the live Component, keeps the Leases and labe
 
 from contextlib import suppress
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, or_failure
 from hooks.common.webhook_api.replies import FinalizeReply, Reply, RetryLater, SyncReply
 from hooks.common.webhook_api.requests import Parent, SyncCall
@@ -37,13 +36,9 @@ from hooks.component.model.resources import COMPONENT
 from hooks.component.monitoring.recorder import Recorder
 
 
-async def handle_call(
-    call: SyncCall, ports: Ports, recorder: Recorder, backoff: BackoffTracker, deadline: Deadline
-) -> Reply:
+async def handle_call(call: SyncCall, ports: Ports, recorder: Recorder, backoff: BackoffTracker) -> Reply:
     """Returns the reply to a sync or finalize call."""
-    component = backoff.remaining_throttle(call.parent) or await _read_live(
-        call.parent, ports, recorder, backoff, deadline
-    )
+    component = backoff.remaining_throttle(call.parent) or await _read_live(call.parent, ports, recorder, backoff)
     if isinstance(component, RetryLater):
         return component
     if call.finalizing and not call.parent.metadata.deleting:  # the controller no longer selects this Component
@@ -52,21 +47,21 @@ async def handle_call(
         outcome = _to_outcome(call.parent, failed(component.text), recorder, backoff)
         assert isinstance(outcome, Outcome), "only a failed request is retried"
         return _record_reply(call, component, outcome, build_reply(component, outcome, ports.clock.now()), recorder)
-    return await _run_pass(call, component, ports, recorder, backoff, deadline)
+    return await _run_pass(call, component, ports, recorder, backoff)
 
 
 async def _run_pass(
-    call: SyncCall, component: Component, ports: Ports, recorder: Recorder, backoff: BackoffTracker, deadline: Deadline
+    call: SyncCall, component: Component, ports: Ports, recorder: Recorder, backoff: BackoffTracker
 ) -> Reply:
     """Runs the pass, and keeps the Leases and labels up to date that start the next one."""
     leases = LeaseStore(component, ports.client)
-    if warning := await ports.cascade.ensure_orphan_markers(component, leases, deadline):
+    if warning := await ports.cascade.ensure_orphan_markers(component, leases):
         ports.kube.record_event(component.raw, COMPONENT.kind, True, "NoLease", warning)
     ports.sources.throttles.restore(component.namespace, component.status.sourceWait)
-    watch = DependencyWatch(component, ports, deadline)
-    await delete_watch_leases(leases, deadline)
-    guard = InputGuard(component, ports, deadline)
-    result = await _reconcile_redacted(call, component, guard.labelling_ports(), recorder, deadline, watch.subscribe)
+    watch = DependencyWatch(component, ports)
+    await delete_watch_leases(leases)
+    guard = InputGuard(component, ports)
+    result = await _reconcile_redacted(call, component, guard.labelling_ports(), recorder, watch.subscribe)
     if result is DELETED:
         result = await guard.release() or DELETED
     outcome = _to_outcome(call.parent, result, recorder, backoff)
@@ -74,7 +69,7 @@ async def _run_pass(
         return outcome
     outcome = with_advice_for_root(outcome, component)
     polls = [RETRY_DELAY] if watch.must_poll else []
-    if not await ensure_watch_leases(outcome, leases, ports, deadline):
+    if not await ensure_watch_leases(outcome, leases, ports):
         polls.append(MISSING_LEASE_POLL)
     reply = _build_reply_with_polls(call, component, outcome, ports, polls)
     reply = await _with_guarded_inputs(reply, guard)
@@ -83,11 +78,11 @@ async def _run_pass(
 
 
 async def _read_live(
-    parent: Parent, ports: Ports, recorder: Recorder, backoff: BackoffTracker, deadline: Deadline
+    parent: Parent, ports: Ports, recorder: Recorder, backoff: BackoffTracker
 ) -> Component | UnreadableComponent | RetryLater:
     """Reads the live Component. The call may show a stale copy, without the inventory that was stored last."""
     meta = parent.metadata
-    raw = await ports.client.get(COMPONENT, meta.namespace or "", meta.name, deadline)
+    raw = await ports.client.get(COMPONENT, meta.namespace or "", meta.name)
     if isinstance(raw, KubeFailure):
         recorder.counters.count_error(raw)
         return backoff.record_failure(parent, raw)
@@ -99,12 +94,7 @@ async def _read_live(
 
 
 async def _reconcile_redacted(
-    call: SyncCall,
-    component: Component,
-    ports: Ports,
-    recorder: Recorder,
-    deadline: Deadline,
-    subscribe: Subscribe,
+    call: SyncCall, component: Component, ports: Ports, recorder: Recorder, subscribe: Subscribe
 ) -> Result:
     """Runs the pass, and redacts secrets in the result and in any exception."""
     if UNDELETE in component.annotations:
@@ -113,8 +103,8 @@ async def _reconcile_redacted(
         if call.finalizing and (component.status.inventory or has_hooks_to_run(component)):
             # A deletion needs no Secrets, but an API error can quote a live object or a Helm hook.
             with suppress(FaultError, RequestFailed):
-                await load_secrets(component, ports, deadline)
-        result = await or_failure(reconcile_component(component, ports, deadline, subscribe, deletes=call.finalizing))
+                await load_secrets(component, ports)
+        result = await or_failure(reconcile_component(component, ports, subscribe, deletes=call.finalizing))
     return await recorder.redactor.redact_result(component, result)
 
 

@@ -8,7 +8,7 @@ from typing import Any
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
 from prometheus_client.registry import Collector
 
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import own_deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.component.clusters.remotes import RemoteClusterCache
 from hooks.component.model.descriptions import may_hold_data
@@ -85,7 +85,8 @@ class StateCollector(Collector):
         now = self._client.transport.time.monotonic
         async with self._lock:
             if now() >= self._valid_until:
-                found = await self._client.list(COMPONENT, Deadline(now() + TIMEOUT), summary=_summarize)
+                with own_deadline(self._client.transport.time, TIMEOUT):
+                    found = await self._client.list(COMPONENT, summary=_summarize)
                 self._summaries = found if isinstance(found, list) else None
                 self._valid_until = now() + LISTING_TTL
 

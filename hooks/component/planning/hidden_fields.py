@@ -6,7 +6,6 @@ release, because the commit may have removed the very input. A text that no know
 
 from collections.abc import Iterator, Sequence
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.component.controllers.stores.releases import Release, ReleaseStore
 from hooks.component.engine.read.component import Component
@@ -21,13 +20,13 @@ _MIN_COPY_LENGTH = 8
 _NO_DECOY = "all values are hidden, because it cannot be rendered without its secret inputs"
 
 
-async def read_versions(live: Component, store: ReleaseStore, deadline: Deadline) -> list[StoredManifests]:
+async def read_versions(live: Component, store: ReleaseStore) -> list[StoredManifests]:
     """Returns the versions that the live objects can have, as far as the user can read them."""
     stored = live.status.release
     if stored is None:
         return []
-    release = Release(await store.get_secret(live, deadline))
-    found = [await store.read_manifests(live, release, digest, deadline) for digest in (stored.target, stored.applied)]
+    release = Release(await store.get_secret(live))
+    found = [await store.read_manifests(live, release, digest) for digest in (stored.target, stored.applied)]
     return list(filter(None, found))
 
 

@@ -10,7 +10,6 @@ from uuid import NAMESPACE_URL, uuid5
 
 from pydantic import ValidationError
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.merging import merge_applied
 from hooks.common.kube_types.objects import Raw, dict_at, dig
@@ -46,13 +45,11 @@ class Applied(NamedTuple):
     after: Raw
 
 
-async def overlay_manifest(
-    manifest: Manifest, namespace: str, own: OperatorObjects, deadline: Deadline
-) -> Applied | None:
+async def overlay_manifest(manifest: Manifest, namespace: str, own: OperatorObjects) -> Applied | None:
     """Applies an object to the simulated cluster. Returns None if the cluster does not have its kind."""
     resource = SUPPORTED_KINDS.get((manifest.group, manifest.kind))
     if resource is None:
-        served = await own.resources(deadline)
+        served = await own.resources()
         if isinstance(served, KubeFailure):
             raise NoPlanError(served.text)
         resource = served.find(manifest.group, manifest.kind, manifest.version)
@@ -61,38 +58,38 @@ async def overlay_manifest(
     obj = manifest.body((manifest.namespace or namespace) if resource.namespaced else "")
     own.redactor.learn(obj)
     overlay = _overlay_input if resource in SUPPORTED_KINDS.values() else _overlay_other
-    applied = await overlay(resource, obj, own, deadline)
+    applied = await overlay(resource, obj, own)
     own.state.objects[Key.of(obj)] = applied.after
     return applied
 
 
-async def _overlay_other(resource: ApiResource, obj: Raw, own: OperatorObjects, deadline: Deadline) -> Applied:
+async def _overlay_other(resource: ApiResource, obj: Raw, own: OperatorObjects) -> Applied:
     """Merges the manifest into the live object much as `kubectl apply` does. A dry run adds the defaults."""
     key = Key.of(obj)
-    live = await own.real.get(resource, key.namespace, key.name, deadline)
+    live = await own.real.get(resource, key.namespace, key.name)
     if not isinstance(live, dict):
         return Applied(None, obj | {"metadata": _as_created(obj, own)})
     is_built_in = "." not in resource.group or resource.group.endswith(".k8s.io")
     merged = merge_applied(live, obj, _last_applied(live), merges_lists=is_built_in)
     if comparable_content(merged) == comparable_content(live):
         return Applied(live, live)
-    with_defaults = await own.real.replace(resource, merged, deadline)
+    with_defaults = await own.real.replace(resource, merged)
     return Applied(live, with_defaults if isinstance(with_defaults, dict) else merged)
 
 
-async def _overlay_input(resource: ApiResource, obj: Raw, own: OperatorObjects, deadline: Deadline) -> Applied:
+async def _overlay_input(resource: ApiResource, obj: Raw, own: OperatorObjects) -> Applied:
     """Spec and data replace the live ones as a whole, except for a suspension that no manifest has set."""
     key = Key.of(obj)
     if resource.group:
-        obj["spec"] = await _validate_spec(resource, obj, own, deadline)
-        live = await own.get(resource, key.namespace, key.name, deadline) or {}
+        obj["spec"] = await _validate_spec(resource, obj, own)
+        live = await own.get(resource, key.namespace, key.name) or {}
         if _is_suspended_by_hand(live):
             obj["spec"] = {"suspend": True} | obj["spec"]
     else:
         _check_data(obj, "binaryData" if resource == CONFIG_MAP else "data")
         live = {}
         with suppress(NoPlanError):  # a user without permission to read a Secret can give it as a file
-            live = await own.get(resource, key.namespace, key.name, deadline) or {}
+            live = await own.get(resource, key.namespace, key.name) or {}
     meta = dict(live.get("metadata") or _as_created(obj, own))
     for part in ("labels", "annotations"):
         last_applied = dict_at(_last_applied(live), "metadata", part)
@@ -133,7 +130,7 @@ def _check_data(obj: Raw, field: str) -> None:
         raise NoPlanError(f"{Key.of(obj)}: a value in `{field}` is not base64: encode it, or use `{plain}`") from None
 
 
-async def _validate_spec(resource: ApiResource, obj: Raw, own: OperatorObjects, deadline: Deadline) -> Raw:
+async def _validate_spec(resource: ApiResource, obj: Raw, own: OperatorObjects) -> Raw:
     """Returns the spec as the API server would store it. If no dry run is possible, only the model validates it."""
     key, model = Key.of(obj), ComponentSpec if resource == COMPONENT else BlueprintSpec
     try:
@@ -147,10 +144,10 @@ async def _validate_spec(resource: ApiResource, obj: Raw, own: OperatorObjects, 
     if unknown := sorted(obj["spec"].keys() - model.model_fields.keys()):
         step = explain_flux_field(f"spec.{unknown[0]}") if resource == COMPONENT else ""
         raise RefusedError(f"{key}: the field spec.{unknown[0]} is unknown{step or ': correct or remove it'}")
-    live = await own.get(resource, key.namespace, key.name, deadline)
+    live = await own.get(resource, key.namespace, key.name)
     method, path, obj = ("PUT", f"{path}/{key.name}", live | {"spec": obj["spec"]}) if live else ("POST", path, obj)
     strict = {"fieldValidation": "Strict"}
-    response = await own.transport.request(method, path, deadline, resource="", query=strict, content=obj)
+    response = await own.transport.request(method, path, resource="", query=strict, content=obj)
     if isinstance(response, KubeFailure):
         raise NoPlanError(response.text)
     if response.status_code in (400, 422):

@@ -10,7 +10,6 @@ from pydantic import ValidationError
 
 from hooks.common.advice import Message
 from hooks.common.clock import SystemClock
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import or_failure
 from hooks.common.times import format_time
@@ -55,7 +54,6 @@ from hooks.component.render.job import Answer, Query, health_check_job
 from hooks.component.render.process import RenderResult
 from hooks.component.render.renderer import Renderer
 from hooks.component.render.sops.ciphertext_check import check_objects_decrypted
-from hooks.component.sources.blueprint_archive import STILL_UNPACKING
 from hooks.component.sources.blueprints import BlueprintFiles, read_all_files
 from hooks.component.sources.http import check_repository
 from hooks.component.sources.secrets import ReferencedData, check_provider, read_secrets
@@ -223,7 +221,7 @@ async def load_offline(manifests: Sequence[Manifest], files: Files | None, facts
     namespace = raw["metadata"]["namespace"]
     cluster = OfflineCluster([*facts.objects, *manifests], facts.api_versions, namespace, facts.may_have_other_apis)
     try:
-        secrets = await read_secrets(namespace, spec, cluster, Deadline(0))
+        secrets = await read_secrets(namespace, spec, cluster)
     except ValueError:
         raise BadInput("a value in `data` of a Secret is not base64: encode it, or use `stringData`") from None
     if not isinstance(secrets, ReferencedData):
@@ -279,9 +277,8 @@ async def _blueprint_files(spec: ComponentSpec, namespace: str, cluster: Offline
     except ValidationError as error:
         field = ".".join(("spec", *map(str, error.errors()[0]["loc"][:1])))
         raise BadInput(f"{field} of {name} is not valid: each path must map to a string") from None
-    arguments = ref.namespace or namespace, ref.name, content, namespace, cluster, Unpacker(SystemClock()), Deadline(0)
-    while (files := await or_failure(read_all_files(*arguments))) is STILL_UNPACKING:
-        continue
+    arguments = ref.namespace or namespace, ref.name, content, namespace, cluster, Unpacker(SystemClock())
+    files = await or_failure(read_all_files(*arguments))
     if not isinstance(files, BlueprintFiles):
         absent = isinstance(files, Fault) and files.cause is FaultCause.MISSING
         raise BadInput(files.text + " (this command reads Secrets only from -f)" * absent)

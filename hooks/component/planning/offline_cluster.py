@@ -6,7 +6,6 @@ import posixpath
 import re
 from collections.abc import Iterator, Sequence
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.labels import selector_matches
 from hooks.common.kube_types.objects import Raw
@@ -64,9 +63,7 @@ class OfflineCluster:
         assumed = sorted(obj for obj in possible if (obj.api_version, obj.kind) not in defined)
         return ApiResources([*self._kinds.values(), *assumed]), assumed
 
-    async def get(
-        self, resource: ApiResource, namespace: str, name: str, _deadline: Deadline | None = None
-    ) -> Raw | None:
+    async def get(self, resource: ApiResource, namespace: str, name: str) -> Raw | None:
         return self._objects.get((resource.group, resource.kind, namespace, name))
 
     def look_up(

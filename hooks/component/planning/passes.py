@@ -6,7 +6,7 @@ from functools import partial
 from typing import NamedTuple
 
 from hooks.common.advice import Message
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import own_deadline
 from hooks.common.kube_types.objects import Raw, with_annotations
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, or_failure
 from hooks.common.times import format_time
@@ -59,9 +59,6 @@ class RunContext(NamedTuple):
     """Says whether a parent must wait for its child, given whether the plan has written the child."""
     kept: set[Key]
     """The objects that deleted Components leave behind for the sake of others."""
-
-    def deadline(self) -> Deadline:
-        return Deadline(self.kube.monotonic() + PASS_TIMEOUT)
 
 
 class ComponentPasses:
@@ -244,23 +241,23 @@ class ComponentPasses:
         raise NoPlanError(f"the templates still produce new objects after {MAX_PASSES} passes: check their lookups")
 
     async def _run_pass(self, component: Component, ports: Ports) -> Outcome:
-        deadline = self._context.deadline()
         if self._skipped:
             ports = ports._replace(steps=ports.steps._replace(read_dependencies=read_no_dependencies))
         if component.deleting and not self.is_deleted:
             raise NoPlanError("the Component is being deleted: wait until it is gone")
         try:
-            if self.is_deleted:
-                component = component._replace(default_prune=ports.options().prune)
-                return await delete_inventory(component, Propagation.DELETE, ports, deadline)
-            return await self._apply(component, ports, deadline)
+            with own_deadline(ports.clock, PASS_TIMEOUT):
+                if self.is_deleted:
+                    component = component._replace(default_prune=ports.options().prune)
+                    return await delete_inventory(component, Propagation.DELETE, ports)
+                return await self._apply(component, ports)
         except RequestFailed as error:
             if not error.failure.permanent:
                 raise NoPlanError(error.failure.text) from None
             return failed(error.failure.text, error.failure.code)
 
-    async def _apply(self, component: Component, ports: Ports, deadline: Deadline) -> Outcome:
-        return await apply_component(component, ports, deadline)
+    async def _apply(self, component: Component, ports: Ports) -> Outcome:
+        return await apply_component(component, ports)
 
     def _record(self, component: Component, outcome: Outcome) -> float:
         """Stores the result of a pass. Returns the seconds until the next pass."""
@@ -318,22 +315,21 @@ class ComponentPasses:
 
     async def _read_unless_taken(self, item: Item, target: ShadowCluster) -> Raw | None:
         """Returns the object as the plan has left it, unless it is gone or another Component has it."""
-        deadline, component = self._context.deadline(), read_component(self.raw)
-        served = await target.resources(deadline)
+        component = read_component(self.raw)
+        served = await target.resources()
         resource = None if isinstance(served, KubeFailure) else served.find(item.group, item.kind)
         if resource is None or not isinstance(component, Component):
             return None
-        live = await target.get(resource, item.namespace, item.name, deadline)
-        owner = await or_failure(read_owner(component, self._context.kube, deadline))
+        live = await target.get(resource, item.namespace, item.name)
+        owner = await or_failure(read_owner(component, self._context.kube))
         if not isinstance(live, dict) or isinstance(owner, KubeFailure) or is_foreign(live, owner):
             return None
         return live
 
     async def _read_kinds(self, target: ShadowCluster) -> Kinds:
-        deadline = self._context.deadline()
         try:
-            served = checked(await target.resources(deadline))
-            return await read_kinds(served, target, deadline)
+            served = checked(await target.resources())
+            return await read_kinds(served, target)
         except RequestFailed:
             return default_kinds()
 

@@ -12,7 +12,6 @@ from cachetools import LRUCache
 
 from hooks.common.advice import Message
 from hooks.common.clock import Clock
-from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
@@ -43,7 +42,6 @@ from hooks.component.model.status import Key
 from hooks.component.planning import input_files
 from hooks.component.planning.changes import ObjectChange, direct_change
 from hooks.component.planning.local_files import LocalFiles
-from hooks.component.planning.passes import PASS_TIMEOUT
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.planning.ports import (
     GraphCache,
@@ -141,16 +139,15 @@ class ComponentPlanner:
         for raw in self._schedule.components:
             component = read_component(raw)
             if isinstance(component, Component) and component.spec:
-                found.append((raw, await self._sources.is_local(component.namespace, component.spec, self._deadline())))
+                found.append((raw, await self._sources.is_local(component.namespace, component.spec)))
         return found
 
-    async def open_cluster(self) -> tuple[ApiResources, ClusterClient, Deadline]:
+    async def open_cluster(self) -> tuple[ApiResources, ClusterClient]:
         """Returns what is needed to read the cluster as it is, without the planned writes. Raises `NoPlanError`."""
-        deadline = self._deadline()
-        resources = await self._client.real.resources(deadline)
+        resources = await self._client.real.resources()
         if isinstance(resources, KubeFailure):
             raise NoPlanError(resources.text)
-        return resources, self._client.real, deadline
+        return resources, self._client.real
 
     async def plan(
         self,
@@ -165,13 +162,13 @@ class ComponentPlanner:
         `planned_elsewhere` are the objects that are applied too, and that have a plan of their own.
         """
         # Without its UID, which is part of each owner label, all objects would seem to belong to somebody else.
-        await self._client.get(NAMESPACES, "", "kube-system", self._deadline())
+        await self._client.get(NAMESPACES, "", "kube-system")
         self._kube.namespaces.update(manifest.namespace or namespace for manifest in manifests)
         is_whole_checkout = local is not None and local.is_whole_checkout
         applied, refused = await self._overlay(manifests, namespace, progress, collects_errors=is_whole_checkout)
         components = [item.after for item in applied if item.after["kind"] == COMPONENT.kind]
         if local is not None and (components or is_whole_checkout or not refused):
-            await self._sources.use(input_files.with_sources(local, components), self._deadline())
+            await self._sources.use(input_files.with_sources(local, components))
         changes = filter(None, (direct_change(*item) for item in applied))
         if is_whole_checkout:
             self.direct_changes = list(changes)
@@ -221,11 +218,9 @@ class ComponentPlanner:
         await self._schedule.add_if_source_changes([*components, *await self.list_components()])
         await self._schedule.add_users(change.key for change in self.direct_changes)
 
-    async def _read_dependencies(
-        self, component: Component, deadline: Deadline, _subscribe: object
-    ) -> LiveDependencies | Outcome:
+    async def _read_dependencies(self, component: Component, _subscribe: object) -> LiveDependencies | Outcome:
         """With a local folder, it skips the comparison of source revisions, because no Component has applied it."""
-        found = await self._ports.dependencies.read(component, deadline)
+        found = await self._ports.dependencies.read(component)
         if self._sources.local is None or not isinstance(found, dict):
             return found
         return {name: raw and raw | {"spec": {}} for name, raw in found.items()}
@@ -240,7 +235,7 @@ class ComponentPlanner:
         applied, refused, ignored = [], [], []
         for manifest in manifests:
             try:
-                if found := await input_files.overlay_manifest(manifest, namespace, self._client, self._deadline()):
+                if found := await input_files.overlay_manifest(manifest, namespace, self._client):
                     applied.append(found)
                 else:
                     ignored.append(str(manifest))
@@ -257,6 +252,3 @@ class ComponentPlanner:
         if ignored:
             self.notes.append(f"the plan does not consider {list_first(ignored)}: the cluster does not have the kind")
         return applied, refused
-
-    def _deadline(self) -> Deadline:
-        return Deadline(self._kube.monotonic() + PASS_TIMEOUT)

@@ -6,7 +6,6 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, or_failure
@@ -102,8 +101,8 @@ class OperatorObjects(ShadowCluster):
         self.has_fake_key = False
         super().__init__(real, self.states[LOCAL], redactor)
 
-    async def get(self, resource: ApiResource, namespace: str, name: str, deadline: Deadline) -> Raw | None:
-        found = await super().get(resource, namespace, name, deadline)
+    async def get(self, resource: ApiResource, namespace: str, name: str) -> Raw | None:
+        found = await super().get(resource, namespace, name)
         if not isinstance(found, KubeFailure):
             return found
         if found.permanent and name == KEY_SECRET:
@@ -113,13 +112,13 @@ class OperatorObjects(ShadowCluster):
             return None
         raise NoPlanError(f"cannot read {Key('', resource.kind, namespace, name)}: {found.text}")
 
-    async def apply(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
+    async def apply(self, resource: ApiResource, obj: Raw) -> WriteResult:
         self.state.objects[Key.of(obj)] = obj
         return obj
 
-    async def create(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
+    async def create(self, resource: ApiResource, obj: Raw) -> WriteResult:
         """Keeps the key of the random functions, and forgets its Namespace."""
-        return await self.apply(resource, obj, deadline) if is_secret(obj) else obj
+        return await self.apply(resource, obj) if is_secret(obj) else obj
 
 
 class PlannedKube:
@@ -136,8 +135,8 @@ class PlannedKube:
         self.monotonic = real.monotonic
         self.get_namespace = real.get_namespace
 
-    async def cluster_id(self, deadline: Deadline) -> str | KubeFailure:
-        return self.known_cluster_id or await self._real.cluster_id(deadline)
+    async def cluster_id(self) -> str | KubeFailure:
+        return self.known_cluster_id or await self._real.cluster_id()
 
     def now(self) -> datetime:
         return self._real.now() + self.skipped
@@ -145,20 +144,20 @@ class PlannedKube:
     def record_event(self, raw: Raw, kind: str, warning: bool, reason: str, message: str) -> None:
         pass
 
-    async def get_shared(self, plural: str, namespace: str, name: str, deadline: Deadline) -> Raw | None:
-        return await self._own.get(COMPONENT, namespace, name, deadline)
+    async def get_shared(self, plural: str, namespace: str, name: str) -> Raw | None:
+        return await self._own.get(COMPONENT, namespace, name)
 
-    async def list_objects(self, plural: str, selector: str, deadline: Deadline) -> list[Raw] | KubeFailure:
+    async def list_objects(self, plural: str, selector: str) -> list[Raw] | KubeFailure:
         """The operator may list all Components, so a refusal of the user's list must not appear as its failure."""
-        found = await self._own.list(COMPONENT, deadline, selector=selector)
+        found = await self._own.list(COMPONENT, selector=selector)
         if not isinstance(found, KubeFailure) or found.code != 403:
             return found
-        lists = [await self.list_in_namespace(plural, name, selector, deadline) for name in sorted(self.namespaces)]
+        lists = [await self.list_in_namespace(plural, name, selector) for name in sorted(self.namespaces)]
         readable = [items for items in lists if not isinstance(items, KubeFailure)]
         return [raw for items in readable for raw in items] if readable else found
 
-    async def list_in_namespace(self, plural: str, namespace: str, selector: str, deadline: Deadline) -> ListResult:
-        return await self._own.list(COMPONENT, deadline, selector=selector, namespace=namespace)
+    async def list_in_namespace(self, plural: str, namespace: str, selector: str) -> ListResult:
+        return await self._own.list(COMPONENT, selector=selector, namespace=namespace)
 
 
 class GraphCache:
@@ -170,12 +169,12 @@ class GraphCache:
         self._seen_writes = 0
         self._graphs: dict[str, DependencyGraph] = {}
 
-    async def read(self, scope: str, deadline: Deadline) -> DependencyGraph:
+    async def read(self, scope: str) -> DependencyGraph:
         new, self._seen_writes = self._writes[self._seen_writes :], len(self._writes)
         if any(write.key[:2] == (COMPONENT.group, COMPONENT.kind) for write in new):
             self._graphs.clear()
         if scope not in self._graphs:
-            self._graphs[scope] = await self._list_graph(scope, deadline)
+            self._graphs[scope] = await self._list_graph(scope)
         return self._graphs[scope]
 
 
@@ -185,18 +184,18 @@ class ReleaseSecrets(ShadowCluster):
     def __init__(self, own: OperatorObjects) -> None:
         super().__init__(own.real, ShadowState(), own.redactor)
 
-    async def get(self, resource: ApiResource, namespace: str, name: str, deadline: Deadline) -> Raw | None:
+    async def get(self, resource: ApiResource, namespace: str, name: str) -> Raw | None:
         planned = self.state.objects.get(Key(resource.group, resource.kind, namespace, name))
-        found = planned or await self.real.get(resource, namespace, name, deadline)
+        found = planned or await self.real.get(resource, namespace, name)
         return None if isinstance(found, KubeFailure) else found
 
-    async def replace(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
+    async def replace(self, resource: ApiResource, obj: Raw) -> WriteResult:
         self.state.objects[Key.of(obj)] = obj
         return obj
 
     create = replace
 
-    async def delete(self, resource: ApiResource, obj: Raw, deadline: Deadline, orphan: bool = False) -> None:
+    async def delete(self, resource: ApiResource, obj: Raw, orphan: bool = False) -> None:
         return None
 
 
@@ -207,9 +206,9 @@ class PlannedHistory(HistoryStore):
         super().__init__(ReleaseSecrets(own), key)
         self._own = own
 
-    async def read(self, component: Component, entry: Revision, deadline: Deadline) -> StoredManifests:
+    async def read(self, component: Component, entry: Revision) -> StoredManifests:
         try:
-            return await super().read(component, entry, deadline)
+            return await super().read(component, entry)
         except FaultError:
             if entry.encrypted and self._own.has_fake_key:
                 text = f"revision {entry.revision} is encrypted, and you may not read Secret {self._key}"
@@ -227,12 +226,12 @@ class PlannedSteps:
     planned_sources: PlannedSources
     renderer: Renderer
 
-    async def resolve_cluster(self, component: Component, deadline: Deadline) -> TargetCluster:
+    async def resolve_cluster(self, component: Component) -> TargetCluster:
         """Wraps the clients of the Component's cluster in a `ShadowCluster`."""
         cause = ""
         for _ in range(CONNECT_ATTEMPTS):
             try:
-                return await self._with_shadows(await self.clusters.resolve(component, deadline), deadline)
+                return await self._with_shadows(await self.clusters.resolve(component))
             except FaultError as error:
                 if error.fault.cause is not FaultCause.CLUSTER_UNAVAILABLE:
                     raise
@@ -240,9 +239,9 @@ class PlannedSteps:
             await self.own.transport.time.sleep(1)
         raise NoPlanError(cause)
 
-    async def _with_shadows(self, target: TargetCluster, deadline: Deadline) -> TargetCluster:
+    async def _with_shadows(self, target: TargetCluster) -> TargetCluster:
         own, server = self.own, target.location.server
-        if own.observed.target is None and isinstance(refusal := await target.client.version(deadline), KubeFailure):
+        if own.observed.target is None and isinstance(refusal := await target.client.version(), KubeFailure):
             raise NoPlanError(f"cannot use the permissions of the Component: {refusal.text}")
         shadow, local = (
             ShadowCluster(own.real if client is own else client, own.states[cluster], own.redactor)
@@ -252,25 +251,23 @@ class PlannedSteps:
         return target._replace(client=shadow, local_client=local)
 
     async def resolve_source(
-        self, namespace: str, spec: ComponentSpec, deadline: Deadline, keep: SourceStatus | None, last: object
+        self, namespace: str, spec: ComponentSpec, keep: SourceStatus | None, last: object
     ) -> ResolveResult:
         """Waits for downloads and archives. It ignores `last`, because a plan for old files would mislead."""
-        if cause := await self.planned_sources.explain_unknown(namespace, spec, deadline):
-            chart = await self.planned_sources.find_chart(namespace, spec, deadline, is_fetched=False)
-            return await self._download_or_raise(chart, namespace, spec, deadline, UnknownResultError(cause))
+        if cause := await self.planned_sources.explain_unknown(namespace, spec):
+            chart = await self.planned_sources.find_chart(namespace, spec, is_fetched=False)
+            return await self._download_or_raise(chart, namespace, spec, UnknownResultError(cause))
         local = self.planned_sources.local
-        if local is not None and await self.planned_sources.is_local(namespace, spec, deadline):
+        if local is not None and await self.planned_sources.is_local(namespace, spec):
             artifact = Artifact(url="local", digest=spec.digest or "local", revision=spec.revision or "local")
             refusal = self.sources.check_allowed(namespace, spec)
             return refusal or source_from_files(artifact, local.files)
         while True:
-            found = await or_failure(self.sources.resolve(namespace, spec, deadline, keep))
+            found = await or_failure(self.sources.resolve(namespace, spec, keep))
             if isinstance(found, Fault) and found.cause is FaultCause.SOURCE_UNREACHABLE:
                 step = "If the source is reachable only from the cluster, pass a local copy in --files"
-                chart = await self.planned_sources.find_chart(namespace, spec, deadline, is_fetched=True)
-                return await self._download_or_raise(
-                    chart, namespace, spec, deadline, NoPlanError(f"{found.text}. {step}")
-                )
+                chart = await self.planned_sources.find_chart(namespace, spec, is_fetched=True)
+                return await self._download_or_raise(chart, namespace, spec, NoPlanError(f"{found.text}. {step}"))
             is_downloading = isinstance(found, Fault) and found.cause is FaultCause.DOWNLOADING
             if is_downloading or found is STILL_UNPACKING:
                 continue
@@ -279,7 +276,7 @@ class PlannedSteps:
             return found
 
     async def _download_or_raise(
-        self, chart: ChartAddress | None, namespace: str, spec: ComponentSpec, deadline: Deadline, error: Exception
+        self, chart: ChartAddress | None, namespace: str, spec: ComponentSpec, error: Exception
     ) -> ResolveResult:
         """Downloads a chart in place of Flux if the user has asked for that. `error` says why the files are missing."""
         if chart is None:

@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 
-from hooks.common.deadline import Deadline
 from hooks.component.controllers.gate.running import validate_held
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.release import roll_out
@@ -30,15 +29,15 @@ class ReleaseRun(ReachedRun):
         self._operation = release.operation
         self._stored = stored
 
-    async def _apply(self, component: Component, ports: Ports, deadline: Deadline) -> Outcome:
+    async def _apply(self, component: Component, ports: Ports) -> Outcome:
         component = component._replace(default_prune=ports.options().prune)
         last = component.status.operation
         operation = last if last and last.result == self._operation.result and not last.rollback else self._operation
         try:
-            target = await ports.steps.resolve_cluster(component, deadline)
-            release = await ports.releases.load(component, deadline)
-            desired = await validate_held(component, operation, self._stored, release, target, deadline)
-            return await roll_out(component, desired, release, target, ports, deadline)
+            target = await ports.steps.resolve_cluster(component)
+            release = await ports.releases.load(component)
+            desired = await validate_held(component, operation, self._stored, release, target)
+            return await roll_out(component, desired, release, target, ports)
         except FaultError as error:
             return fault_result(error.fault)
 

@@ -5,7 +5,6 @@ from contextlib import suppress
 from functools import partial
 
 from hooks.common.advice import Message
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.common.text import list_first
@@ -59,11 +58,11 @@ class ReachedRun(ComponentRun):
         steps = ports.steps._replace(resolve_cluster=self._resolve_cluster)
         return await super()._run_pass(component, ports._replace(steps=steps))
 
-    async def _resolve_cluster(self, component: Component, deadline: Deadline) -> TargetCluster:
+    async def _resolve_cluster(self, component: Component) -> TargetCluster:
         own = self._context.own
-        target = await self._find_target_for_own_login(component, deadline)
+        target = await self._find_target_for_own_login(component)
         if target is None:
-            found = await self._context.ports.steps.resolve_cluster(component, deadline)
+            found = await self._context.ports.steps.resolve_cluster(component)
         else:
             shadow = UserShadow(own.real, own.state, own.redactor, self._unread)
             self._observed.target = shadow
@@ -71,14 +70,14 @@ class ReachedRun(ComponentRun):
         self._target = found
         return found
 
-    async def _find_target_for_own_login(self, component: Component, deadline: Deadline) -> TargetCluster | None:
+    async def _find_target_for_own_login(self, component: Component) -> TargetCluster | None:
         """Returns None if the Component has a kubeconfig, or a ServiceAccount that the user may impersonate."""
         if component.raw["spec"].get("kubeConfig"):
             return None
-        target = await self._context.ports.clusters.resolve(component, deadline)
+        target = await self._context.ports.clusters.resolve(component)
         if target.client is self._context.own:
             return target
-        answer = await target.client.version(deadline)
+        answer = await target.client.version()
         is_forbidden = isinstance(answer, KubeFailure) and answer.code == 403
         return target if is_forbidden else None
 
@@ -113,7 +112,7 @@ class RollbackRun(ReachedRun):
     async def _skip_source(self, component: Component, *_: object) -> Fault:
         """Lets the redactor learn the Secrets of the spec, because the live objects can contain their values."""
         with suppress(NoPlanError, FaultError):
-            await load_secrets(component, self._context.ports, self._context.deadline())
+            await load_secrets(component, self._context.ports)
         return _SOURCE_NOT_READ
 
     async def _run_passes(self) -> Outcome:
@@ -210,11 +209,8 @@ class RollbackRun(ReachedRun):
         operation = component.status.operation
         if operation is None or operation.rollback is None:
             return None
-        deadline = self._context.deadline()
         try:
-            await or_failure(
-                validate_stored(component, operation, self._stored, PrivateState(), self._target, deadline)
-            )
+            await or_failure(validate_stored(component, operation, self._stored, PrivateState(), self._target))
         except FaultError as error:
             if error.fault.cause is FaultCause.REFUSED:
                 return error.fault.message

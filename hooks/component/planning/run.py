@@ -3,6 +3,7 @@
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 
 from hooks.common.advice import Message
+from hooks.common.deadline import own_deadline
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, or_failure
 from hooks.common.text import list_first
@@ -24,7 +25,7 @@ from hooks.component.model.status import Item, Key, Reason, State
 from hooks.component.names import KEY_SECRET
 from hooks.component.planning.changes import ChangeVerb, ObjectChange, hold_change, summarize_writes
 from hooks.component.planning.hidden_fields import find_secret_texts, hide_secret_fields, read_versions
-from hooks.component.planning.passes import ComponentPasses, orphan_change
+from hooks.component.planning.passes import PASS_TIMEOUT, ComponentPasses, orphan_change
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.planning.ports import NoPlanError, ReleaseSecrets
 from hooks.component.planning.shadow import ShadowCluster
@@ -89,10 +90,11 @@ class ComponentRun(ComponentPasses):
         shows_values = self.has_failed or any(change.after for change in changes)
         if not shows_values or not isinstance(live, Component):
             return changes
-        new = await prepare(context.deadline()) if prepare else None
+        with own_deadline(context.kube, PASS_TIMEOUT):
+            new = await prepare() if prepare else None
         context.own.redactor.learn_texts(find_secret_texts(new) if new else ())
         unplanned = context.ports.releases._replace(client=ReleaseSecrets(context.own))
-        return hide_secret_fields(changes, live, await read_versions(live, unplanned, context.deadline()), new)
+        return hide_secret_fields(changes, live, await read_versions(live, unplanned), new)
 
     def _report_progress(self, planned: ComponentPlan, outcome: Outcome, deletions: Mapping[Key, Deletion]) -> None:
         """Says how far the operation gets, and what it leaves for later."""
@@ -181,7 +183,7 @@ class ComponentRun(ComponentPasses):
         written = {write.key: write.after for write in self.writes if write.after}  # a rename is among them
         needed = (item for key, item in self._records.items() if not item.since and key not in live)
         dependents = {item.key: Dependent.of_record(item, written.get(item.key)) for item in needed}
-        owner = await or_failure(read_owner(component, self._context.kube, self._context.deadline()))
+        owner = await or_failure(read_owner(component, self._context.kube))
         if isinstance(owner, KubeFailure):
             raise NoPlanError(owner.text)
         component = component._replace(default_prune=self._context.ports.options().prune)
@@ -196,10 +198,10 @@ class ComponentRun(ComponentPasses):
         self, snapshot: Snapshot, remaining: Mapping[Key, Raw], target: ShadowCluster
     ) -> RemovalForecast:
         """Asks the engine about the objects that the plan has deleted, and about the dropped objects that remain."""
-        deadline, keys = self._context.deadline(), {*remaining, *self._deleted}
+        keys = {*remaining, *self._deleted}
         records = [item for key, item in self._items.items() if key in keys]
         try:
-            access = PreviewAccess(checked(await target.resources(deadline)), target, deadline)
+            access = PreviewAccess(checked(await target.resources()), target)
             snapshot = _as_if_confirmed(snapshot, records, remaining)
             preview = await preview_snapshot(records, snapshot, access, kept=self._context.kept)
         except RequestFailed as error:

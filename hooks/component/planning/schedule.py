@@ -65,7 +65,7 @@ class Schedule:
     async def list_live(self) -> dict[ComponentName, Raw]:
         """Returns the Components in the cluster, as far as the user may list them. Children are found in any case."""
         if self._live is None:
-            found = await self._own.real.list(COMPONENT, self._context.deadline())
+            found = await self._own.real.list(COMPONENT)
             if isinstance(found, KubeFailure):
                 found = await self._list_own_namespaces(found)
             self._live = {ComponentName.of(raw): raw for raw in found if not is_deleting(raw)}
@@ -78,7 +78,7 @@ class Schedule:
         found: list[Raw] = []
         listed = []
         for namespace in sorted(self._context.kube.namespaces) if failure.code == 403 else ():
-            items = await self._own.real.list(COMPONENT, self._context.deadline(), namespace=namespace)
+            items = await self._own.real.list(COMPONENT, namespace=namespace)
             if not isinstance(items, KubeFailure):
                 found += items
                 listed.append(namespace)
@@ -212,7 +212,7 @@ class Schedule:
         component = read_component(raw)
         if not isinstance(component, Component) or component.spec is None:
             return False
-        source = component.namespace, component.spec, self._context.deadline()
+        source = component.namespace, component.spec
         if only_unknown:
             return await self._sources.explain_unknown(*source) is not None
         return await self._sources.is_changed(*source)
@@ -227,7 +227,7 @@ class Schedule:
         if self._live and name in self._live:
             return self._own.state.objects.get(Key(*COMPONENT_KIND, *name), self._live[name])
         with suppress(NoPlanError):  # the parent has read it with its own account
-            return await self._own.get(COMPONENT, *name, self._context.deadline())
+            return await self._own.get(COMPONENT, *name)
         return None
 
     def _take_next(self) -> ComponentRun:

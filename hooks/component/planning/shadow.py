@@ -8,7 +8,6 @@ from dataclasses import dataclass, field
 from typing import NamedTuple, Unpack
 from uuid import UUID
 
-from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.labels import selector_matches
@@ -36,7 +35,7 @@ from hooks.kube.dynamic import (
     WriteResult,
 )
 
-Send = Callable[[ApiResource, Raw, Deadline], Awaitable[WriteResult]]
+Send = Callable[[ApiResource, Raw], Awaitable[WriteResult]]
 PLANNED = "planned"
 """The `resourceVersion` of an object that the plan has written."""
 _NOT_FOUND_ERROR = re.compile(r'"([^"]+)" not found|with name (\S+) was found')
@@ -108,23 +107,23 @@ class ShadowCluster:
         real = self.real.as_itself()
         return self if real.transport is self.transport else ShadowCluster(real, self.state, self.redactor)
 
-    async def resources(self, deadline: Deadline, fresh: bool = False) -> ApiResources | KubeFailure:
-        served = await self.real.resources(deadline, fresh)
+    async def resources(self, fresh: bool = False) -> ApiResources | KubeFailure:
+        served = await self.real.resources(fresh)
         if isinstance(served, KubeFailure):
             return served
         new = [kind for kind in self.state.defined_kinds() if not served.find(kind.group, kind.kind, kind.version)]
         return ApiResources([*served.all_versions(), *new], served.unavailable)
 
-    async def get(self, resource: ApiResource, namespace: str, name: str, deadline: Deadline) -> ReadResult:
+    async def get(self, resource: ApiResource, namespace: str, name: str) -> ReadResult:
         key = Key(resource.group, resource.kind, namespace, name)
-        return self.state.objects[key] if key in self.state.objects else await self._get_real(resource, key, deadline)
+        return self.state.objects[key] if key in self.state.objects else await self._get_real(resource, key)
 
-    async def list(self, resource: ApiResource, deadline: Deadline, **query: Unpack[ListQuery]) -> ListResult:
+    async def list(self, resource: ApiResource, **query: Unpack[ListQuery]) -> ListResult:
         planned = self.state.objects.of_kind[resource.group, resource.kind]
         summary, limit = query.pop("summary", None), query.get("limit")
         query["limit"] = limit and limit + len(planned)
-        served = await self._served_version(resource, deadline)
-        found = await self.real.list(served, deadline, **query) if served else []
+        served = await self._served_version(resource)
+        found = await self.real.list(served, **query) if served else []
         if isinstance(found, KubeFailure):
             return found
         self.redactor.learn(found)
@@ -139,25 +138,25 @@ class ShadowCluster:
         found = sorted([*(obj for obj in found if Key.of(obj) not in planned), *written], key=Key.of)
         return [summary(obj) for obj in found] if summary else found
 
-    async def list_with_status(self, resource: ApiResource, deadline: Deadline, selector: str) -> ListResult:
-        return await self.list(resource, deadline, selector=selector)
+    async def list_with_status(self, resource: ApiResource, selector: str) -> ListResult:
+        return await self.list(resource, selector=selector)
 
-    async def apply(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
-        return await self._simulate_write(self._apply, resource, obj, deadline)
+    async def apply(self, resource: ApiResource, obj: Raw) -> WriteResult:
+        return await self._simulate_write(self._apply, resource, obj)
 
-    async def create(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
+    async def create(self, resource: ApiResource, obj: Raw) -> WriteResult:
         body = _with_metadata(obj, resourceVersion=ABSENT_VERSION)
-        return await self._simulate_write(self.real.create, resource, body, deadline)
+        return await self._simulate_write(self.real.create, resource, body)
 
-    async def try_create(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
-        result = await self.real.try_create(resource, obj, deadline)
-        explanation = isinstance(result, KubeFailure) and await self._explain_refusal(resource, result, deadline)
+    async def try_create(self, resource: ApiResource, obj: Raw) -> WriteResult:
+        result = await self.real.try_create(resource, obj)
+        explanation = isinstance(result, KubeFailure) and await self._explain_refusal(resource, result)
         return obj if explanation else result
 
-    async def replace(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
-        return await self._simulate_write(self.real.replace, resource, obj, deadline)
+    async def replace(self, resource: ApiResource, obj: Raw) -> WriteResult:
+        return await self._simulate_write(self.real.replace, resource, obj)
 
-    async def patch(self, resource: ApiResource, obj: Raw, change: Patch, deadline: Deadline) -> WriteResult:
+    async def patch(self, resource: ApiResource, obj: Raw, change: Patch) -> WriteResult:
         """Simulates the engine's patches: of `managedFields` before an apply, of metadata, and before a resize."""
         key = Key.of(obj)
         if not isinstance(change, dict):
@@ -170,7 +169,7 @@ class ShadowCluster:
         elif planned and change.keys() == {"metadata"} and metadata.keys() <= {"labels", "annotations"}:
             result = merge_applied(planned, {"metadata": metadata})
         else:
-            result = await self._send_patch(resource, obj, change, deadline)
+            result = await self._send_patch(resource, obj, change)
         if isinstance(result, dict) and "spec" in change:  # no controller will report on this generation
             result = result | {"status": {}}
         if not isinstance(result, dict):
@@ -178,30 +177,28 @@ class ShadowCluster:
         if "spec" not in change:  # as in `_simulate_write`
             result = _with_metadata(result, generation=obj["metadata"].get("generation"))
         if dig(metadata, "labels", OWNER_ID):
-            self._record_write(ShadowWrite(key, await self._before_adoption(resource, obj, deadline), result))
+            self._record_write(ShadowWrite(key, await self._before_adoption(resource, obj), result))
         else:
             is_released = result["metadata"].get("deletionTimestamp") and "finalizers" in metadata
             self.state.objects[key] = None if is_released else result
         return result
 
-    async def patch_status(self, resource: ApiResource, obj: Raw, status: Raw, deadline: Deadline) -> WriteResult:
+    async def patch_status(self, resource: ApiResource, obj: Raw, status: Raw) -> WriteResult:
         return obj | {"status": (obj.get("status") or {}) | status}
 
-    async def _before_adoption(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> Raw:
+    async def _before_adoption(self, resource: ApiResource, obj: Raw) -> Raw:
         """Returns the whole object, because the engine may have read only its metadata."""
         key = Key.of(obj)
-        found = await self.get(resource, key.namespace, key.name, deadline)
+        found = await self.get(resource, key.namespace, key.name)
         return found if isinstance(found, dict) else obj
 
-    async def delete(
-        self, resource: ApiResource, obj: Raw, deadline: Deadline, orphan: bool = False
-    ) -> WriteResult | None:
+    async def delete(self, resource: ApiResource, obj: Raw, orphan: bool = False) -> WriteResult | None:
         key = Key.of(obj)
-        before = await self.get(resource, key.namespace, key.name, deadline)
+        before = await self.get(resource, key.namespace, key.name)
         if not isinstance(before, dict):
             return before
         if key not in self.state.objects:
-            result = await self._send_delete(resource, obj, deadline)
+            result = await self._send_delete(resource, obj)
             if isinstance(result, Stale | KubeFailure):
                 return result
         self.state.deleted.add(key)
@@ -210,30 +207,30 @@ class ShadowCluster:
             self.state.objects[key] = _with_metadata(before, deletionTimestamp=before["metadata"]["creationTimestamp"])
         return self.state.objects[key]
 
-    async def _send_patch(self, resource: ApiResource, obj: Raw, change: Raw, deadline: Deadline) -> WriteResult:
-        return await self.real.patch(resource, obj, change, deadline)
+    async def _send_patch(self, resource: ApiResource, obj: Raw, change: Raw) -> WriteResult:
+        return await self.real.patch(resource, obj, change)
 
-    async def _send_delete(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult | None:
-        served = await self._served_version(resource, deadline)
-        return await self.real.delete(served or resource, obj, deadline)
+    async def _send_delete(self, resource: ApiResource, obj: Raw) -> WriteResult | None:
+        served = await self._served_version(resource)
+        return await self.real.delete(served or resource, obj)
 
-    async def _served_version(self, resource: ApiResource, deadline: Deadline) -> ApiResource | None:
+    async def _served_version(self, resource: ApiResource) -> ApiResource | None:
         """Returns the kind in a version that the API server already has, if possible in this one."""
-        served = await self.real.resources(deadline)
+        served = await self.real.resources()
         if isinstance(served, KubeFailure):
             return resource
         group, version, kind = resource[:3]
         return resource if served.find(group, kind, version) else served.find(group, kind)
 
-    async def _get_real(self, resource: ApiResource, key: Key, deadline: Deadline) -> Raw | KubeFailure | None:
-        served = await self._served_version(resource, deadline)
-        found = await self.real.get(served, key.namespace, key.name, deadline) if served else None
+    async def _get_real(self, resource: ApiResource, key: Key) -> Raw | KubeFailure | None:
+        served = await self._served_version(resource)
+        found = await self.real.get(served, key.namespace, key.name) if served else None
         self.redactor.learn(found)
         return found
 
-    async def _simulate_write(self, send: Send, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
+    async def _simulate_write(self, send: Send, resource: ApiResource, obj: Raw) -> WriteResult:
         key, is_create = Key.of(obj), obj["metadata"].get("resourceVersion") == ABSENT_VERSION
-        stored = await self._get_real(resource, key, deadline)
+        stored = await self._get_real(resource, key)
         if isinstance(stored, KubeFailure) and not is_create:
             return stored
         stored = stored if isinstance(stored, dict) else None
@@ -241,16 +238,16 @@ class ShadowCluster:
         if is_create and before:
             return Stale(f"{key} exists")
         if stored is None:
-            result = await (send if is_create else self.real.create)(resource, body, deadline)
+            result = await (send if is_create else self.real.create)(resource, body)
         elif key in self.state.deleted:
-            result = await self._create_again(resource, body, stored, deadline)
+            result = await self._create_again(resource, body, stored)
         else:
             version = stored["metadata"]["resourceVersion"]
-            result = await send(resource, _with_metadata(obj, resourceVersion=version), deadline)
-        if is_refused_for_stored_version(result) and await is_kind_empty(body, self.real, deadline):
+            result = await send(resource, _with_metadata(obj, resourceVersion=version))
+        if is_refused_for_stored_version(result) and await is_kind_empty(body, self.real):
             self.state.unchecked[key], result = "the operator first removes an unused version from its status", body
         if not isinstance(result, dict):
-            if not (explanation := await self._explain_refusal(resource, result, deadline)):
+            if not (explanation := await self._explain_refusal(resource, result)):
                 return result
             self.state.unchecked[key], result = explanation, body
         uid = result["metadata"].get("uid") or str(UUID(int=0))
@@ -261,37 +258,37 @@ class ShadowCluster:
         self._record_write(ShadowWrite(key, before, result))
         return result
 
-    async def _apply(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
-        result = await self.real.apply(resource, obj, deadline)
+    async def _apply(self, resource: ApiResource, obj: Raw) -> WriteResult:
+        result = await self.real.apply(resource, obj)
         remaining = self.state.managers.get(Key.of(obj))
         if remaining is not None and isinstance(result, KubeFailure):
-            stored = await self._get_real(resource, Key.of(obj), deadline)
+            stored = await self._get_real(resource, Key.of(obj))
             has_displaced = isinstance(stored, dict) and find_displaced(obj, stored)
             if REMOVED_VERSION_ERROR in result.server_message or has_displaced:
                 self.state.unchecked[Key.of(obj)] = "its managedFields must change first, so a replacement was tried"
-                return await self.real.replace(resource, obj, deadline)
+                return await self.real.replace(resource, obj)
         if remaining is None or not isinstance(result, dict):
             return result
-        return await try_removing_reclaimed(result, remaining, resource, self.real, deadline)
+        return await try_removing_reclaimed(result, remaining, resource, self.real)
 
-    async def _create_again(self, resource: ApiResource, obj: Raw, stored: Raw, deadline: Deadline) -> WriteResult:
+    async def _create_again(self, resource: ApiResource, obj: Raw, stored: Raw) -> WriteResult:
         """Tries to create an object that still exists. The API server says so only after all its other checks.
 
         A dry run under another name then shows the defaults, which would otherwise look like removed fields.
         """
-        result = await self.real.create(resource, obj, deadline)
+        result = await self.real.create(resource, obj)
         if not isinstance(result, Stale):
             return result
         name = obj["metadata"]["name"]
         temp_name = f"{name[:40].rstrip('.-')}-dry-run"
-        result = await self.real.create(resource, _with_metadata(obj, name=temp_name), deadline)
+        result = await self.real.create(resource, _with_metadata(obj, name=temp_name))
         if not isinstance(result, dict):
             self.state.unchecked[Key.of(obj)] = f"the old {resource.kind} still exists"
             return obj
         text = json.dumps(result).replace(temp_name, name)  # a Job has its name and UID in its selector and labels
         return dict(json.loads(text.replace(result["metadata"]["uid"], stored["metadata"]["uid"])))
 
-    async def _explain_refusal(self, resource: ApiResource, result: Stale | KubeFailure, deadline: Deadline) -> str:
+    async def _explain_refusal(self, resource: ApiResource, result: Stale | KubeFailure) -> str:
         """Returns an explanation if the dry run was refused only because the earlier writes were dry runs too."""
         refusal = result.server_message if isinstance(result, KubeFailure) else result.text
         names = {found[1] or found[2] for found in _NOT_FOUND_ERROR.finditer(refusal)}
@@ -303,7 +300,7 @@ class ShadowCluster:
             return f"the old {resource.kind} still exists" if was_deleted else ""
         if isinstance(result, KubeFailure) and result.code == 403:
             return ""
-        if await self._served_version(resource, deadline) != resource:
+        if await self._served_version(resource) != resource:
             return "its kind does not exist yet"
         crd = Key(*CRD, "", f"{resource.plural}.{resource.group}")
         written = ((write.before or {}, write.after or {}) for write in self.state.writes if write.key == crd)

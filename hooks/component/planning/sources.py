@@ -4,7 +4,6 @@ import posixpath
 from contextlib import suppress
 from typing import NamedTuple
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.parsing.documents import read_map
@@ -50,13 +49,11 @@ class PlannedSources:
         self.local: LocalFiles | None = None
         self.notes: list[str] = []
 
-    async def use(self, local: LocalFiles, deadline: Deadline) -> None:
+    async def use(self, local: LocalFiles) -> None:
         """Lets the folder stand for its sources. Of several refs of one repository, a commit changes only one."""
         self.local = local
         self._sources = list(local.sources)
-        specs = {
-            source: await self._spec(source, deadline) for source in local.sources if isinstance(source, FluxSource)
-        }
+        specs = {source: await self._spec(source) for source in local.sources if isinstance(source, FluxSource)}
         following = [source for source, spec in specs.items() if not _is_fixed(spec)]
         on_default = [source for source in following if _branch(specs[source]) in _DEFAULT_BRANCHES]
         chosen = on_default or following
@@ -65,64 +62,62 @@ class PlannedSources:
             names = list_first(list(map(str, chosen)))
             self.notes.append(f"the checkout stands for {names}, and not for the ref of {list_first(others)}")
 
-    async def is_local(self, namespace: str, spec: ComponentSpec, deadline: Deadline) -> bool:
+    async def is_local(self, namespace: str, spec: ComponentSpec) -> bool:
         """Says whether the folder is the next version of the Component's source."""
         source = find_source(namespace, spec.sourceRef)
         if source is None or self.local is None:
             return False
         if self.local.is_whole_checkout and (spec.revision or spec.digest):
             return False
-        return await self._stands_for(source, deadline)
+        return await self._stands_for(source)
 
-    async def is_changed(self, namespace: str, spec: ComponentSpec, deadline: Deadline) -> bool:
+    async def is_changed(self, namespace: str, spec: ComponentSpec) -> bool:
         """Says whether the Component may get other files than it has."""
-        if await self.is_local(namespace, spec, deadline):
+        if await self.is_local(namespace, spec):
             return True
-        return await self.explain_unknown(namespace, spec, deadline) is not None
+        return await self.explain_unknown(namespace, spec) is not None
 
-    async def explain_unknown(self, namespace: str, spec: ComponentSpec, deadline: Deadline) -> str | None:
+    async def explain_unknown(self, namespace: str, spec: ComponentSpec) -> str | None:
         """Says why Flux would fetch files that the plan does not have."""
         source = find_source(namespace, spec.sourceRef)
         if not isinstance(source, FluxSource):
             return None
-        is_local = await self.is_local(namespace, spec, deadline)
+        is_local = await self.is_local(namespace, spec)
         if is_local and not (self.local and self.local.is_whole_checkout):
             return None
-        if source.kind == EXTERNAL_ARTIFACT and (cause := await self._explain_new_artifact(source, deadline)):
+        if source.kind == EXTERNAL_ARTIFACT and (cause := await self._explain_new_artifact(source)):
             return cause
-        live, planned = await self._read(source, deadline)
+        live, planned = await self._read(source)
         if planned is None:
             return None
         if live is None:
             return None if is_local else f"{source} is new, and Flux has not fetched its files yet"
         if fields := _changed_fields(live, planned):
             return f"{source} changes in {list_first(fields)}, and Flux has not fetched those files yet"
-        return await self._explain_new_chart(source, planned, deadline) if source.kind == "HelmChart" else None
+        return await self._explain_new_chart(source, planned) if source.kind == "HelmChart" else None
 
-    async def find_chart(
-        self, namespace: str, spec: ComponentSpec, deadline: Deadline, *, is_fetched: bool
-    ) -> ChartAddress | None:
+    async def find_chart(self, namespace: str, spec: ComponentSpec, *, is_fetched: bool) -> ChartAddress | None:
         """Returns the chart that Flux has fetched for a Component, or else the one that it would fetch."""
         source = find_source(namespace, spec.sourceRef)
         if not isinstance(source, FluxSource) or spec.revision or spec.digest:
             return None
-        live, planned = await self._read(source, deadline)
+        live, planned = await self._read(source)
         if planned is None:
             return None
         repository = None
         if key := repository_of(planned):
-            repository = (await self._read(FluxSource(key.namespace, key.name, key.kind), deadline)).planned
+            repository = (await self._read(FluxSource(key.namespace, key.name, key.kind))).planned
         revision = str(dig(live, "status", "artifact", "revision") or "") if is_fetched else ""
         return find_chart_address(planned, repository, revision)
 
-    async def _explain_new_chart(self, source: FluxSource, chart: Raw, deadline: Deadline) -> str | None:
+    async def _explain_new_chart(self, source: FluxSource, chart: Raw) -> str | None:
         """Flux builds a HelmChart from another source, which can be the checkout itself."""
         reference = dig(chart, "spec", "sourceRef") or {}
         origin = FluxSource(source.namespace, str(reference.get("name")), str(reference.get("kind")))
-        live, planned = await self._read(origin, deadline)
+        live, planned = await self._read(origin)
         if live and planned and (fields := _changed_fields(live, planned)):
             return f"{source} comes from {origin}, which changes in {list_first(fields)}"
-        if self.local is None or not await self._stands_for(origin, deadline):
+        if self.local is None or not await self._stands_for(origin):
             return None
         built = str(dig(chart, "status", "artifact", "revision") or "").partition("+")[0]
         follows_commits = dig(chart, "spec", "reconcileStrategy") == "Revision"
@@ -130,47 +125,47 @@ class PlannedSources:
             return f"Flux builds {source} from this commit"
         return None
 
-    async def _explain_new_artifact(self, source: FluxSource, deadline: Deadline) -> str | None:
+    async def _explain_new_artifact(self, source: FluxSource) -> str | None:
         """An ExternalArtifact can change with its generator, and with each source that the generator reads."""
         artifact = _key_of(source)
         written = self._own.state.objects
         chain = [artifact, *(key for key, raw in written.items() if raw and artifact in artifacts_of(key, raw))]
         for key in chain:
-            live, planned = await self._read_key(key, deadline)
+            live, planned = await self._read_key(key)
             if planned is None:
                 continue
             if key != artifact and live is None:
                 return f"{source} comes from {key}, which is new"
             if key != artifact and live and (fields := _changed_fields(live, planned)):
                 return f"{source} comes from {key}, which changes in {list_first(fields)}"
-            if self.local and await self._stands_for(FluxSource(key.namespace, key.name, key.kind), deadline):
+            if self.local and await self._stands_for(FluxSource(key.namespace, key.name, key.kind)):
                 return f"Flux builds {source} from this commit"
             chain += [origin for origin in origins_of(key, planned) if origin not in chain]
         return None
 
-    async def _stands_for(self, source: Source, deadline: Deadline) -> bool:
+    async def _stands_for(self, source: Source) -> bool:
         """Teams often have a GitRepository of their own for the same branch."""
         if source in self._sources:
             return True
         if not isinstance(source, FluxSource) or source.kind != "GitRepository":
             return False
-        spec = await self._spec(source, deadline)
-        others = [await self._spec(other, deadline) for other in self._sources if isinstance(other, FluxSource)]
+        spec = await self._spec(source)
+        others = [await self._spec(other) for other in self._sources if isinstance(other, FluxSource)]
         return "url" in spec and any(_location(spec) == _location(other) for other in others)
 
-    async def _spec(self, source: FluxSource, deadline: Deadline) -> Raw:
-        return dig((await self._read(source, deadline)).planned, "spec") or {}
+    async def _spec(self, source: FluxSource) -> Raw:
+        return dig((await self._read(source)).planned, "spec") or {}
 
-    async def _read(self, source: FluxSource, deadline: Deadline) -> _Versions:
-        return await self._read_key(_key_of(source), deadline)
+    async def _read(self, source: FluxSource) -> _Versions:
+        return await self._read_key(_key_of(source))
 
-    async def _read_key(self, key: Key, deadline: Deadline) -> _Versions:
+    async def _read_key(self, key: Key) -> _Versions:
         """An object that cannot be read counts as missing. Resolving the source reports the cause."""
         if key not in self._live:
             real = self._own.real
-            resources = await real.resources(deadline)
+            resources = await real.resources()
             resource = None if isinstance(resources, KubeFailure) else resources.find(key.group, key.kind)
-            found = await real.get(resource, key.namespace, key.name, deadline) if resource else None
+            found = await real.get(resource, key.namespace, key.name) if resource else None
             self._live[key] = found if isinstance(found, dict) else None
         return _Versions(self._live[key], self._own.state.objects.get(key, self._live[key]))
 

@@ -5,7 +5,6 @@ Those who only read a Component can preview its rollback, so that must not need 
 
 import re
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.merging import merge_applied
 from hooks.common.kube_types.objects import Raw
@@ -36,22 +35,22 @@ class UserShadow(ShadowCluster):
         super().__init__(real, state, redactor)
         self._unread = unread
 
-    async def _send_patch(self, resource: ApiResource, obj: Raw, change: Raw, deadline: Deadline) -> WriteResult:
-        result = await super()._send_patch(resource, obj, change, deadline)
+    async def _send_patch(self, resource: ApiResource, obj: Raw, change: Raw) -> WriteResult:
+        result = await super()._send_patch(resource, obj, change)
         return merge_applied(obj, change) if lacks_permission(result) else result
 
-    async def _send_delete(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult | None:
-        result = await super()._send_delete(resource, obj, deadline)
+    async def _send_delete(self, resource: ApiResource, obj: Raw) -> WriteResult | None:
+        result = await super()._send_delete(resource, obj)
         return None if lacks_permission(result) else result
 
-    async def _get_real(self, resource: ApiResource, key: Key, deadline: Deadline) -> Raw | KubeFailure | None:
-        found = await super()._get_real(resource, key, deadline)
+    async def _get_real(self, resource: ApiResource, key: Key) -> Raw | KubeFailure | None:
+        found = await super()._get_real(resource, key)
         if self._unread is None or not lacks_permission(found):
             return found
         self._unread.add(key)
         return None
 
-    async def _explain_refusal(self, resource: ApiResource, result: Stale | KubeFailure, deadline: Deadline) -> str:
+    async def _explain_refusal(self, resource: ApiResource, result: Stale | KubeFailure) -> str:
         if lacks_permission(result):
             return NO_DRY_RUN
-        return await super()._explain_refusal(resource, result, deadline)
+        return await super()._explain_refusal(resource, result)

@@ -10,7 +10,6 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from hooks.common.advice import ObjectName
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked
 from hooks.component.archive import MAX_ENTRIES, MAX_PATH_LENGTH, Files, find_path_conflict
@@ -58,7 +57,7 @@ class BlueprintSource(Source):
     def object_name(self) -> ObjectName:
         return ObjectName(BLUEPRINT.kind, self.namespace, self.name, BLUEPRINT.group)
 
-    async def find_kind(self, client: ClusterClient, deadline: Deadline) -> ApiResource:
+    async def find_kind(self, client: ClusterClient) -> ApiResource:
         return BLUEPRINT
 
     def is_watched(self, related: Iterable[str]) -> bool:
@@ -70,8 +69,8 @@ class BlueprintSource(Source):
 
     async def read_current(self, request: SourceRequest, last: SourceStatus | None) -> ResolveResult:
         """Returns the Blueprint's current files, and stores their version if the settings allow it."""
-        access, deadline = request.access, request.deadline
-        live = checked(await access.client.get(BLUEPRINT, self.namespace, self.name, deadline))
+        access = request.access
+        live = checked(await access.client.get(BLUEPRINT, self.namespace, self.name))
         if live is None:
             return missing(f"{self} does not exist: create it, or change spec.sourceRef")
         if live["metadata"].get("deletionTimestamp"):
@@ -85,7 +84,7 @@ class BlueprintSource(Source):
         artifact = Artifact(url=version.url, digest=version.digest, revision=revision)
         if unmet := check_pin(request.spec, artifact):
             return unmet
-        if access.may_store() and (fault := await _store_version(version, revision, content, access.client, deadline)):
+        if access.may_store() and (fault := await _store_version(version, revision, content, access.client)):
             return fault
         return files.as_source(artifact)
 
@@ -95,15 +94,15 @@ class BlueprintSource(Source):
         The Blueprint's Secret has only the files of the last `deploy`.
         """
         stored = BlueprintVersionId.parse(artifact.url)
-        content = await _read_version(stored, request.access.client, request.deadline) if stored else None
+        content = await _read_version(stored, request.access.client) if stored else None
         files = await self._read_files(request, content) if isinstance(content, BlueprintSpec) else content
         if isinstance(files, BlueprintFiles):
             return files.as_source(artifact)
         return Fault(FaultCause.VERSION_GONE, "the version is not stored")
 
     async def _read_files(self, request: SourceRequest, content: BlueprintSpec) -> BlueprintFiles | Fault:
-        client, unpacker, deadline = request.access.client, request.access.unpacker, request.deadline
-        return await read_all_files(self.namespace, self.name, content, request.namespace, client, unpacker, deadline)
+        client, unpacker = request.access.client, request.access.unpacker
+        return await read_all_files(self.namespace, self.name, content, request.namespace, client, unpacker)
 
 
 def blueprint_of(namespace: str, ref: SourceRef) -> tuple[str, str] | None:
@@ -122,12 +121,11 @@ async def read_all_files(
     component_namespace: str,
     client: ObjectGetter,
     unpacker: Unpacker,
-    deadline: Deadline,
 ) -> BlueprintFiles | Fault:
     """Returns all files of a Blueprint or none, because the objects of a missing file would be pruned."""
     encoded: dict[str, str] | Fault = {}
     if digest := content.secretFilesDigest:
-        encoded = await read_secret_files(namespace, name, digest, component_namespace, client, deadline)
+        encoded = await read_secret_files(namespace, name, digest, component_namespace, client)
     if not isinstance(encoded, dict):
         return encoded
     if digest:
@@ -140,9 +138,9 @@ async def read_all_files(
     return BlueprintFiles(files, sensitive_contents(encoded))
 
 
-async def _read_version(version: BlueprintVersionId, client: ClusterClient, deadline: Deadline) -> BlueprintSpec | None:
+async def _read_version(version: BlueprintVersionId, client: ClusterClient) -> BlueprintSpec | None:
     """Returns the files of a BlueprintVersion; None if it does not exist, or if somebody changed it."""
-    found = checked(await client.get(BLUEPRINT_VERSION, version.namespace, version.object_name, deadline))
+    found = checked(await client.get(BLUEPRINT_VERSION, version.namespace, version.object_name))
     if found is None:
         return None
     content = BlueprintSpec.model_validate(found.get("spec") or {})
@@ -151,10 +149,10 @@ async def _read_version(version: BlueprintVersionId, client: ClusterClient, dead
 
 
 async def _store_version(
-    version: BlueprintVersionId, revision: str, content: BlueprintSpec, client: ClusterClient, deadline: Deadline
+    version: BlueprintVersionId, revision: str, content: BlueprintSpec, client: ClusterClient
 ) -> Fault | None:
     """Makes sure that the BlueprintVersion exists. Two Components can do this at once: both apply the same content."""
-    if await _read_version(version, client, deadline) is not None:
+    if await _read_version(version, client) is not None:
         return None
     spec = BlueprintVersionSpec(
         blueprint=version.blueprint,
@@ -168,7 +166,7 @@ async def _store_version(
     meta = {"namespace": version.namespace, "name": version.object_name}
     snapshot: dict[str, object] = {"apiVersion": BLUEPRINT_VERSION.api_version, "kind": BLUEPRINT_VERSION.kind}
     snapshot |= {"metadata": meta, "spec": spec.model_dump(exclude_none=True)}
-    result = await client.apply(BLUEPRINT_VERSION, snapshot, deadline)
+    result = await client.apply(BLUEPRINT_VERSION, snapshot)
     if not isinstance(result, KubeFailure | Stale):
         return None
     name = f"Blueprint {version.namespace}/{version.blueprint}"

@@ -5,7 +5,7 @@ import asyncio
 from cachetools import TTLCache
 
 from hooks.common.clock import Clock
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import time_left
 from hooks.common.http import AsyncClient
 from hooks.component.archive import Files
 from hooks.component.model.faults import Fault, FaultCause
@@ -32,11 +32,11 @@ class ArchiveCache:
         self._faults: TTLCache[ArchiveAddress, Fault | Throttled] = TTLCache(1000, REFUSAL_TTL, clock.monotonic)
         self._running: dict[ArchiveAddress, asyncio.Task[ArchiveResult]] = {}
 
-    async def get(self, address: ArchiveAddress, deadline: Deadline, namespace: str = "") -> ArchiveResult:
+    async def get(self, address: ArchiveAddress, namespace: str = "") -> ArchiveResult:
         """Returns the files of an archive. All callers share them, so nobody may change them."""
         if (files := self.get_cached(address)) is not None:
             return files
-        result = self._faults.get(address) or await self._await_download(address, deadline, namespace)
+        result = self._faults.get(address) or await self._await_download(address, namespace)
         if isinstance(result, Throttled) or (isinstance(result, Fault) and result.cause is not FaultCause.REFUSED):
             self._faults.pop(address, None)  # this pass reports it, and the next pass tries again
         return result
@@ -54,11 +54,11 @@ class ArchiveCache:
             task.cancel()
         await asyncio.gather(*self._running.values(), return_exceptions=True)
 
-    async def _await_download(self, address: ArchiveAddress, deadline: Deadline, namespace: str) -> ArchiveResult:
+    async def _await_download(self, address: ArchiveAddress, namespace: str) -> ArchiveResult:
         if address not in self._running:
             self._running[address] = asyncio.create_task(self._load(address, namespace))
         task = self._running[address]
-        await asyncio.wait([task], timeout=min(DOWNLOAD_WAIT, deadline.remaining(self._clock.monotonic())))
+        await asyncio.wait([task], timeout=min(DOWNLOAD_WAIT, time_left(self._clock)))
         return task.result() if task.done() else STILL_DOWNLOADING
 
     async def _load(self, address: ArchiveAddress, namespace: str) -> ArchiveResult:

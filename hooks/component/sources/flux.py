@@ -7,7 +7,6 @@ from typing import NamedTuple
 from urllib.parse import quote
 
 from hooks.common.advice import ObjectName
-from hooks.common.deadline import Deadline
 from hooks.common.http import URL
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.conditions import conditions_by_type
@@ -77,11 +76,11 @@ class FluxSource(Source):
     def object_name(self) -> ObjectName:
         return ObjectName(self.kind, self.namespace, self.name, GROUP)
 
-    async def find_kind(self, client: ClusterClient, deadline: Deadline, fresh: bool = False) -> ApiResource | None:
+    async def find_kind(self, client: ClusterClient, fresh: bool = False) -> ApiResource | None:
         """Returns the kind in the version that the cluster prefers; None if it is not installed."""
-        resources = checked(await client.resources(deadline, fresh))
+        resources = checked(await client.resources(fresh))
         found = resources.find(GROUP, self.kind)
-        return found if found or fresh else await self.find_kind(client, deadline, fresh=True)
+        return found if found or fresh else await self.find_kind(client, fresh=True)
 
     def is_watched(self, related: Iterable[str]) -> bool:
         """Metacontroller keeps the rules for 20 minutes, also if Flux is installed meanwhile (mc §4.1)."""
@@ -90,11 +89,11 @@ class FluxSource(Source):
     async def read_current(
         self, request: SourceRequest, last: SourceStatus | None, fresh: bool = False
     ) -> CurrentVersion:
-        resource = await self.find_kind(request.access.client, request.deadline, fresh)
+        resource = await self.find_kind(request.access.client, fresh)
         if resource is None:
             flux = "Flux 2.7 or later" if self.kind == EXTERNAL_ARTIFACT else "Flux"
             return missing(f"the cluster has no kind {self.kind} in {GROUP}: install {flux}, or change spec.sourceRef")
-        live = await request.access.client.get(resource, self.namespace, self.name, request.deadline)
+        live = await request.access.client.get(resource, self.namespace, self.name)
         if isinstance(live, KubeFailure) and not fresh and not live.throttled:
             # The kind, or this version of it, may have been removed a moment ago.
             return await self.read_current(request, last, fresh=True)

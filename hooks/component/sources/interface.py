@@ -4,7 +4,6 @@ from collections.abc import Callable, Iterable
 from typing import NamedTuple, Protocol
 
 from hooks.common.advice import ObjectName
-from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.component.model.faults import Fault
@@ -41,7 +40,6 @@ class SourceRequest(NamedTuple):
     access: SourceAccess
     namespace: str
     spec: ComponentSpec
-    deadline: Deadline
 
 
 class Source(Protocol):
@@ -70,7 +68,7 @@ class Source(Protocol):
         """Says why a setting for this type of source forbids the source."""
         return None
 
-    async def find_kind(self, client: ClusterClient, deadline: Deadline) -> ApiResource | None:
+    async def find_kind(self, client: ClusterClient) -> ApiResource | None:
         """Returns the kind of the source's object, if the cluster serves that kind."""
         return None
 
@@ -87,7 +85,7 @@ async def download_archive(
     if wait := throttles.current(request.namespace, source.throttle_key):
         cached = cache.get_cached(address)
         return throttle_fault(server, wait) if cached is None else FetchedSource(version, cached)
-    files = await cache.get(address, request.deadline, request.namespace)
+    files = await cache.get(address, request.namespace)
     if isinstance(files, dict):
         return FetchedSource(version, files)
     if isinstance(files, Throttled):

@@ -5,7 +5,7 @@ from copy import copy
 from typing import Self
 
 from hooks.common.clock import Clock
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import own_deadline
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.results import or_failure
@@ -58,12 +58,7 @@ class SourceResolver:
         return other
 
     async def resolve(
-        self,
-        namespace: str,
-        spec: ComponentSpec,
-        deadline: Deadline,
-        keep: SourceStatus | None = None,
-        last: SourceStatus | None = None,
+        self, namespace: str, spec: ComponentSpec, keep: SourceStatus | None = None, last: SourceStatus | None = None
     ) -> ResolveResult:
         """Returns the files of the source that the spec of a Component in this Namespace names.
 
@@ -75,7 +70,7 @@ class SourceResolver:
             return refusal
         if not (source := find_source(namespace, spec.sourceRef)):
             return refused("spec.sourceRef specifies no source: set one of its fields")
-        request = SourceRequest(self._access, namespace, spec, deadline)
+        request = SourceRequest(self._access, namespace, spec)
         return await _resolve_previous(source, request, keep) or await _resolve_current(source, request, last)
 
     def check_allowed(self, namespace: str, spec: ComponentSpec) -> Fault | None:
@@ -96,8 +91,8 @@ class SourceResolver:
         source = find_source(namespace, ref)
         if not (source and (target := source.object_name)):
             return []
-        deadline = Deadline(self._clock.monotonic() + DISCOVERY_TIMEOUT)
-        kind = await or_failure(source.find_kind(self._access.client, deadline))
+        with own_deadline(self._clock, DISCOVERY_TIMEOUT):
+            kind = await or_failure(source.find_kind(self._access.client))
         if not isinstance(kind, ApiResource):
             return []
         names = [target.name]

@@ -15,7 +15,6 @@ from hashlib import sha256
 
 from pydantic import TypeAdapter
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import checked
 from hooks.component.model.faults import Fault, missing, refused
 from hooks.component.model.names import SAP_OPERATOR_NAME
@@ -45,7 +44,7 @@ def encode(files: Mapping[str, bytes]) -> tuple[bytes, str]:
 
 
 async def read_secret_files(
-    namespace: str, blueprint: str, digest: str, component_namespace: str, client: ObjectGetter, deadline: Deadline
+    namespace: str, blueprint: str, digest: str, component_namespace: str, client: ObjectGetter
 ) -> dict[str, str] | Fault:
     """Returns the files in base64. Only a Component in the Blueprint's Namespace may read them."""
     name, owner = secret_name(blueprint), f"Blueprint {namespace}/{blueprint}"
@@ -54,7 +53,7 @@ async def read_secret_files(
             f"{owner} keeps files in a Secret (spec.secretFilesDigest), which only Components in its Namespace may "
             f"use: deploy the files to the Namespace {component_namespace}"
         )
-    live = checked(await client.get(SECRET, namespace, name, deadline))
+    live = checked(await client.get(SECRET, namespace, name))
     secret, advice = f"Secret {namespace}/{name} with files of {owner}", "restore it, or run deploy again"
     if live is None:
         return missing(f"{secret} does not exist: {advice}")

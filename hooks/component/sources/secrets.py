@@ -5,7 +5,6 @@ from collections.abc import Iterator, Mapping
 from types import MappingProxyType
 from typing import NamedTuple, Protocol
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, checked
@@ -45,9 +44,7 @@ class ReferencedData(NamedTuple):
 class ObjectGetter(Protocol):
     """The API server, or the files of an offline render."""
 
-    async def get(
-        self, resource: ApiResource, namespace: str, name: str, deadline: Deadline, /
-    ) -> Raw | KubeFailure | None: ...
+    async def get(self, resource: ApiResource, namespace: str, name: str, /) -> Raw | KubeFailure | None: ...
 
 
 def check_provider(spec: ComponentSpec) -> Fault | None:
@@ -57,9 +54,7 @@ def check_provider(spec: ComponentSpec) -> Fault | None:
     return None
 
 
-async def read_secrets(
-    namespace: str, spec: ComponentSpec, client: ObjectGetter, deadline: Deadline
-) -> ReferencedData | Fault:
+async def read_secrets(namespace: str, spec: ComponentSpec, client: ObjectGetter) -> ReferencedData | Fault:
     """Reads each object once from the API server, in the Namespace of the Component."""
     if fault := check_provider(spec):
         return fault
@@ -67,7 +62,7 @@ async def read_secrets(
     for field, (kind, name) in _references(spec):
         if (kind, name) in data:
             continue
-        live = checked(await client.get(KINDS[kind], namespace, name, deadline))
+        live = checked(await client.get(KINDS[kind], namespace, name))
         if live is None:
             return missing(f"{kind} {namespace}/{name} does not exist: create it, or change {field}")
         data[kind, name] = _as_secret_data(live) if kind == CONFIG_MAP.kind else live.get("data") or {}
@@ -81,12 +76,10 @@ def _as_secret_data(config_map: Raw) -> dict[str, str]:
     return encoded | dict(config_map.get("binaryData") or {})
 
 
-async def read_kubeconfig(
-    namespace: str, ref: SecretKeyRef, client: ObjectGetter, deadline: Deadline
-) -> tuple[str, str] | Fault:
+async def read_kubeconfig(namespace: str, ref: SecretKeyRef, client: ObjectGetter) -> tuple[str, str] | Fault:
     """Returns the text of the kubeconfig, and the UID of its Secret."""
     secret, field = f"Secret {namespace}/{ref.name}", "spec.kubeConfig.secretRef"
-    live = checked(await client.get(SECRET, namespace, ref.name, deadline))
+    live = checked(await client.get(SECRET, namespace, ref.name))
     if live is None:
         return missing(f"{secret} does not exist: create it, or change {field}")
     data, wanted = live.get("data") or {}, (ref.key,) if ref.key else KUBECONFIG_KEYS

@@ -18,7 +18,6 @@ import pytest
 
 from hooks.aruba.model.annotations import go_finalizer
 from hooks.aruba.model.catalog import refers
-from hooks.common.deadline import Deadline
 from hooks.common.http import Request, Response
 from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.kube_types.results import Stale
@@ -358,7 +357,7 @@ async def test_a_body_without_a_resource_version_causes_no_write() -> None:
     """Without a resourceVersion, Kubernetes could not detect a conflict."""
     meta = ObjectMeta(name="shop", namespace="default", uid="1", resourceVersion="")
     kube, parent = SimpleNamespace(), SimpleNamespace(metadata=meta)
-    assert isinstance(await patch_metadata(kube, "vpcs", parent, Deadline(10), {}, {}), Stale)  # type: ignore[arg-type]
+    assert isinstance(await patch_metadata(kube, "vpcs", parent, {}, {}), Stale)  # type: ignore[arg-type]
 
 
 async def test_forged_children_are_not_deleted_and_hide_no_real_child() -> None:

@@ -8,7 +8,6 @@ from types import SimpleNamespace
 
 import pytest
 
-from hooks.common.deadline import Deadline
 from hooks.component.controllers.health_checks import TOO_COSTLY, HealthChecker
 from hooks.component.engine.decide.fields.ignored_fields import with_live_values
 from hooks.component.engine.read.component import read_component
@@ -266,5 +265,5 @@ async def test_a_health_expression_that_has_timed_out_does_not_run_again_at_once
     parsed = read_component(
         {"metadata": {"namespace": "a", "uid": "b"}, "spec": {"sourceRef": {}} | health_check(current="true")}
     )
-    messages = [(await or_fault(health.build_check(parsed, Deadline(1e9), live={}))).text for _ in range(2)]
+    messages = [(await or_fault(health.build_check(parsed, live={}))).text for _ in range(2)]
     assert (messages, len(jobs)) == ([TOO_COSTLY] * 2, 1)

@@ -12,7 +12,6 @@ from cryptography.hazmat.primitives import serialization as keys
 from starlette.responses import JSONResponse
 
 from hooks.common.clock import SystemClock
-from hooks.common.deadline import Deadline
 from hooks.common.http.session import MAX_HEADERS
 from hooks.component.clusters.remotes import MAX_KUBECONFIGS, RemoteCluster, RemoteClusterCache
 from hooks.component.model.resources import NAMESPACES
@@ -67,10 +66,9 @@ async def test_an_endless_list_cannot_fill_the_memory() -> None:
         answering(*[head + b"\r\n" + page] * 10) as (client, _),
         aclosing(RemoteCluster(client, clock, namespace="red", on_request=lambda _: None)) as remote,
     ):
-        deadline = Deadline(clock.monotonic() + 60)
         # `memory` is the number of bytes that all responses to this client may take.
-        assert "too large" in str(await remote.new_client(memory=500_000).list(NAMESPACES, deadline))
-        assert isinstance(await remote.new_client(memory=500_000).list(NAMESPACES, deadline, limit=1), list)
+        assert "too large" in str(await remote.new_client(memory=500_000).list(NAMESPACES))
+        assert isinstance(await remote.new_client(memory=500_000).list(NAMESPACES, limit=1), list)
         assert (len((await client.get("/")).headers), len(client.cookies)) == (0, 0)  # neither is stored
 
 

@@ -238,9 +238,9 @@ async def test_a_replica_that_has_missed_the_creation_still_finds_the_object(clu
     await user.install(config_map("a"))
     item = mark_unneeded(Item.model_validate(await user.inventory_entry("a")), cluster.clock.now())  # to be deleted
     label = (await user.live("ConfigMap", "a"))["metadata"]["labels"][OWNER_ID]
-    served = await cluster.objects.resources(cluster.deadline())  # the kinds that the API server serves
+    served = await cluster.objects.resources()  # the kinds that the API server serves
     live = await read_live_objects(  # `absent`: objects that the replica has just seen missing
-        [item], {}, OwnerId(text="", label=label), served, cluster.objects, cluster.deadline(), absent={item.key}
+        [item], {}, OwnerId(text="", label=label), served, cluster.objects, absent={item.key}
     )
     assert item.key in live
 
@@ -277,11 +277,9 @@ async def test_an_object_with_another_owner_label_is_not_created_again(cluster, 
     """The inventory says that the object is still to be applied. A needless create could arrive after its deletion."""
     await user.install(config_map("a"))
     item = Item.model_validate(await user.inventory_entry("a") | {"phase": "ScheduledForApplication"})
-    served = await cluster.objects.resources(cluster.deadline())
+    served = await cluster.objects.resources()
     wanted = {item.key: valid_dependents(yaml.safe_load(config_map("a")))[0]}
-    assert item.key in await read_live_objects(
-        [item], wanted, OwnerId(text="", label="x"), served, cluster.objects, cluster.deadline()
-    )
+    assert item.key in await read_live_objects([item], wanted, OwnerId(text="", label="x"), served, cluster.objects)
 
 
 async def test_an_idle_dependency_chain_is_deleted_at_once_and_with_one_listing(cluster, user, monkeypatch) -> None:

@@ -114,7 +114,7 @@ async def test_a_stopping_replica_keeps_posting_events_for_two_seconds(cluster, 
     receiver = enable_notifications(cluster, delay=delay)
     await user.install(config_map("a"))
     async with asyncio.timeout(2.1):  # `closing` has the operator's shutdown steps
-        await asyncio.gather(*(close(cluster.deadline()) for close in cluster.operator.closing))
+        await asyncio.gather(*(close() for close in cluster.operator.closing))
     assert receiver.bodies[-1]["reason"] == last_reason
 
 

@@ -16,7 +16,6 @@ from hooks.cli.bundles.apply import apply_bundle, read_live
 from hooks.cli.bundles.bundle import PackedFiles, build_bundle
 from hooks.cli.commands.deploy.waiting import wait_for_component
 from hooks.cli.connection.cluster import ApiClient
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import or_failure
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.sources import blueprints
@@ -57,7 +56,7 @@ async def deploy(user, built):
 
 async def read_files(spec):
     """Reads a Blueprint without secret files, which needs no client."""
-    return await blueprints.read_all_files("default", "app", spec, "default", None, Unpacker(LoopClock()), Deadline(0))
+    return await blueprints.read_all_files("default", "app", spec, "default", None, Unpacker(LoopClock()))
 
 
 @pytest.mark.quick

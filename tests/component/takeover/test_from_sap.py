@@ -218,7 +218,7 @@ async def test_removing_the_finalizers_also_removes_the_finalizer_of_saps_operat
 async def test_a_component_with_all_fields_has_the_digest_that_saps_operator_gives_it() -> None:
     parsed = read_component(raw := sap.recorded("Component", "odd"))  # the recorded Component with all fields
     async with observing_saps_component() as (cluster, _):
-        secrets = await read_secrets("default", parsed.spec, cluster.objects, cluster.deadline())
+        secrets = await read_secrets("default", parsed.spec, cluster.objects)
     references = {
         "source": parsed.status.sourceRef.digest,
         "spec.kubeConfig": checksum(b"text: hello"),  # the content of the Secret that it names

@@ -127,7 +127,7 @@ class CarelessUser(User):
             await self._kubectl.apply(blueprint(name) | {"spec": spec})
         await self._apply_spec(name)
         live, edit = await self._kubectl.live("Blueprint", name), [{"op": "replace", "path": "/spec", "value": spec}]
-        assert isinstance(await self._cluster.objects.patch(BLUEPRINT, live, edit, self._cluster.deadline()), dict)
+        assert isinstance(await self._cluster.objects.patch(BLUEPRINT, live, edit), dict)
 
     async def _apply_spec(self, name: str) -> None:
         await self._kubectl.apply(component(name, **self._clusters.access[name], **self._specs[name]))

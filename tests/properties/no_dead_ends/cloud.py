@@ -14,7 +14,6 @@ from hooks.aruba.cloud.errors import classify_response
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
-from hooks.common.deadline import Deadline
 from tests.properties.exploration import CloudWithoutLimits
 from tests.properties.no_dead_ends.state import State, as_api_resource, new_resource
 from tests.support.time import EPOCH
@@ -101,7 +100,7 @@ class FakeCloud(Port, CloudWithoutLimits):
     async def project_visibility(self, *_: object) -> ProjectVisibility | Failure:
         return FAILURES.get(self._results.read) or self._visibility()
 
-    async def write(self, tenant: str, call: Call, deadline: Deadline, leave_by: float | None = None) -> Live | Failure:
+    async def write(self, tenant: str, call: Call, leave_by: float | None = None) -> Live | Failure:
         call_type, write = self._handler(call)
         result = self._result(call_type)
         if self._visibility() is not ProjectVisibility.PROJECT_EXISTS:

@@ -8,7 +8,7 @@ from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.engine.reconcile import reconcile
 from hooks.aruba.model.annotations import DELETE_POLICY, OWNER_LABEL, PROTECTION, USER_LABEL
 from hooks.aruba.model.ports import Ports
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import Deadline, until
 from hooks.common.kube_types.objects import Changes, FencedObject
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.common.reconcile.ports import KubePort
@@ -54,7 +54,7 @@ class FakeKubernetes(Port, KubePort):
             return _copy(subject)
         return self._state.others.get(name)
 
-    async def list_objects(self, plural: str, selector: str, deadline: Deadline) -> list[Object] | KubeFailure:
+    async def list_objects(self, plural: str, selector: str) -> list[Object] | KubeFailure:
         if failure := self._failure("kube_related"):
             return failure
         kinds = [kind.names.kind for kind in CATALOG if kind.names.plural == plural]
@@ -70,13 +70,13 @@ class FakeKubernetes(Port, KubePort):
     async def set_finalizers(self, *_: object, **__: object) -> None:
         raise AssertionError("no object of the search comes from the Go operator")
 
-    async def get_namespace(self, name: str, deadline: Deadline) -> Object | KubeFailure | None:
+    async def get_namespace(self, name: str) -> Object | KubeFailure | None:
         return self._failure("kube_related") or {"metadata": {"name": name}}
 
-    async def cluster_id(self, deadline: Deadline) -> str:
+    async def cluster_id(self) -> str:
         return "cluster"
 
-    async def is_crd_deleting(self, plural: str, deadline: Deadline) -> bool | KubeFailure:
+    async def is_crd_deleting(self, plural: str) -> bool | KubeFailure:
         return self._failure("kube_related") or False
 
     def record_event(self, *_: object, **__: object) -> None:
@@ -117,8 +117,8 @@ def run_pass(state: State, results: CallResults = NO_FAULTS) -> set[str]:
         state.bump_version()
     call = SyncCall(parent=Parent.model_validate(subject), related=_related(state), finalizing=state.deleting)
     ports = Ports(FakeCloud(state, results, used), FakeKubernetes(state, results, used), Port(state, results, used))
-    deadline = Deadline(state.now + 28.0)  # seconds for one hook call
-    reply = run_without_loop(reconcile(CATALOG[state.kind], CATALOG, call, ports, EngineSettings(), deadline))
+    with until(Deadline(state.now + 28.0)):
+        reply = run_without_loop(reconcile(CATALOG[state.kind], CATALOG, call, ports, EngineSettings()))
     state.next_pass = state.now + 1.0  # the retry after a lost reply
     if results.reply == "ok":
         _apply_reply(state, reply)

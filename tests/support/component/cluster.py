@@ -6,7 +6,6 @@ from functools import cache
 from typing import Any
 
 from hooks.common.clock import seeded_random
-from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.component.manifests import crds
@@ -43,13 +42,10 @@ class FakeCluster:
         await self.clock.sleep(1)
         return self
 
-    def deadline(self) -> Deadline:
-        return Deadline(self.clock.monotonic() + 10)
-
     async def create(self, resource: ApiResource, name: str, spec: Object, namespace: str = "default") -> Object:
         metadata = {"name": name, "namespace": namespace}
         manifest = {"apiVersion": API_VERSION, "kind": resource.kind, "metadata": metadata, "spec": spec}
-        return _assert_written(await self.objects.create(resource, manifest, self.deadline()))
+        return _assert_written(await self.objects.create(resource, manifest))
 
     async def blueprint(self, name: str, **files: str) -> Object:
         """Creates a Blueprint with the files `<key>.yaml`, or replaces its files."""
@@ -58,7 +54,7 @@ class FakeCluster:
         if live is None:
             return await self.create(BLUEPRINT, name, spec)
         edit = [{"op": "replace", "path": "/spec", "value": spec}]
-        return _assert_written(await self.objects.patch(BLUEPRINT, live, edit, self.deadline()))
+        return _assert_written(await self.objects.patch(BLUEPRINT, live, edit))
 
     async def component(self, name: str, blueprint: str, **spec: Any) -> Object:
         return await self.create(COMPONENT, name, {"sourceRef": {"blueprint": {"name": blueprint}}, **spec})
@@ -71,7 +67,7 @@ class FakeCluster:
 
     async def resolve(self, component: Object) -> FetchedSource:
         spec = ComponentSpec.model_validate(component["spec"])
-        source = await self.sources.resolve(component["metadata"]["namespace"], spec, self.deadline())
+        source = await self.sources.resolve(component["metadata"]["namespace"], spec)
         assert isinstance(source, FetchedSource), source
         return source
 
@@ -82,12 +78,12 @@ class FakeCluster:
         assert response.status_code == 200, response.text
 
     async def get(self, resource: ApiResource, name: str, namespace: str = "default") -> Object | None:
-        found = await self.objects.get(resource, namespace, name, self.deadline())
+        found = await self.objects.get(resource, namespace, name)
         assert found is None or isinstance(found, dict), found
         return found
 
     async def list(self, resource: ApiResource) -> list[Object]:
-        found = await self.objects.list(resource, self.deadline())
+        found = await self.objects.list(resource)
         assert isinstance(found, list), found
         return found
 

@@ -6,7 +6,6 @@ from functools import partial
 
 import yaml
 
-from hooks.common.deadline import Deadline
 from hooks.component.controllers.search import ComponentSearch, SourceName
 from hooks.component.model.names import DRIFT, GROUP, VERSION, WATCHES_DELETION
 from hooks.component.settings import Settings
@@ -133,9 +132,9 @@ async def only_the_users_of_a_source_are_read(user: AppUser) -> None:
             read.extend(raw["metadata"]["name"] for raw in found)
             return found
 
-    client, deadline = Recording(user.client, user.clock, "test"), Deadline(user.clock.monotonic() + 60)
+    client = Recording(user.client, user.clock, "test")
     search = ComponentSearch(client, KubeClient(user.client, user.clock, GROUP, VERSION, "test"), Settings)
-    users = await search.find_source_users(SourceName("blueprint", "default", "shared"), deadline)
+    users = await search.find_source_users(SourceName("blueprint", "default", "shared"))
     assert sorted(raw["metadata"]["name"] for raw in users) == sorted(read) == sorted(source_users)
     for name, (namespace, _) in (source_users | others).items():
         await user.delete("Component", name, namespace)

@@ -10,7 +10,6 @@ import yaml
 
 from hooks.common.advice.details import read_message
 from hooks.common.clock import Clock
-from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.results import Stale
@@ -43,7 +42,7 @@ class User(Waiting):
                 resource = (await self._resource(manifest["kind"]))._replace(version=version)
                 if resource.namespaced:
                     manifest["metadata"].setdefault("namespace", "default")
-                live = await self._objects.apply(resource, manifest, self._deadline())
+                live = await self._objects.apply(resource, manifest)
                 assert isinstance(live, dict), str(live)  # pytest would shorten any other message
         return live
 
@@ -51,7 +50,7 @@ class User(Waiting):
         resource = await self._find(kind)
         if resource is None:
             return None
-        found = await self._objects.get(resource, namespace if resource.namespaced else "", name, self._deadline())
+        found = await self._objects.get(resource, namespace if resource.namespaced else "", name)
         assert found is None or isinstance(found, dict), found
         return found
 
@@ -64,7 +63,7 @@ class User(Waiting):
     async def patch(self, kind: str, name: str, change: Object, namespace: str = "default") -> None:
         """Makes a merge patch."""
         live = await self.live(kind, name, namespace)
-        changed = await self._objects.patch(await self._resource(kind), live, change, self._deadline())
+        changed = await self._objects.patch(await self._resource(kind), live, change)
         assert isinstance(changed, dict), changed
 
     async def annotate(self, kind: str, name: str, annotations: Object) -> None:
@@ -79,7 +78,7 @@ class User(Waiting):
         """Deletes an object and does not wait until it is gone. Like kubectl, it deletes any version of the object."""
         while True:
             live = await self.live(kind, name, namespace)
-            response = await self._objects.delete(await self._resource(kind), live, self._deadline())
+            response = await self._objects.delete(await self._resource(kind), live)
             if not isinstance(response, Stale):  # the operator may have written the status meanwhile
                 break
         assert response is None or isinstance(response, dict), response
@@ -129,7 +128,7 @@ class User(Waiting):
 
     async def _find(self, kind: str) -> ApiResource | None:
         for fresh in (False, True):
-            resources = await self._objects.resources(self._deadline(), fresh)
+            resources = await self._objects.resources(fresh)
             assert isinstance(resources, ApiResources), resources
             for resource in resources:
                 if resource.kind == kind:
@@ -138,12 +137,9 @@ class User(Waiting):
 
     async def describe(self) -> str:
         """Returns the status of all Components and the log, for a failing test."""
-        found = await self._objects.list(await self._resource("Component"), self._deadline())
+        found = await self._objects.list(await self._resource("Component"))
         statuses = [item.get("status") for item in found] if isinstance(found, list) else found
         return f"{yaml.safe_dump(statuses)}\n{self._read_log()}"
-
-    def _deadline(self) -> Deadline:
-        return Deadline(self.clock.monotonic() + 30)
 
 
 def whole_message(status: Object) -> str:

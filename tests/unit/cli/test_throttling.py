@@ -4,7 +4,6 @@ import pytest
 
 from hooks.cli.connection.cluster import ApiClient
 from hooks.common.clock import SystemClock
-from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Response
 from hooks.common.kube_types.results import KubeFailure, Patched
 from hooks.component.planning.shadow import dry_run_client
@@ -63,7 +62,7 @@ async def test_a_watch_is_repeated():
 async def test_the_client_of_a_plan_repeats_too():
     cluster = BusyServer().connect()
     client = DynamicClient(dry_run_client(cluster.client), cluster.clock, "me")
-    version = await client.version(Deadline(cluster.clock.monotonic() + 10))
+    version = await client.version()
     assert version["gitVersion"] == "v1.34.0"
 
 

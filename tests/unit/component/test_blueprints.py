@@ -142,9 +142,7 @@ async def test_a_component_that_is_being_deleted_needs_no_version():
         await cluster.blueprint("web", a="1")
         live = await cluster.component("one", "web")
         await cluster.run_component("one")
-        await cluster.objects.patch(
-            COMPONENT, live, {"metadata": {"finalizers": ["example.com/wait"]}}, cluster.deadline()
-        )
+        await cluster.objects.patch(COMPONENT, live, {"metadata": {"finalizers": ["example.com/wait"]}})
         await cluster.delete(COMPONENT, "one")
         await cluster.blueprint("web", a="2")
         await asyncio.sleep(700)
@@ -164,7 +162,7 @@ async def test_a_blueprint_is_kept_while_components_use_it():
         await cluster.component("other", "next")
         await cluster.run_component("other")
         moved = {"spec": {"sourceRef": {"blueprint": {"name": "next"}}}}
-        await cluster.objects.patch(COMPONENT, live, moved, cluster.deadline())
+        await cluster.objects.patch(COMPONENT, live, moved)
         await asyncio.sleep(1)
         await cluster.delete(BLUEPRINT, "web")
         await asyncio.sleep(1)

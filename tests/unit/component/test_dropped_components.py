@@ -8,7 +8,7 @@ from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import DROPPED
 from hooks.component.model.status import Key, Reason
 from tests.unit.component.engine.deletions import OTHER, OURS, PVC, component, live, record, snapshot
-from tests.unit.component.engine.prepared_cluster import DEADLINE, UNAVAILABLE
+from tests.unit.component.engine.prepared_cluster import UNAVAILABLE
 from tests.unit.component.stores.prepared_stores import PreparedStores
 
 TAKEN = live(PVC, "taken", owner=OTHER)
@@ -17,7 +17,7 @@ TAKEN = live(PVC, "taken", owner=OTHER)
 async def check(*objects, failures=None):
     stores = PreparedStores(*objects, failures=failures)
     dropped = component(*map(record, objects), record(live(PVC, "missing")))
-    return await check_handed_over(dropped, stores.target, stores, DEADLINE)
+    return await check_handed_over(dropped, stores.target, stores)
 
 
 @pytest.mark.parametrize(("remaining", "reason"), [("ConfigMap", Reason.HANDED_OVER), (PVC, Reason.PARTLY_HANDED_OVER)])
@@ -45,17 +45,17 @@ async def test_data_that_cannot_be_read_does_not_count_as_handed_over(call):
 async def test_a_predecessor_is_another_dropped_component_in_the_same_namespace(changes, is_predecessor):
     metadata = {"name": "other", "labels": {DROPPED: "true"}} | changes
     stores = PreparedStores(component(record(TAKEN, since=None), **metadata).raw)
-    assert bool(await read_predecessor(component(), [Key.of(TAKEN)], stores, DEADLINE)) == is_predecessor
+    assert bool(await read_predecessor(component(), [Key.of(TAKEN)], stores)) == is_predecessor
 
 
 async def test_an_unreadable_predecessor_does_not_count_as_missing():
     with pytest.raises(RequestFailed):
-        await read_predecessor(component(), [], PreparedStores(failures={"list Component": UNAVAILABLE}), DEADLINE)
+        await read_predecessor(component(), [], PreparedStores(failures={"list Component": UNAVAILABLE}))
 
 
 @pytest.mark.parametrize(("namespace", "is_offered"), [("home", True), ("away", False)])
 async def test_the_offer_is_read_from_the_owner_and_not_from_its_namesake(namespace, is_offered):
     stores = PreparedStores(component(name="other", namespace=namespace, labels={DROPPED: "true"}).raw)
     state = snapshot((), [TAKEN])
-    offers = await OfferReader(component(), stores, DEADLINE).read(state.dependents, state.live, OURS)
+    offers = await OfferReader(component(), stores).read(state.dependents, state.live, OURS)
     assert offers.allows(TAKEN) == is_offered

@@ -12,16 +12,15 @@ from tests.unit.component.engine.manifests import config_map
 
 async def test_each_write_succeeds_without_an_effect():
     cluster = FakeCluster()
-    deadline = cluster.deadline()
-    existing = await cluster.objects.create(CONFIG_MAP, config_map(namespace="default"), deadline)
+    existing = await cluster.objects.create(CONFIG_MAP, config_map(namespace="default"))
     real = AsyncClient(transport=cluster.net, base_url=f"http://{KUBE}")
     client = DynamicClient(dry_run_client(real), cluster.clock, SAP_OPERATOR_NAME)
     change = {"data": {"a": "1"}}
     results = [
-        await client.create(CONFIG_MAP, config_map("new", namespace="default"), deadline),
-        await client.replace(CONFIG_MAP, existing | change, deadline),
-        await client.patch(CONFIG_MAP, existing, change, deadline),
-        await client.delete(CONFIG_MAP, existing, deadline),
+        await client.create(CONFIG_MAP, config_map("new", namespace="default")),
+        await client.replace(CONFIG_MAP, existing | change),
+        await client.patch(CONFIG_MAP, existing, change),
+        await client.delete(CONFIG_MAP, existing),
     ]
     assert not any(map(failure_of, results))
     assert await cluster.get(CONFIG_MAP, "a") == existing

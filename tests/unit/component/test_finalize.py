@@ -19,7 +19,7 @@ from hooks.component.model.faults import refused, require
 from hooks.component.model.names import CONFIRM, DELETE_POLICY, DROPPED, HOOK, HOOK_RUN, RESULT_FINALIZER
 from hooks.component.model.status import Reason
 from tests.unit.component.engine.deletions import CRD, KEEP, NOW, OTHER, OURS, PROTECTED, PVC, component, live, record
-from tests.unit.component.engine.prepared_cluster import DEADLINE, FORBIDDEN, UNAVAILABLE, PreparedCluster
+from tests.unit.component.engine.prepared_cluster import FORBIDDEN, UNAVAILABLE, PreparedCluster
 
 CONFIG = live("ConfigMap", "config")
 VOLUME = live(PVC, "volume")
@@ -90,7 +90,7 @@ class Finalization:
             history=SimpleNamespace(clear=self._answer_or_raise("clear history")),
             wrap_readiness=lambda check: check,
         )
-        return await delete_component(self.component, ports, DEADLINE)
+        return await delete_component(self.component, ports)
 
     async def run_without_loss(self):
         """Checks that the pass deletes no object, clears no store and keeps the Component. Returns its result."""

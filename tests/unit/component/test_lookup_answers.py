@@ -8,7 +8,7 @@ from hooks.component.controllers.desired.lookups import QueryResolver
 from hooks.component.engine.read.location import LOCAL, ClusterLocation
 from hooks.component.render.job import LOCAL_CLUSTER
 from tests.unit.component.engine.deletions import OURS, component
-from tests.unit.component.engine.prepared_cluster import DEADLINE, FORBIDDEN, UNAVAILABLE, PreparedCluster
+from tests.unit.component.engine.prepared_cluster import FORBIDDEN, UNAVAILABLE, PreparedCluster
 from tests.unit.component.stores.prepared_stores import PASSWORD, RELEASE_NAME, is_redacted, release_secret, secret
 
 LOGIN = secret("login", {"password": PASSWORD.encode()})
@@ -27,7 +27,6 @@ async def look_up(cluster, name="login", kubeconfig="", local=None, owner=None):
         files={},
         target=TargetCluster(cluster, local, ClusterLocation(LOCAL, OURS.cluster), {}),
         ports=None,
-        deadline=DEADLINE,
         read_seed=None,
         redactor=owner.redactor,
         owner=OURS,

@@ -24,7 +24,7 @@ from hooks.component.stored.manifests import StoredManifests
 from hooks.component.stored.release import OBJECTS_KEY, pack_json, read_by_digest
 from tests.unit.component.engine.deletions import OTHER, PVC, component, live, record
 from tests.unit.component.engine.manifests import config_map
-from tests.unit.component.engine.prepared_cluster import DEADLINE, UNAVAILABLE
+from tests.unit.component.engine.prepared_cluster import UNAVAILABLE
 from tests.unit.component.stores.prepared_stores import VALUES, PreparedStores, login, operation, release_secret
 
 TAKEN = live("Secret", "login", owner=OTHER)
@@ -59,9 +59,9 @@ class PassPorts(PreparedStores):
         owner = owner or component()
         during = during or operation("PreHooks")
         chart = StoredManifests(list(manifests), (), "home")
-        desired = await validate_stored(owner, during, chart, VALUES, self.target, DEADLINE)
+        desired = await validate_stored(owner, during, chart, VALUES, self.target)
         desired = desired._replace(rendered=desired.rendered._replace(**render))
-        return await roll_out(owner, desired, await self.load(), self.target, self, DEADLINE)
+        return await roll_out(owner, desired, await self.load(), self.target, self)
 
     @property
     def writes(self):
@@ -75,14 +75,14 @@ def hook(event):
 
 async def test_a_dropped_component_applies_nothing_after_a_handover():
     owner = component(record(TAKEN, since=None), labels={DROPPED: "true"})
-    assert (await apply_component(owner, PassPorts(TAKEN), DEADLINE)).reason is Reason.HANDED_OVER
+    assert (await apply_component(owner, PassPorts(TAKEN))).reason is Reason.HANDED_OVER
 
 
 async def test_a_restored_component_takes_its_objects_and_its_seed_before_it_renders():
     volume = live(PVC, owner=owner_id("c0", "home", "app"))
     parts = {OBJECTS_KEY: pack_json([record(volume, since=None).model_dump(mode="json")])}
     ports = PassPorts(volume, release_secret(parts, uid="uid-earlier", cluster="c0", fingerprint="a.b"))
-    outcome = await apply_component(component(), ports, DEADLINE)
+    outcome = await apply_component(component(), ports)
     assert outcome.changes.restored["keyFingerprint"] == "a.b"
     assert ports.writes == [f"patch {PVC}"]
 
@@ -132,6 +132,6 @@ async def test_a_waiting_component_offers_only_what_a_successful_render_lacks(mo
     monkeypatch.setattr(operations, "render_or_ask", returning(rendered))
     owner = component(record(TAKEN, since=None), record(live(PVC, "dropped"), since=None))
     inputs = SimpleNamespace(digest="version")
-    outcome = await _announce_change(owner, failed("waiting"), inputs, Release(), ports.target, ports, DEADLINE)
+    outcome = await _announce_change(owner, failed("waiting"), inputs, Release(), ports.target, ports)
     change = outcome.changes.pending_change
     assert (change.dropped, change.added is not None) == (offered, can_render)

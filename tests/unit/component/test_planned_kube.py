@@ -21,7 +21,7 @@ DOWN = KubeFailure("unavailable", code=503)
     ],
 )
 async def test_only_a_refused_list_is_replaced_by_those_of_the_readable_namespaces(lists, expected):
-    async def list_components(_resource, _deadline, selector, namespace=""):
+    async def list_components(_resource, selector, namespace=""):
         return lists.get(namespace, FORBIDDEN)
 
     real = SimpleNamespace(monotonic=None, cluster_id=None, get_namespace=None)

@@ -11,14 +11,14 @@ from hooks.component.controllers.takeover.replaced import ReplacedReader
 from hooks.component.engine.read.location import LOCAL, ClusterLocation
 from hooks.component.model.flux import KUSTOMIZATION
 from tests.unit.component.engine.deletions import OURS, by_key, component, live
-from tests.unit.component.engine.prepared_cluster import DEADLINE, FORBIDDEN, UNAVAILABLE, PreparedCluster
+from tests.unit.component.engine.prepared_cluster import FORBIDDEN, UNAVAILABLE, PreparedCluster
 from tests.unit.component.stores.prepared_stores import REMOTE
 
 WITH_FLUX = ApiResources([ApiResource(KUSTOMIZATION.group, "v1", "Kustomization", "kustomizations", namespaced=True)])
 
 
 class ClusterWithFlux(PreparedCluster):
-    async def resources(self, deadline, fresh=False):
+    async def resources(self, fresh=False):
         return WITH_FLUX
 
 
@@ -33,7 +33,7 @@ async def find_losses(flux_spec, spec=None, namespace="home", objects=None, fail
     ports = SimpleNamespace(client=ClusterWithFlux(flux), options=lambda: SimpleNamespace(default_service_account=""))
     labelled = live("ConfigMap", labels=dict(zip(KUSTOMIZATION.labels, (namespace, "app"), strict=True)))
     rendered = by_key(objects or [labelled])
-    reader = ReplacedReader(component(spec=spec), target, ports, DEADLINE)
+    reader = ReplacedReader(component(spec=spec), target, ports)
     return await reader.find_losses(rendered.keys(), rendered, is_chart=False)
 
 

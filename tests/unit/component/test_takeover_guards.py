@@ -22,7 +22,7 @@ from tests.support.rendering import chart, in_folder
 from tests.unit.component.desired.installation import Installation
 from tests.unit.component.engine.deletions import OTHER, OURS, component, live, record
 from tests.unit.component.engine.manifests import config_map, manifest, valid_dependents
-from tests.unit.component.engine.prepared_cluster import DEADLINE, FORBIDDEN, SERVED, UNAVAILABLE, PreparedCluster
+from tests.unit.component.engine.prepared_cluster import FORBIDDEN, SERVED, UNAVAILABLE, PreparedCluster
 from tests.unit.component.stores.prepared_stores import operation, secret
 
 OF_RELEASE = {RELEASE_NAME: "app"}
@@ -35,13 +35,13 @@ LOSS = Loss(Key("helm.toolkit.fluxcd.io", "HelmRelease", "home", "app"), "leave 
 class HelmCluster(PreparedCluster):
     """Also has dry runs, and finds Helm's records, whose selector has two labels."""
 
-    async def try_apply(self, resource, obj, deadline):
+    async def try_apply(self, resource, obj):
         return self.respond("try", merge_values(self.objects[Key.of(obj)], obj))
 
     try_replace = try_apply
 
-    async def list(self, resource, deadline, selector="", **query):
-        return await super().list(resource, deadline, selector=selector.removeprefix("owner=helm,"), **query)
+    async def list(self, resource, selector="", **query):
+        return await super().list(resource, selector=selector.removeprefix("owner=helm,"), **query)
 
 
 def from_helm(text="old", **metadata):
@@ -55,7 +55,7 @@ async def take_over(*manifests, objects=None, owner=None, inputs="inputs", losse
     dependents = {dependent.key: dependent for dependent in valid_dependents(*manifests, cluster=SERVED)}
     existing = NewDependents(dependents, cluster.objects, OURS, SERVED)
     rendered = RenderResult(list(manifests), inputs=inputs, crds=())
-    rollout = SimpleNamespace(client=cluster, deadline=DEADLINE)
+    rollout = SimpleNamespace(client=cluster)
     return await check_takeover(owner or component(), UNCHANGED_RELEASE, rendered, existing, rollout, list(losses))
 
 
@@ -118,7 +118,7 @@ def helm_record(revision, state, stored_in="home", target="home", **fields):
 )
 async def test_a_release_is_installed_from_its_first_success_until_it_is_uninstalled(states, installed):
     cluster = HelmCluster(*(helm_record(revision, state) for revision, state in enumerate(states, start=1)))
-    release = await find_release("app", ["home"], chart(), cluster, DEADLINE)
+    release = await find_release("app", ["home"], chart(), cluster)
     assert release.installed == installed
     assert release.values is None, "an unreadable chart does not count as the same"
     assert not release.other_chart, "an unreadable chart does not switch the comparison off"
@@ -127,7 +127,7 @@ async def test_a_release_is_installed_from_its_first_success_until_it_is_uninsta
 @pytest.mark.parametrize(("target", "expected"), [("home", [Key.of(from_helm())]), ("away", [])])
 async def test_a_release_of_the_same_name_for_another_namespace_is_ignored(target, expected):
     cluster = HelmCluster(helm_record(1, "deployed", "flux", target))
-    assert await read_release_objects("app", ["home", "flux"], cluster, DEADLINE) == expected
+    assert await read_release_objects("app", ["home", "flux"], cluster) == expected
 
 
 WITH_WORKLOAD = valid_dependents(*map(config_map, "abc"), manifest("Deployment", "a", "apps/v1"))
@@ -146,15 +146,15 @@ WITH_WORKLOAD = valid_dependents(*map(config_map, "abc"), manifest("Deployment",
     ],
 )
 async def test_without_a_record_the_objects_show_whether_a_chart_is_installed(obj, installed):
-    assert await is_installed(WITH_WORKLOAD, "app", OURS, HelmCluster(obj), DEADLINE) == installed
+    assert await is_installed(WITH_WORKLOAD, "app", OURS, HelmCluster(obj)) == installed
 
 
 async def test_an_outage_does_not_show_that_a_chart_is_not_installed():
     cluster = HelmCluster(failures={"list Secret": UNAVAILABLE, "get Deployment": UNAVAILABLE})
     with pytest.raises(RequestFailed):
-        await find_release("app", ["home"], chart(), cluster, DEADLINE)
+        await find_release("app", ["home"], chart(), cluster)
     with pytest.raises(RequestFailed):
-        await is_installed(WITH_WORKLOAD, "app", OURS, cluster, DEADLINE)
+        await is_installed(WITH_WORKLOAD, "app", OURS, cluster)
 
 
 FILES = chart(a=json.dumps(SAME))

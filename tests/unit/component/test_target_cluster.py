@@ -14,7 +14,7 @@ from hooks.kube.kubeconfig import KubeconfigError
 from tests.support.component.cluster import KUBE, FakeCluster
 from tests.support.faults import inject, respond_with_status
 from tests.unit.component.engine.deletions import OURS, component
-from tests.unit.component.engine.prepared_cluster import DEADLINE, FORBIDDEN, UNAVAILABLE, PreparedCluster
+from tests.unit.component.engine.prepared_cluster import FORBIDDEN, UNAVAILABLE, PreparedCluster
 from tests.unit.component.stores.prepared_stores import PASSWORD, REMOTE, is_redacted, secret
 
 GOES_WITH_SECRET = {"kubeConfig": {"secretRef": {"name": "far"}, "clusterGoesWithSecret": True}}
@@ -52,14 +52,14 @@ def resolver(*objects, failures=None, remote=None, account="", remote_clusters=T
     [({}, "tenant"), ({"serviceAccountName": "own"}, "own"), ({"namespace": "away"}, "tenant")],
 )
 async def test_a_component_acts_as_a_service_account_of_its_own_namespace(spec, account):
-    target = await resolver(account="tenant").resolve(component(spec=spec), DEADLINE)
+    target = await resolver(account="tenant").resolve(component(spec=spec))
     assert target.client == target.local_client == f"system:serviceaccount:home:{account}"
 
 
 @pytest.mark.parametrize(("spec", "bound_secret"), [(REMOTE, ""), (GOES_WITH_SECRET, "far/uid-far")])
 async def test_a_remote_component_keeps_its_account_for_local_lookups_and_redacts_its_token(spec, bound_secret):
     owner = component(spec=spec)
-    target = await resolver(FAR, account="tenant").resolve(owner, DEADLINE)
+    target = await resolver(FAR, account="tenant").resolve(owner)
     assert target.local_client == "system:serviceaccount:home:tenant"
     assert target.client != target.local_client
     assert (target.location.server, target.location.secret) == (f"https://{KUBE}", bound_secret)
@@ -79,20 +79,20 @@ async def test_a_remote_component_keeps_its_account_for_local_lookups_and_redact
 )
 async def test_an_unusable_account_or_kubeconfig_does_not_fall_back_to_the_operator(spec, stored):
     with pytest.raises(FaultError):
-        await resolver(stored).resolve(component(spec=spec), DEADLINE)
+        await resolver(stored).resolve(component(spec=spec))
 
 
 async def test_a_cluster_that_cannot_be_identified_during_an_outage_is_not_used():
     remote = FakeCluster()
     with inject(remote.net, KUBE, respond_with_status(500, "InternalError")):
-        fault = await or_fault(resolver(FAR, remote=remote).resolve(component(spec=REMOTE), DEADLINE))
+        fault = await or_fault(resolver(FAR, remote=remote).resolve(component(spec=REMOTE)))
     assert fault.cause is FaultCause.CLUSTER_UNAVAILABLE
 
 
 async def test_the_setting_forbids_kubeconfigs_in_the_spec_and_in_lookups():
     clusters = resolver(FAR, remote_clusters=False)
     with pytest.raises(FaultError):
-        await clusters.resolve(component(spec=REMOTE), DEADLINE)
+        await clusters.resolve(component(spec=REMOTE))
     with pytest.raises(KubeconfigError):
         await clusters.connect(kubeconfig(), "home")
 
@@ -129,4 +129,4 @@ async def test_a_namespace_with_many_kubeconfigs_loses_only_its_own_connections(
 )
 async def test_a_cluster_is_gone_only_if_its_own_secret_is_provably_deleted(spec, recorded, objects, failure, is_gone):
     clusters = resolver(*objects, failures={"get Secret": failure})
-    assert await clusters.is_gone(component(spec=spec, status=recorded), DEADLINE) == is_gone
+    assert await clusters.is_gone(component(spec=spec, status=recorded)) == is_gone

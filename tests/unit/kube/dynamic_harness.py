@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from hooks.common.clock import seeded_random
-from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
 from hooks.fakes.kubernetes import KubernetesApi
 from hooks.fakes.loopback import Loopback
@@ -31,6 +30,3 @@ class DynamicClientHarness:
     async def _serve(self, scope, receive, send):
         app = self._scripted.pop(0) if self._scripted else self.api.app
         await app(scope, receive, send)
-
-    def deadline(self, seconds=10.0):
-        return Deadline(self.clock.monotonic() + seconds)

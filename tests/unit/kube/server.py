@@ -12,7 +12,6 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
-from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
 from hooks.fakes.loopback import Loopback
 from hooks.kube import KubeClient
@@ -135,9 +134,6 @@ class KubeClientHarness:
             observe=lambda *call: self.observed.append(call),
             **more,
         )
-
-    def deadline(self, seconds=10.0):
-        return Deadline(self.clock.monotonic() + seconds)
 
 
 PREFIX = "/apis/arubacloud.com/v1alpha1"

@@ -9,14 +9,13 @@ from starlette.responses import JSONResponse, Response
 
 from hooks.common.kube_types.objects import FencedObject
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale, StatusCause
+from tests.support.time import within
 from tests.unit.kube.server import PREFIX, VPC_PATH, KubeClientHarness, never_respond, status, vpc
 
 
-async def annotate(harness, annotations=None, labels=None, uid="u-1", version="41", **more):
+async def annotate(harness, annotations=None, labels=None, uid="u-1", version="41"):
     target = FencedObject("vpcs", "team-blue", "net-a", uid, version)  # UID and version are preconditions
-    return await harness.kube.patch_metadata(
-        target, annotations or {}, labels or {}, more.get("deadline") or harness.deadline()
-    )
+    return await harness.kube.patch_metadata(target, annotations or {}, labels or {})
 
 
 @pytest.fixture
@@ -45,7 +44,7 @@ async def test_a_patch_sends_uid_and_version_and_returns_the_live_object(harness
 
 async def replace_finalizers(harness, finalizers, version="41"):
     target = FencedObject("vpcs", "team-blue", "net-a", "u-1", version)
-    return await harness.kube.set_finalizers(target, finalizers, harness.deadline())
+    return await harness.kube.set_finalizers(target, finalizers)
 
 
 async def test_finalizers_are_replaced_with_uid_and_version_as_preconditions(harness):
@@ -60,11 +59,11 @@ async def test_finalizers_are_replaced_with_uid_and_version_as_preconditions(har
 async def test_a_namespace_is_read_from_the_core_group(harness):
     raw = {"kind": "Namespace", "metadata": {"name": "team-blue", "annotations": {"a": "b"}}}
     harness.api.put("/api/v1/namespaces/team-blue", raw)
-    assert await harness.kube.get_namespace("team-blue", harness.deadline()) == raw
-    assert await harness.kube.get_namespace("team-red", harness.deadline()) is None
+    assert await harness.kube.get_namespace("team-blue") == raw
+    assert await harness.kube.get_namespace("team-red") is None
     requests_before = len(harness.api.requests)
     for invalid_name in ("../secrets", "a" * 254):
-        assert await harness.kube.get_namespace(invalid_name, harness.deadline()) is None
+        assert await harness.kube.get_namespace(invalid_name) is None
     assert len(harness.api.requests) == requests_before
     assert [request.path for request in harness.api.requests] == [
         "/api/v1/namespaces/team-blue",
@@ -79,12 +78,12 @@ async def test_a_crd_that_is_deleted_or_missing_counts_as_deleting(harness, meta
     path = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/vpcs.arubacloud.com"
     if metadata is not None:
         harness.api.put(path, {"metadata": {"name": "vpcs.arubacloud.com", **metadata}})
-    assert await harness.kube.is_crd_deleting("vpcs", harness.deadline()) is expected
+    assert await harness.kube.is_crd_deleting("vpcs") is expected
 
 
 async def test_without_a_selector_all_objects_are_listed(harness):
     harness.api.responses = [JSONResponse({"kind": "List", "metadata": {}, "items": [vpc()]})]  # the next response
-    assert await harness.kube.list_objects("vpcs", "", harness.deadline()) == [vpc()]
+    assert await harness.kube.list_objects("vpcs", "") == [vpc()]
     assert harness.api.requests[0].query == {"limit": "100"}
 
 
@@ -134,11 +133,11 @@ REFUSALS = [  # `permanent` means that the server will refuse the same call agai
 async def test_an_error_is_a_failure_unless_the_object_is_stale_or_missing(harness, make_response, expected):
     calls = (
         lambda: annotate(harness, {"a": "1"}),
-        lambda: harness.kube.get_object("vpcs", "team-blue", "net-a", harness.deadline()),
-        lambda: harness.kube.list_objects("vpcs", "a=b", harness.deadline()),
-        lambda: harness.kube.delete("vpcs", "team-blue", "net-a", "u-1", harness.deadline()),
-        lambda: harness.kube.get_namespace("team-blue", harness.deadline()),
-        lambda: harness.kube.is_crd_deleting("vpcs", harness.deadline()),
+        lambda: harness.kube.get_object("vpcs", "team-blue", "net-a"),
+        lambda: harness.kube.list_objects("vpcs", "a=b"),
+        lambda: harness.kube.delete("vpcs", "team-blue", "net-a", "u-1"),
+        lambda: harness.kube.get_namespace("team-blue"),
+        lambda: harness.kube.is_crd_deleting("vpcs"),
         lambda: replace_finalizers(harness, []),
     )
     for call in calls:
@@ -149,8 +148,8 @@ async def test_an_error_is_a_failure_unless_the_object_is_stale_or_missing(harne
 async def test_a_200_without_an_object_is_a_failure(harness):
     harness.api.responses = [Response("", 200), Response("hello", 200), JSONResponse({"kind": "List"})]
     assert isinstance(await annotate(harness, {"a": "1"}), KubeFailure)
-    assert isinstance(await harness.kube.get_object("vpcs", "team-blue", "net-a", harness.deadline()), KubeFailure)
-    assert isinstance(await harness.kube.list_objects("vpcs", "a=b", harness.deadline()), KubeFailure)
+    assert isinstance(await harness.kube.get_object("vpcs", "team-blue", "net-a"), KubeFailure)
+    assert isinstance(await harness.kube.list_objects("vpcs", "a=b"), KubeFailure)
 
 
 async def test_the_servers_message_becomes_one_line_of_limited_length(harness):
@@ -165,7 +164,7 @@ async def test_a_list_reads_all_pages_of_all_namespaces(harness):
     harness.api.page = 2  # objects in each page
     for n in range(5):
         harness.api.put(f"{PREFIX}/namespaces/n/vpcs/{n}", vpc(name=str(n)))
-    found = await harness.kube.list_objects("vpcs", "arubacloud.com/uses-u-1", harness.deadline())
+    found = await harness.kube.list_objects("vpcs", "arubacloud.com/uses-u-1")
     assert [item["metadata"]["name"] for item in found] == list("01234")
     assert [request.path for request in harness.api.requests] == [f"{PREFIX}/vpcs"] * 3
     queries = [request.query for request in harness.api.requests]
@@ -176,7 +175,7 @@ async def test_a_list_reads_all_pages_of_all_namespaces(harness):
 async def test_a_list_that_fails_on_a_later_page_is_a_failure(harness):
     first = JSONResponse({"items": [vpc()], "metadata": {"continue": "t"}})
     harness.api.responses = [first, status(410, "Expired", "the list is too old")]
-    result = await harness.kube.list_objects("vpcs", "a=b", harness.deadline())
+    result = await harness.kube.list_objects("vpcs", "a=b")
     assert result == failure(410, "the list is too old", "Expired")
 
 
@@ -184,31 +183,31 @@ async def test_the_wait_for_a_small_page_ends_at_the_deadline(harness):
     # A page that is too large is read again in small pages, and only one such request runs at a time.
     large = {"items": [vpc(annotations={"a": "x" * 10**5})], "metadata": {"continue": "t"}}
     harness.api.responses = [JSONResponse(large), never_respond, JSONResponse(large)]
-    slow = asyncio.ensure_future(harness.kube.list_objects("vpcs", "", harness.deadline(seconds=20)))
+    slow = asyncio.ensure_future(within(20, harness.kube.list_objects("vpcs", "")))
     await asyncio.sleep(1)
-    assert isinstance(await harness.kube.list_objects("vpcs", "a=b", harness.deadline(seconds=0.2)), KubeFailure)
+    assert isinstance(await within(0.2, harness.kube.list_objects("vpcs", "a=b")), KubeFailure)
     assert (len(harness.api.requests), slow.done()) == (3, False)
     await slow
 
 
 async def test_delete_sends_the_uid_as_a_precondition(harness):
     harness.api.put(VPC_PATH, vpc())
-    assert isinstance(await harness.kube.delete("vpcs", "team-blue", "net-a", "u-0", harness.deadline()), Stale)
+    assert isinstance(await harness.kube.delete("vpcs", "team-blue", "net-a", "u-0"), Stale)
     assert VPC_PATH in harness.api.objects
-    assert await harness.kube.delete("vpcs", "team-blue", "net-a", "u-1", harness.deadline()) is None
+    assert await harness.kube.delete("vpcs", "team-blue", "net-a", "u-1") is None
     assert VPC_PATH not in harness.api.objects
-    assert await harness.kube.delete("vpcs", "team-blue", "net-a", "u-1", harness.deadline()) is None
+    assert await harness.kube.delete("vpcs", "team-blue", "net-a", "u-1") is None
 
 
 async def test_a_missing_response_is_a_failure_at_the_deadline(harness):
     harness.api.responses = [never_respond]
-    result = await annotate(harness, {"a": "1"}, deadline=harness.deadline(seconds=3))
+    result = await within(3, annotate(harness, {"a": "1"}))
     assert result == KubeFailure("the Kubernetes API did not answer within 3 s")
     assert harness.clock.monotonic() == pytest.approx(3, abs=0.1)
 
 
 async def test_nothing_is_sent_after_the_deadline(harness):
-    assert isinstance(await annotate(harness, {"a": "1"}, deadline=harness.deadline(seconds=-1)), KubeFailure)
+    assert isinstance(await within(-1, annotate(harness, {"a": "1"})), KubeFailure)
     assert not harness.api.requests
 
 
@@ -221,9 +220,9 @@ async def test_an_unreachable_server_is_a_failure(harness):
 @pytest.mark.parametrize("name", ["..", "a/../../secrets", "a%2Fb", "a?x=1", "a#", "", "A B"])
 async def test_an_invalid_name_cannot_lead_to_another_path(harness, name):
     harness.api.put(VPC_PATH, vpc())
-    assert isinstance(await harness.kube.get_object("vpcs", "team-blue", name, harness.deadline()), KubeFailure)
-    assert not name or isinstance(await harness.kube.get_object("vpcs", name, "net-a", harness.deadline()), KubeFailure)
-    assert isinstance(await harness.kube.delete("vpcs", "team-blue", name, "u-1", harness.deadline()), KubeFailure)
+    assert isinstance(await harness.kube.get_object("vpcs", "team-blue", name), KubeFailure)
+    assert not name or isinstance(await harness.kube.get_object("vpcs", name, "net-a"), KubeFailure)
+    assert isinstance(await harness.kube.delete("vpcs", "team-blue", name, "u-1"), KubeFailure)
     assert not harness.api.requests
 
 
@@ -231,6 +230,6 @@ async def test_verb_resource_and_status_of_each_request_are_reported_to_a_callba
     harness.api.put(VPC_PATH, vpc())
     await annotate(harness, {"a": "1"})
     harness.net.cut("kube")
-    await harness.kube.get_object("vpcs", "team-blue", "net-a", harness.deadline())
+    await harness.kube.get_object("vpcs", "team-blue", "net-a")
     observed = [(verb, resource, code) for verb, resource, code, _seconds in harness.observed]
     assert observed == [("PATCH", "vpcs", 200), ("GET", "vpcs", 0)]  # 0 means no response

@@ -28,13 +28,13 @@ def responding(*responses):
 
 async def test_a_failed_shared_list_fails_for_each_selector():
     harness = responding(503)
-    calls = [harness.kube.list_objects("vpcs", selector, harness.deadline()) for selector in ("a=1", "a=2")]
+    calls = [harness.kube.list_objects("vpcs", selector) for selector in ("a=1", "a=2")]
     assert [failure.code for failure in await asyncio.gather(*calls)] == [503, 503]
 
 
 async def test_every_page_of_a_list_has_the_namespace_and_the_selector():
     harness = responding({"items": [], "metadata": {"continue": "next"}}, {"items": []})
-    await harness.kube.list_in_namespace("vpcs", "team", "a=1", harness.deadline())
+    await harness.kube.list_in_namespace("vpcs", "team", "a=1")
     assert [request.query.get("labelSelector") for request in harness.api.requests] == ["a=1", "a=1"]
     assert all("/namespaces/team/" in request.path for request in harness.api.requests)
 
@@ -44,24 +44,24 @@ async def test_every_page_of_a_list_has_the_namespace_and_the_selector():
 )
 async def test_a_create_tells_a_taken_name_from_a_success_and_a_failure(response, expected):
     harness = responding(response)
-    assert isinstance(await harness.kube.create("vpcs", vpc(), harness.deadline()), expected)
+    assert isinstance(await harness.kube.create("vpcs", vpc()), expected)
 
 
 @pytest.mark.parametrize("response", [403, 503, None])
 async def test_a_failed_request_is_neither_a_mismatch_nor_a_missing_secret(response):
     harness = responding(response, response, response)
-    assert isinstance(await harness.kube.patch_if_equal("vpcs", vpc(), {}, harness.deadline()), KubeFailure)
-    assert isinstance(await harness.kube.secret_value("b", "a", "key", ("Opaque",), harness.deadline()), KubeFailure)
-    assert isinstance(await harness.kube.secrets.get("b", "a", harness.deadline()), KubeFailure)
+    assert isinstance(await harness.kube.patch_if_equal("vpcs", vpc(), {}), KubeFailure)
+    assert isinstance(await harness.kube.secret_value("b", "a", "key", ("Opaque",)), KubeFailure)
+    assert isinstance(await harness.kube.secrets.get("b", "a"), KubeFailure)
 
 
 async def test_concurrent_reads_of_secrets_respect_the_namespace_and_the_type():
     harness = KubeClientHarness()
     harness.api.put("/api/v1/namespaces/b/secrets/a", SECRET | {"type": "ours"})
     found, in_other_namespace, of_other_type = await asyncio.gather(
-        harness.kube.secret_value("b", "a", "old", ("ours",), harness.deadline()),
-        harness.kube.secret_value("other", "a", "old", ("ours",), harness.deadline()),
-        harness.kube.secret_value("b", "a", "old", ("other",), harness.deadline()),
+        harness.kube.secret_value("b", "a", "old", ("ours",)),
+        harness.kube.secret_value("other", "a", "old", ("ours",)),
+        harness.kube.secret_value("b", "a", "old", ("other",)),
     )
     assert (found.value, in_other_namespace, of_other_type) == (b"x", None, None)
 
@@ -69,16 +69,16 @@ async def test_concurrent_reads_of_secrets_respect_the_namespace_and_the_type():
 @pytest.mark.parametrize(("response", "cluster_id"), [({"metadata": {"uid": "here"}}, "here"), (403, "")])
 async def test_the_cluster_id_is_remembered_but_not_after_a_temporary_failure(response, cluster_id):
     harness = responding(503, response, 503)
-    assert isinstance(await harness.kube.cluster_id(harness.deadline()), KubeFailure)
-    assert await harness.kube.cluster_id(harness.deadline()) == cluster_id
-    assert await harness.kube.cluster_id(harness.deadline()) == cluster_id
+    assert isinstance(await harness.kube.cluster_id(), KubeFailure)
+    assert await harness.kube.cluster_id() == cluster_id
+    assert await harness.kube.cluster_id() == cluster_id
 
 
 async def test_each_change_of_a_secret_names_the_version_that_was_read():
     harness = responding({}, {}, {})
-    await harness.kube.secrets.set_data(SECRET, {"new": "eQ=="}, harness.deadline())
-    await harness.kube.secrets.set_owners(SECRET, [], harness.deadline())
-    await harness.kube.secrets.delete(SECRET, harness.deadline())
+    await harness.kube.secrets.set_data(SECRET, {"new": "eQ=="})
+    await harness.kube.secrets.set_owners(SECRET, [])
+    await harness.kube.secrets.delete(SECRET)
     data, owners, deletion = (request.body for request in harness.api.requests)
     version = {"uid": "u-1", "resourceVersion": "7"}
     assert data == {"metadata": version, "data": {"old": None, "new": "eQ=="}}
@@ -91,13 +91,13 @@ async def test_each_change_of_a_secret_names_the_version_that_was_read():
 )
 async def test_a_refused_write_of_a_secret_is_stale_or_a_failure(response, expected):
     harness = responding(response)
-    assert isinstance(await harness.kube.secrets.set_data(SECRET, {}, harness.deadline()), expected)
+    assert isinstance(await harness.kube.secrets.set_data(SECRET, {}), expected)
 
 
 async def test_a_closed_client_returns_a_failure():
     harness = KubeClientHarness()
     await harness.client.aclose()
-    assert isinstance(await harness.kube.get_object("vpcs", "b", "a", harness.deadline()), KubeFailure)
+    assert isinstance(await harness.kube.get_object("vpcs", "b", "a"), KubeFailure)
 
 
 @pytest.mark.parametrize(("code", "kind", "name"), [(404, "Other", "a"), (404, "Status", ""), (403, "Status", "a")])
@@ -122,7 +122,7 @@ def test_only_a_refusal_that_would_be_repeated_is_permanent():
 async def test_an_error_with_items_is_not_an_empty_list(code):
     harness = KubeClientHarness()
     harness.api.responses.append(JSONResponse({"items": []}, code))
-    assert isinstance(await harness.kube.list_objects("vpcs", "", harness.deadline()), KubeFailure)
+    assert isinstance(await harness.kube.list_objects("vpcs", ""), KubeFailure)
 
 
 def test_a_terminating_namespace_among_several_causes_makes_a_refusal_temporary():
@@ -133,7 +133,7 @@ def test_a_terminating_namespace_among_several_causes_makes_a_refusal_temporary(
 async def test_a_conditional_patch_tests_every_expected_field():
     harness = responding(vpc())
     expected = {"metadata": {"namespace": "b", "name": "a", "uid": "u-1"}, "spec": {"size": 1}, "status": {}}
-    await harness.kube.patch_if_equal("vpcs", expected, {"labels": {}, "annotations": {}}, harness.deadline())
+    await harness.kube.patch_if_equal("vpcs", expected, {"labels": {}, "annotations": {}})
     [request] = harness.api.requests
     assert request.body == [
         {"op": "test", "path": "/metadata/namespace", "value": "b"},
@@ -150,5 +150,5 @@ async def test_a_shared_list_gives_an_object_to_each_selector_that_matches_it():
     item = vpc()
     item["metadata"]["labels"] = {"a": "1", "b": "1"}
     harness = responding({"items": [item]})
-    calls = [harness.kube.list_objects("vpcs", selector, harness.deadline()) for selector in ("a=1", "a=2", "b=1")]
+    calls = [harness.kube.list_objects("vpcs", selector) for selector in ("a=1", "a=2", "b=1")]
     assert [len(found) for found in await asyncio.gather(*calls)] == [1, 0, 1]

@@ -17,7 +17,7 @@ async def _offset_after(skew, *later_skews):
     harness.api.put(VPC_PATH, vpc())  # any object to read
     for seconds in (skew, *later_skews):
         harness.api.skew = timedelta(seconds=seconds)
-        await harness.kube.get_object("vpcs", "team-blue", "net-a", harness.deadline())
+        await harness.kube.get_object("vpcs", "team-blue", "net-a")
     return (harness.kube.now() - harness.clock.now()).total_seconds()
 
 

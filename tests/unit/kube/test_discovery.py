@@ -9,12 +9,13 @@ from starlette.responses import JSONResponse
 
 from hooks.common.kube_types.results import KubeFailure
 from tests.fakes.kubernetes.widgets import CRDS, GROUP, crd
+from tests.support.time import within
 from tests.unit.kube.dynamic_harness import DynamicClientHarness
 
 
 async def test_kinds_are_found_with_their_scope_and_preferred_version():
     harness = DynamicClientHarness()
-    found = await harness.objects.resources(harness.deadline())  # `objects` is the DynamicClient
+    found = await harness.objects.resources()  # `objects` is the DynamicClient
     configmap = found.find("", "ConfigMap")
     assert (configmap.api_version, configmap.plural, configmap.namespaced) == ("v1", "configmaps", True)
     assert {"list", "patch", "delete"} <= configmap.verbs
@@ -27,19 +28,19 @@ async def test_kinds_are_found_with_their_scope_and_preferred_version():
 
 async def test_discovery_is_repeated_when_its_cache_expires_or_a_fresh_result_is_requested():
     harness = DynamicClientHarness()
-    await harness.objects.resources(harness.deadline())
+    await harness.objects.resources()
     await harness.client.post(CRDS, json=crd())
-    assert (await harness.objects.resources(harness.deadline())).find(GROUP, "Widget") is None
-    assert (await harness.objects.resources(harness.deadline(), fresh=True)).find(GROUP, "Widget").plural == "widgets"
+    assert (await harness.objects.resources()).find(GROUP, "Widget") is None
+    assert (await harness.objects.resources(fresh=True)).find(GROUP, "Widget").plural == "widgets"
     await harness.client.delete(f"{CRDS}/widgets.{GROUP}")
     await asyncio.sleep(31)  # the list is cached for 30 s
-    assert (await harness.objects.resources(harness.deadline())).find(GROUP, "Widget") is None
+    assert (await harness.objects.resources()).find(GROUP, "Widget") is None
 
 
 async def test_an_unchanged_list_is_not_sent_again():
     harness = DynamicClientHarness()
-    first = await harness.objects.resources(harness.deadline())
-    again = await harness.objects.resources(harness.deadline(), fresh=True)
+    first = await harness.objects.resources()
+    again = await harness.objects.resources(fresh=True)
     assert [kind.plural for kind in again] == [kind.plural for kind in first]
     # `observed` has the verb, resource, status and duration of each request.
     assert [status for _, what, status, _ in harness.observed if what == "discovery"] == [200, 200, 304, 304]
@@ -54,11 +55,11 @@ async def test_a_change_that_a_partly_failed_discovery_has_read_is_not_lost():
 
     one, two = discovery_body("one"), {"items": []}
     harness.script(JSONResponse(one, headers={"ETag": "a"}), JSONResponse(two, headers={"ETag": "b"}))  # next responses
-    await harness.objects.resources(harness.deadline())
+    await harness.objects.resources()
     changed = JSONResponse(discovery_body("two"), headers={"ETag": "c"})
     harness.script(changed, JSONResponse({}, 503), JSONResponse(None, 304), JSONResponse(None, 304))
-    assert isinstance(await harness.objects.resources(harness.deadline(), fresh=True), KubeFailure)
-    assert (await harness.objects.resources(harness.deadline(), fresh=True)).find("", "Two") is not None
+    assert isinstance(await harness.objects.resources(fresh=True), KubeFailure)
+    assert (await harness.objects.resources(fresh=True)).find("", "Two") is not None
 
 
 async def test_groups_that_are_unavailable_are_named():
@@ -66,7 +67,7 @@ async def test_groups_that_are_unavailable_are_named():
     versions = [{"version": "v1", "freshness": "Stale"}]  # how Kubernetes marks a group whose discovery has failed
     items = [{"metadata": {"name": "metrics.k8s.io"}, "versions": versions}, {"metadata": {"name": "apps"}}]
     harness.script(JSONResponse({"items": []}), JSONResponse({"items": items}))
-    assert (await harness.objects.resources(harness.deadline())).unavailable == {"metrics.k8s.io"}
+    assert (await harness.objects.resources()).unavailable == {"metrics.k8s.io"}
 
 
 @pytest.mark.parametrize(
@@ -79,11 +80,11 @@ async def test_groups_that_are_unavailable_are_named():
 async def test_a_response_without_a_list_of_kinds_is_a_failure(result, text):
     harness = DynamicClientHarness()
     harness.script(result)  # the response to /api
-    failure = await harness.objects.resources(harness.deadline())
+    failure = await harness.objects.resources()
     assert text in failure.text
 
 
 async def test_no_request_is_sent_after_the_deadline():
     harness = DynamicClientHarness()
-    assert isinstance(await harness.objects.resources(harness.deadline(seconds=0)), KubeFailure)
+    assert isinstance(await within(0, harness.objects.resources()), KubeFailure)
     assert harness.observed == []

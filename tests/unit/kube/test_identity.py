@@ -11,7 +11,6 @@ import pytest
 import trustme
 
 from hooks.common.clock import SystemClock
-from hooks.common.deadline import Deadline
 from hooks.common.http.proxies import parse_proxy
 from hooks.common.http.responses import MemoryAllowance
 from hooks.common.kube_types.results import KubeFailure
@@ -75,7 +74,7 @@ async def sent_headers(client, user=""):
     kube = DynamicClient(client, clock, "test")
     if user:
         kube = kube.impersonating(user)
-    return await kube.version(Deadline(clock.monotonic() + 60))
+    return await kube.version()
 
 
 @pytest.mark.real_time
@@ -216,7 +215,7 @@ async def test_a_response_beyond_the_memory_allowance_is_a_failure(authority):
     clock = SystemClock()
     async with echo_server(authority) as port, config.untrusted_client(rest_config(port, authority), "test") as client:
         transport = KubeTransport(client, clock, None, MemoryAllowance(10))
-        failure = await transport.request("GET", "/version", Deadline(clock.monotonic() + 60), resource="")
+        failure = await transport.request("GET", "/version", resource="")
     assert "too large for one pass" in failure.text
 
 

@@ -12,7 +12,6 @@ from starlette.responses import Response
 
 from hooks.cli.commands.local.stack import serve_app
 from hooks.common.clock import SystemClock
-from hooks.common.deadline import Deadline
 from hooks.common.http.clients import ApiServerClient
 from hooks.kube import KubeClient
 from hooks.kube.lists import MAX_PAGE_BYTES, PAGE, SMALL_PAGE  # the last two are 100 and 10 objects
@@ -39,7 +38,7 @@ async def test_large_objects_are_read_in_small_pages_and_only_their_summaries_ar
         client = ApiServerClient(await serve_app(opened, api), None, lambda: {"accept-encoding": encoding})
         await opened.enter_async_context(client)
         kube = KubeClient(client, SystemClock(), "example.com", "v1", "test", summarize=lambda _, raw: raw["metadata"])
-        found = await kube.list_objects("toys", "", Deadline(kube.monotonic() + 60))
+        found = await kube.list_objects("toys", "")
     assert found == [item["metadata"] for item in items]
     # The second page is too large, so its objects are read in small pages.
     assert page_sizes == [PAGE, PAGE, SMALL_PAGE, SMALL_PAGE, SMALL_PAGE, PAGE, PAGE]

@@ -15,6 +15,7 @@ from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.kube import dynamic
 from hooks.kube.dynamic import ABSENT_VERSION  # a resourceVersion that no existing object has
+from tests.support.time import within
 from tests.unit.kube.dynamic_harness import DynamicClientHarness
 
 CONFIG_MAPS = ApiResource("", "v1", "ConfigMap", "configmaps", namespaced=True)
@@ -34,27 +35,27 @@ def with_version(obj, version):
 
 
 async def create_config_map(harness, name="one", **fields):
-    return await harness.objects.create(CONFIG_MAPS, config_map(name, **fields), harness.deadline())
+    return await harness.objects.create(CONFIG_MAPS, config_map(name, **fields))
 
 
 async def apply_config_map(harness, name="one", **fields):
-    return await harness.objects.apply(CONFIG_MAPS, config_map(name, **fields), harness.deadline())
+    return await harness.objects.apply(CONFIG_MAPS, config_map(name, **fields))
 
 
 class TestReading:
     async def test_an_object_is_read_or_is_not_there(self):
         harness = DynamicClientHarness()
         created = await create_config_map(harness)
-        assert await harness.objects.get(CONFIG_MAPS, "default", "one", harness.deadline()) == created
-        assert await harness.objects.get(CONFIG_MAPS, "default", "two", harness.deadline()) is None
-        assert (await harness.objects.get(NAMESPACES, "", "default", harness.deadline()))["kind"] == "Namespace"
+        assert await harness.objects.get(CONFIG_MAPS, "default", "one") == created
+        assert await harness.objects.get(CONFIG_MAPS, "default", "two") is None
+        assert (await harness.objects.get(NAMESPACES, "", "default"))["kind"] == "Namespace"
 
     async def test_reading_a_kind_that_is_not_served_is_a_failure_and_not_a_missing_object(self):
         harness = DynamicClientHarness()
-        failure = await harness.objects.get(TOYS, "default", "one", harness.deadline())
+        failure = await harness.objects.get(TOYS, "default", "one")
         assert isinstance(failure, KubeFailure)
         assert not failure.permanent
-        assert isinstance(await harness.objects.list(TOYS, harness.deadline()), KubeFailure)
+        assert isinstance(await harness.objects.list(TOYS), KubeFailure)
 
     async def test_lists_are_filtered_by_labels_and_read_page_by_page(self, monkeypatch):
         harness = DynamicClientHarness()
@@ -63,39 +64,39 @@ class TestReading:
             await create_config_map(harness, f"c{number}", labels={"side": "left"})
         await create_config_map(harness, "other")
         harness.observed.clear()  # `observed` has one entry for each request of `harness.objects`
-        found = await harness.objects.list(CONFIG_MAPS, harness.deadline(), selector="side=left", namespace="default")
+        found = await harness.objects.list(CONFIG_MAPS, selector="side=left", namespace="default")
         assert [item["metadata"]["name"] for item in found] == ["c0", "c1", "c2", "c3", "c4"]
         assert {(item["apiVersion"], item["kind"]) for item in found} == {("v1", "ConfigMap")}
         assert len(harness.observed) == 3  # five objects in pages of two
-        assert len(await harness.objects.list(CONFIG_MAPS, harness.deadline(), limit=1)) == 1
+        assert len(await harness.objects.list(CONFIG_MAPS, limit=1)) == 1
         assert len(harness.observed) == 4
 
     async def test_lists_of_metadata_have_the_real_kind_and_no_data(self):
         harness = DynamicClientHarness()
         await create_config_map(harness, labels={"side": "left"})
-        (item,) = await harness.objects.list(CONFIG_MAPS, harness.deadline(), metadata_only=True)
+        (item,) = await harness.objects.list(CONFIG_MAPS, metadata_only=True)
         assert (item["apiVersion"], item["kind"], item["metadata"]["name"]) == ("v1", "ConfigMap", "one")
         assert "data" not in item
-        found = await harness.objects.list(CONFIG_MAPS, harness.deadline(), selector="side=right", metadata_only=True)
+        found = await harness.objects.list(CONFIG_MAPS, selector="side=right", metadata_only=True)
         assert found == []
 
     async def test_a_failed_page_fails_the_list(self):
         harness = DynamicClientHarness()
         harness.script(JSONResponse({"items": [], "metadata": {"continue": "x"}}), JSONResponse({}, 410))
-        failure = await harness.objects.list(CONFIG_MAPS, harness.deadline())
+        failure = await harness.objects.list(CONFIG_MAPS)
         assert "410" in failure.text
         assert not failure.permanent
 
     @pytest.mark.parametrize(("namespace", "name"), [("default", ""), ("default", ".."), ("..", "one")])
     async def test_a_name_cannot_lead_to_another_path(self, namespace, name):
         harness = DynamicClientHarness()
-        assert (await harness.objects.get(CONFIG_MAPS, namespace, name, harness.deadline())).permanent
+        assert (await harness.objects.get(CONFIG_MAPS, namespace, name)).permanent
         assert harness.observed == []
 
     async def test_names_are_percent_encoded_in_the_url(self):
         harness = DynamicClientHarness()
         await create_config_map(harness)
-        assert await harness.objects.get(CONFIG_MAPS, "default", "one?x", harness.deadline()) is None
+        assert await harness.objects.get(CONFIG_MAPS, "default", "one?x") is None
 
 
 class TestApply:
@@ -105,7 +106,7 @@ class TestApply:
         assert created["metadata"]["managedFields"][0]["manager"] == "maker"  # the harness's field manager
         second_apply = await apply_config_map(harness, data={"a": "2"}, resourceVersion=ABSENT_VERSION)
         assert isinstance(second_apply, Stale)  # a conflict: nothing was changed
-        assert await harness.objects.get(CONFIG_MAPS, "default", "one", harness.deadline()) == created
+        assert await harness.objects.get(CONFIG_MAPS, "default", "one") == created
 
     async def test_takes_fields_over_but_only_from_the_version_that_was_read(self):
         harness = DynamicClientHarness()
@@ -118,7 +119,7 @@ class TestApply:
 
     async def test_fields_that_the_schema_lacks_are_refused_permanently(self):
         harness = DynamicClientHarness()
-        failure = await harness.objects.apply(CONFIG_MAPS, {**config_map(), "spec": {}}, harness.deadline())
+        failure = await harness.objects.apply(CONFIG_MAPS, {**config_map(), "spec": {}})
         assert ".spec: field not declared in schema" in failure.text
         assert failure.permanent
 
@@ -139,16 +140,16 @@ class TestApply:
     async def test_a_missing_namespace_is_a_temporary_failure(self):
         harness = DynamicClientHarness()
         for write in (harness.objects.apply, harness.objects.create):
-            failure = await write(CONFIG_MAPS, config_map(namespace="nowhere"), harness.deadline())
+            failure = await write(CONFIG_MAPS, config_map(namespace="nowhere"))
             assert 'namespaces "nowhere" not found' in failure.text
             assert not failure.permanent
 
     async def test_a_namespace_that_is_being_deleted_is_a_temporary_failure(self):
         harness = DynamicClientHarness()
         namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "old"}}
-        created = await harness.objects.create(NAMESPACES, namespace, harness.deadline())
+        created = await harness.objects.create(NAMESPACES, namespace)
         await create_config_map(harness, namespace="old", finalizers=["example.com/hold"])
-        await harness.objects.delete(NAMESPACES, created, harness.deadline())
+        await harness.objects.delete(NAMESPACES, created)
         failure = await apply_config_map(harness, "two", namespace="old")
         assert "because it is being terminated" in failure.text
         assert not failure.permanent
@@ -160,7 +161,7 @@ class TestOtherWrites:
         created = await create_config_map(harness)
         refusal = await create_config_map(harness, data={"a": "2"})
         assert "already exists" in refusal.text
-        assert await harness.objects.get(CONFIG_MAPS, "default", "one", harness.deadline()) == created
+        assert await harness.objects.get(CONFIG_MAPS, "default", "one") == created
 
     async def test_an_invalid_object_is_refused_permanently(self):
         harness = DynamicClientHarness()
@@ -171,36 +172,36 @@ class TestOtherWrites:
     async def test_replace_removes_what_is_not_given(self):
         harness = DynamicClientHarness()
         created = await create_config_map(harness, data={"a": "1", "b": "2"})
-        replaced = await harness.objects.replace(CONFIG_MAPS, {**created, "data": {"b": "3"}}, harness.deadline())
+        replaced = await harness.objects.replace(CONFIG_MAPS, {**created, "data": {"b": "3"}})
         assert replaced["data"] == {"b": "3"}
-        assert isinstance(await harness.objects.replace(CONFIG_MAPS, created, harness.deadline()), Stale)
+        assert isinstance(await harness.objects.replace(CONFIG_MAPS, created), Stale)
 
     async def test_a_merge_patch_can_name_the_version_that_was_read(self):
         harness = DynamicClientHarness()
         created = await create_config_map(harness)
         change = {"metadata": {"resourceVersion": created["metadata"]["resourceVersion"]}, "data": {"b": "2"}}
-        assert (await harness.objects.patch(CONFIG_MAPS, created, change, harness.deadline()))["data"] == {
+        assert (await harness.objects.patch(CONFIG_MAPS, created, change))["data"] == {
             "a": "1",
             "b": "2",
         }
-        assert isinstance(await harness.objects.patch(CONFIG_MAPS, created, change, harness.deadline()), Stale)
+        assert isinstance(await harness.objects.patch(CONFIG_MAPS, created, change), Stale)
         other = {"metadata": {"uid": "another"}}
-        assert isinstance(await harness.objects.patch(CONFIG_MAPS, created, other, harness.deadline()), Stale)
+        assert isinstance(await harness.objects.patch(CONFIG_MAPS, created, other), Stale)
 
     async def test_a_json_patch_can_test_the_version_that_was_read(self):
         harness = DynamicClientHarness()
         created = await create_config_map(harness)
         test = {"op": "test", "path": "/metadata/resourceVersion", "value": created["metadata"]["resourceVersion"]}
         change = [test, {"op": "replace", "path": "/data/a", "value": "2"}]
-        assert (await harness.objects.patch(CONFIG_MAPS, created, change, harness.deadline()))["data"] == {"a": "2"}
-        assert isinstance(await harness.objects.patch(CONFIG_MAPS, created, change, harness.deadline()), Stale)
+        assert (await harness.objects.patch(CONFIG_MAPS, created, change))["data"] == {"a": "2"}
+        assert isinstance(await harness.objects.patch(CONFIG_MAPS, created, change), Stale)
 
     async def test_an_object_that_is_gone_cannot_be_changed(self):
         harness = DynamicClientHarness()
         created = await create_config_map(harness)
-        assert await harness.objects.delete(CONFIG_MAPS, created, harness.deadline()) is None
-        assert isinstance(await harness.objects.replace(CONFIG_MAPS, created, harness.deadline()), Stale)
-        assert isinstance(await harness.objects.patch(CONFIG_MAPS, created, {"data": None}, harness.deadline()), Stale)
+        assert await harness.objects.delete(CONFIG_MAPS, created) is None
+        assert isinstance(await harness.objects.replace(CONFIG_MAPS, created), Stale)
+        assert isinstance(await harness.objects.patch(CONFIG_MAPS, created, {"data": None}), Stale)
 
 
 class TestDelete:
@@ -208,49 +209,47 @@ class TestDelete:
         harness = DynamicClientHarness()
         created = await create_config_map(harness)
         version = created["metadata"]["resourceVersion"]
-        changed = await harness.objects.patch(CONFIG_MAPS, created, {"data": {"b": "2"}}, harness.deadline())
-        assert "ResourceVersion" in (await harness.objects.delete(CONFIG_MAPS, created, harness.deadline())).text
-        assert isinstance(
-            await harness.objects.delete(CONFIG_MAPS, with_version(changed, version), harness.deadline()), Stale
-        )
+        changed = await harness.objects.patch(CONFIG_MAPS, created, {"data": {"b": "2"}})
+        assert "ResourceVersion" in (await harness.objects.delete(CONFIG_MAPS, created)).text
+        assert isinstance(await harness.objects.delete(CONFIG_MAPS, with_version(changed, version)), Stale)
         other = {**changed, "metadata": {**changed["metadata"], "uid": "another"}}
-        assert "UID" in (await harness.objects.delete(CONFIG_MAPS, other, harness.deadline())).text
-        assert await harness.objects.delete(CONFIG_MAPS, changed, harness.deadline()) is None
-        assert await harness.objects.delete(CONFIG_MAPS, changed, harness.deadline()) is None
-        assert await harness.objects.get(CONFIG_MAPS, "default", "one", harness.deadline()) is None
+        assert "UID" in (await harness.objects.delete(CONFIG_MAPS, other)).text
+        assert await harness.objects.delete(CONFIG_MAPS, changed) is None
+        assert await harness.objects.delete(CONFIG_MAPS, changed) is None
+        assert await harness.objects.get(CONFIG_MAPS, "default", "one") is None
 
     async def test_an_object_with_finalizers_is_returned_and_one_that_is_gone_is_not(self):
         harness = DynamicClientHarness()
         created = await create_config_map(harness, finalizers=["example.com/hold"])
-        assert (await harness.objects.delete(CONFIG_MAPS, created, harness.deadline()))["metadata"]["deletionTimestamp"]
+        assert (await harness.objects.delete(CONFIG_MAPS, created))["metadata"]["deletionTimestamp"]
         account = {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "one", "namespace": "default"}}
-        created = await harness.objects.create(SERVICE_ACCOUNTS, account, harness.deadline())
-        assert await harness.objects.delete(SERVICE_ACCOUNTS, created, harness.deadline()) is None
-        created = await harness.objects.create(SERVICE_ACCOUNTS, account, harness.deadline())
+        created = await harness.objects.create(SERVICE_ACCOUNTS, account)
+        assert await harness.objects.delete(SERVICE_ACCOUNTS, created) is None
+        created = await harness.objects.create(SERVICE_ACCOUNTS, account)
         path = "/api/v1/namespaces/default/serviceaccounts/one"
         assert (await harness.client.delete(path)).json()["kind"] == "ServiceAccount"  # the server does return it
 
     async def test_deleting_the_default_namespace_is_refused_permanently(self):
         harness = DynamicClientHarness()
-        namespace = await harness.objects.get(NAMESPACES, "", "default", harness.deadline())
-        assert (await harness.objects.delete(NAMESPACES, namespace, harness.deadline())).permanent
+        namespace = await harness.objects.get(NAMESPACES, "", "default")
+        assert (await harness.objects.delete(NAMESPACES, namespace)).permanent
 
 
 async def test_an_object_outside_the_core_api_group_can_be_applied():
     harness = DynamicClientHarness()
     lease = {"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": {"name": "a", "namespace": "default"}}
-    created = await harness.objects.apply(LEASES, lease, harness.deadline())
+    created = await harness.objects.apply(LEASES, lease)
     assert created["metadata"]["uid"]
 
 
 async def test_a_server_that_does_not_answer_in_time_is_a_failure():
     harness = DynamicClientHarness()
     for call in (
-        harness.objects.get(CONFIG_MAPS, "default", "one", harness.deadline(seconds=0)),
-        harness.objects.list(CONFIG_MAPS, harness.deadline(seconds=0)),
-        harness.objects.apply(CONFIG_MAPS, config_map(), harness.deadline(seconds=0)),
-        harness.objects.delete(CONFIG_MAPS, config_map(uid="u", resourceVersion="2"), harness.deadline(seconds=0)),
+        within(0, harness.objects.get(CONFIG_MAPS, "default", "one")),
+        within(0, harness.objects.list(CONFIG_MAPS)),
+        within(0, harness.objects.apply(CONFIG_MAPS, config_map())),
+        within(0, harness.objects.delete(CONFIG_MAPS, config_map(uid="u", resourceVersion="2"))),
     ):
         assert "no time was left" in (await call).text
     harness.script(lambda *_: asyncio.sleep(60))  # a server that hangs
-    assert "did not answer" in (await harness.objects.get(CONFIG_MAPS, "default", "one", harness.deadline(1))).text
+    assert "did not answer" in (await within(1, harness.objects.get(CONFIG_MAPS, "default", "one"))).text

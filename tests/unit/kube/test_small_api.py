@@ -9,7 +9,6 @@ import pytest
 import yaml
 
 from hooks.common.clock import seeded_random
-from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import FencedObject
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
@@ -39,7 +38,7 @@ async def _start_api():
         assert (await client.post(path, json=body)).status_code == 201
     await asyncio.sleep(1)  # until the kind is served
     kube = KubeClient(client, clock, "arubacloud.com", "v1alpha1", "aruba-cloud-operator")
-    return kube, client, Deadline(clock.monotonic() + 10)
+    return kube, client
 
 
 async def _create(client, name, **metadata):
@@ -51,45 +50,45 @@ async def _create(client, name, **metadata):
 
 
 async def test_patch_get_list_and_delete():
-    kube, client, deadline = await _start_api()
+    kube, client = await _start_api()
     created = await _create(client, "net-a", labels={"side": "left"})
     await _create(client, "net-b", labels={"side": "right"})
     meta = created["metadata"]
     target = FencedObject("vpcs", "team-blue", "net-a", meta["uid"], meta["resourceVersion"])
-    patched = await kube.patch_metadata(target, {"arubacloud.com/x": "1"}, {}, deadline)
+    patched = await kube.patch_metadata(target, {"arubacloud.com/x": "1"}, {})
     assert isinstance(patched, Patched)  # `raw` is the object that the PATCH returned
     assert patched.raw["metadata"]["annotations"] == {"arubacloud.com/x": "1"}
-    second_patch = await kube.patch_metadata(target, {"arubacloud.com/x": "2"}, {}, deadline)
+    second_patch = await kube.patch_metadata(target, {"arubacloud.com/x": "2"}, {})
     assert isinstance(second_patch, Stale)
-    assert await kube.get_object("vpcs", "team-blue", "net-a", deadline) == patched.raw
-    assert await kube.get_object("vpcs", "team-blue", "net-z", deadline) is None
-    found = await kube.list_objects("vpcs", "side=left", deadline)
+    assert await kube.get_object("vpcs", "team-blue", "net-a") == patched.raw
+    assert await kube.get_object("vpcs", "team-blue", "net-z") is None
+    found = await kube.list_objects("vpcs", "side=left")
     assert [item["metadata"]["name"] for item in found] == ["net-a"]
-    assert isinstance(await kube.delete("vpcs", "team-blue", "net-a", "another", deadline), Stale)  # a wrong UID
-    assert await kube.delete("vpcs", "team-blue", "net-a", meta["uid"], deadline) is None
-    assert await kube.get_object("vpcs", "team-blue", "net-a", deadline) is None
+    assert isinstance(await kube.delete("vpcs", "team-blue", "net-a", "another"), Stale)  # a wrong UID
+    assert await kube.delete("vpcs", "team-blue", "net-a", meta["uid"]) is None
+    assert await kube.get_object("vpcs", "team-blue", "net-a") is None
 
 
 async def test_a_patch_with_another_uid_is_stale_even_with_the_right_version():
-    kube, client, deadline = await _start_api()
+    kube, client = await _start_api()
     meta = (await _create(client, "net-a"))["metadata"]
     target = FencedObject("vpcs", "team-blue", "net-a", "another", meta["resourceVersion"])
-    result = await kube.patch_metadata(target, {"a": "1"}, {}, deadline)
+    result = await kube.patch_metadata(target, {"a": "1"}, {})
     assert isinstance(result, Stale)
 
 
 async def test_reading_a_kind_that_is_not_served_returns_a_failure_and_not_a_missing_object():
-    kube, _, deadline = await _start_api()
-    assert isinstance(await kube.get_object("subnets", "team-blue", "net-a", deadline), KubeFailure)
+    kube, _ = await _start_api()
+    assert isinstance(await kube.get_object("subnets", "team-blue", "net-a"), KubeFailure)
 
 
 async def test_equal_events_are_counted():
-    kube, client, _ = await _start_api()
+    kube, client = await _start_api()
     created = await _create(client, "net-a")
     kube.record_event(created, "VPC", warning=False, reason="Created", message="VPC 123 was created")
     await asyncio.sleep(700)  # an equal Event within ten minutes would be dropped
     kube.record_event(created, "VPC", warning=False, reason="Created", message="VPC 123 was created")
-    await kube.drain(Deadline(kube.monotonic() + 10))  # sends the queued Events
+    await kube.drain()  # sends the queued Events
     (event,) = (await client.get("/api/v1/namespaces/team-blue/events")).json()["items"]
     assert (event["reason"], event["count"]) == ("Created", 2)
     assert event["involvedObject"]["uid"] == created["metadata"]["uid"]
@@ -108,9 +107,9 @@ def _record_requests(client, get_delay=0.0):
 
 
 async def test_concurrent_reads_of_an_object_share_a_request_but_never_one_that_was_already_sent():
-    kube, client, deadline = await _start_api()
+    kube, client = await _start_api()
     urls = _record_requests(client, get_delay=2)
-    early = asyncio.gather(*(kube.get_shared("vpcs", "team-blue", "net-a", deadline) for _ in range(5)))
+    early = asyncio.gather(*(kube.get_shared("vpcs", "team-blue", "net-a") for _ in range(5)))
     await asyncio.sleep(1)
     assert len(urls) == 1
     created = await _create(client, "net-a")
@@ -118,39 +117,37 @@ async def test_concurrent_reads_of_an_object_share_a_request_but_never_one_that_
     created["metadata"]["managedFields"] = [
         {"manager": entry["manager"], "operation": "Update", "fieldsV1": {"f:spec": {}}} for entry in managers
     ]
-    assert await kube.get_shared("vpcs", "team-blue", "net-a", deadline) == created
+    assert await kube.get_shared("vpcs", "team-blue", "net-a") == created
     assert await early == [None] * 5
 
 
 @pytest.mark.parametrize(("unselected", "requests"), [(1, 2), (2 * OBJECTS_PER_REQUEST, 5)])
 async def test_label_selectors_share_one_list_request_only_while_the_kind_has_few_objects(unselected, requests):
     """With few objects, each round needs one list. With many, one list finds that out, then each selector needs one."""
-    kube, client, deadline = await _start_api()
+    kube, client = await _start_api()
     for number in range(unselected):  # OBJECTS_PER_REQUEST further objects in a list cost as much as a request
         await _create(client, f"a-{number}")
     for side in ("left", "right"):
         await _create(client, side, labels={"side": side})
     urls = _record_requests(client)
     for _ in range(2):
-        found = await kube.gather(
-            kube.list_objects("vpcs", by, deadline) for by in ("side=left", "side in (left,right)")
-        )
+        found = await kube.gather(kube.list_objects("vpcs", by) for by in ("side=left", "side in (left,right)"))
         assert [[item["metadata"]["name"] for item in items] for items in found] == [["left"], ["left", "right"]]
     assert len(urls) == requests
 
 
 async def test_readers_that_arrive_during_a_request_share_the_next_one():
-    kube, client, deadline = await _start_api()
+    kube, client = await _start_api()
     urls = _record_requests(client, get_delay=2)
 
     async def read(after):
         await asyncio.sleep(after)
-        await kube.get_shared("vpcs", "team-blue", "net-a", deadline)
+        await kube.get_shared("vpcs", "team-blue", "net-a")
 
     await asyncio.gather(*map(read, (0, 0.1, 0.2, 0.3, 1)))
     assert len(urls) == 3  # the second reader waits MAX_EXTRA_WAIT (0.25 s), and the next two join it
 
 
 async def test_a_patch_based_on_a_forged_object_fails():
-    _, client, _ = await _start_api()
+    _, client = await _start_api()
     await check_conditional_patch(client, LoopClock())  # the assertions, which tests/e2e shares

@@ -6,7 +6,6 @@ import json
 
 import yaml
 
-from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
 from hooks.kube.transport import KubeTransport
 from tests.support.time import LoopClock
@@ -20,7 +19,5 @@ class Echo(AsyncBaseTransport):
 async def test_a_body_means_the_same_as_json_and_as_yaml() -> None:
     clock, texts = LoopClock(), ["😀", "\\😀", "\\ud83d\\ude00", "ä\x7f\x85\u2028"]
     async with AsyncClient(transport=Echo(), base_url="http://kube.test") as client:
-        sent = await KubeTransport(client, clock, observe=None).request(
-            "PATCH", "/", Deadline(clock.monotonic() + 1), resource="", content=texts
-        )
+        sent = await KubeTransport(client, clock, observe=None).request("PATCH", "/", resource="", content=texts)
     assert json.loads(sent.content) == yaml.safe_load(sent.content) == texts

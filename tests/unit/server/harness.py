@@ -6,6 +6,7 @@ import io
 import json
 from typing import Any, NamedTuple
 
+from hooks.common.deadline import current_deadline
 from hooks.common.http import AsyncClient
 from hooks.common.telemetry import Telemetry
 from hooks.common.telemetry.log import create_logger
@@ -45,11 +46,11 @@ class FakeEngine:
         self.rules = CustomizeReply(relatedResources=[RelatedRule(apiVersion="v1", resource="namespaces", names=["a"])])
         self.before_reply = None
 
-    async def sync(self, call, deadline):
-        return await self._work("sync", call, deadline, self.sync_reply)
+    async def sync(self, call):
+        return await self._work("sync", call, self.sync_reply)
 
-    async def finalize(self, call, deadline):
-        return await self._work("finalize", call, deadline, self.finalize_reply)
+    async def finalize(self, call):
+        return await self._work("finalize", call, self.finalize_reply)
 
     def customize(self, call):
         self.calls.append(EngineCall("customize", call, deadline=None))
@@ -57,8 +58,8 @@ class FakeEngine:
             raise self.rules
         return self.rules
 
-    async def _work(self, hook, call, deadline, reply):
-        self.calls.append(EngineCall(hook, call, deadline))
+    async def _work(self, hook, call, reply):
+        self.calls.append(EngineCall(hook, call, current_deadline()))
         if self.before_reply is not None:
             await self.before_reply()
         if isinstance(reply, Exception):

@@ -57,7 +57,7 @@ async def test_the_engine_gets_the_object_its_related_ones_and_a_deadline():
     hook, received, deadline = harness.engine.calls[0]
     assert (hook, received.parent.metadata.uid, received.parent.status) == ("sync", "u-1", {"phase": "Creating"})
     assert received.related == related
-    assert deadline.remaining(harness.clock.monotonic()) == pytest.approx(8, abs=0.1)
+    assert deadline.at - harness.clock.monotonic() == pytest.approx(8, abs=0.1)
 
 
 @pytest.mark.parametrize(("delay", "header"), [(3, "3"), (0, "1"), (-4, "1"), (1.2, "2")])

@@ -13,6 +13,7 @@ from starlette.responses import JSONResponse
 from starlette.routing import Route
 
 from hooks.common.clock import SystemClock
+from hooks.common.deadline import time_left
 from hooks.common.http import AsyncClient, ConnectError
 from hooks.server import CannotListen, Server, run_servers, stop_signal
 from hooks.server.lifecycle import listen
@@ -75,11 +76,11 @@ async def test_sockets_have_the_protocol_tcp():
 async def test_a_stopping_server_closes_connections_and_ends_its_passes():
     """Keep-alive connections are served for a short time and then closed. After that no new call is accepted."""
     harness, clock = WebhookHarness(), SystemClock()  # the webhook app, whose `limiter` tracks the running passes
-    server, time_left, proceed = Server(harness.app), [], asyncio.Event()
+    server, seconds_left, proceed = Server(harness.app), [], asyncio.Event()
     harness.engine.before_reply = proceed.wait  # each pass waits until `proceed` is set
 
-    async def close(deadline):  # a cleanup that runs last; it records the time that is left for it
-        time_left.append(deadline.remaining(clock.monotonic()))
+    async def close():  # a cleanup that runs last; it records the time that is left for it
+        seconds_left.append(time_left(clock))
 
     async with stop_signal() as stop, AsyncClient(base_url=server.url) as client:
         serving = asyncio.ensure_future(run_servers([server], harness.limiter, clock, stop, [close]))
@@ -97,4 +98,4 @@ async def test_a_stopping_server_closes_connections_and_ends_its_passes():
         assert [served.status_code, served.headers.get("connection")] == [200, "close"]
         assert (await running).headers.get("connection") == "close"
         await asyncio.wait_for(serving, 4)
-    assert 1.5 < time_left[0] <= 2.6  # SHUTDOWN_TIMEOUT, less 1.5 s for the last responses and SHUTDOWN_DELAY
+    assert 1.5 < seconds_left[0] <= 2.6  # SHUTDOWN_TIMEOUT, less 1.5 s for the last responses and SHUTDOWN_DELAY

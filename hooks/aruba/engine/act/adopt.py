@@ -43,12 +43,11 @@ from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.ports import Ports
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.common.times import format_time
 
 
-async def adopt(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+async def adopt(assessment: Assessment, ports: Ports) -> Outcome:
     """Looks for rivals, records the intent to adopt, looks again, and records the resource on the object."""
     live, meta = assessment.observation.live, assessment.parent.metadata
     assert live is not None, "only a resource that was seen can be adopted"
@@ -56,31 +55,29 @@ async def adopt(assessment: Assessment, ports: Ports, deadline: Deadline) -> Out
         return Done(live)
     intent = mark_adopting(meta, live.id)
     has_intent = meta.annotations.get(ADOPTING) == intent[ADOPTING]
-    result, version = await _find_rival(assessment, live, ports, deadline), meta.resourceVersion
+    result, version = await _find_rival(assessment, live, ports), meta.resourceVersion
     if isinstance(result, Done) and not has_intent and (not result.rival or result.rival_yields):
-        patched = await patch_self(assessment, ports, deadline, intent)
+        patched = await patch_self(assessment, ports, intent)
         if not isinstance(patched, Patched):
             return patched
         version = str(patched.raw["metadata"].get("resourceVersion", ""))
-        result = await _find_rival(assessment, live, ports, deadline)
+        result = await _find_rival(assessment, live, ports)
     if isinstance(result, KubeFailure) or result.rival_yields:
         return result
     withdrawal: Mapping[str, str | None] = {ADOPTING: None} if has_intent or version != meta.resourceVersion else {}
-    account = await ports.cloud.account(assessment.tenant, deadline)
+    account = await ports.cloud.account(assessment.tenant)
     if isinstance(account, Failure):
         return account
     if result.rival:
-        return await _patch_annotations(assessment, withdrawal, version, ports, deadline) or result
-    return await _complete_adoption(assessment, live, account, version, ports, deadline)
+        return await _patch_annotations(assessment, withdrawal, version, ports) or result
+    return await _complete_adoption(assessment, live, account, version, ports)
 
 
-async def _complete_adoption(
-    assessment: Assessment, live: Live, account: str, version: str, ports: Ports, deadline: Deadline
-) -> Outcome:
+async def _complete_adoption(assessment: Assessment, live: Live, account: str, version: str, ports: Ports) -> Outcome:
     """Records the resource on the object. In a rename, the old object is marked as handed over first."""
     meta = assessment.parent.metadata
     old = assessment.move.predecessor if assessment.move.offered_id else None
-    if old is not None and (stale := await mark_predecessor(assessment, old, ports.kube, deadline)):
+    if old is not None and (stale := await mark_predecessor(assessment, old, ports.kube)):
         return stale
     location = ResourceLocation(assessment.tenant, assessment.path or "", account)
     annotations: dict[str, str | None] = {}
@@ -88,19 +85,19 @@ async def _complete_adoption(
         annotations[INSTALLATION] = f"{assessment.installation} {meta.uid}"
     if old is not None and assessment.move.continues_replacement:
         annotations |= inherited_replacement(assessment, old, location)
-        return await _patch_annotations(assessment, annotations, version, ports, deadline) or Done()
+        return await _patch_annotations(assessment, annotations, version, ports) or Done()
     tag = creation_tag(assessment, live) if old is None else inherited_tag(old)
     annotations |= mark_adopted(meta, live.id, location, tag)
     if old is not None:
         annotations |= inherited_annotations(assessment, old, live)
-    elif (restored := await _is_restored_login(assessment, ports, deadline)) is True:
+    elif (restored := await _is_restored_login(assessment, ports)) is True:
         annotations[RESTORED] = f"true {meta.uid}"
     elif isinstance(restored, Failure):
         return restored
-    return await _patch_annotations(assessment, annotations, version, ports, deadline) or Done(live, created=bool(tag))
+    return await _patch_annotations(assessment, annotations, version, ports) or Done(live, created=bool(tag))
 
 
-async def _is_restored_login(assessment: Assessment, ports: Ports, deadline: Deadline) -> bool | Failure:
+async def _is_restored_login(assessment: Assessment, ports: Ports) -> bool | Failure:
     """Whether this is a database user restored after the loss of a cluster, so that its password must be set.
 
     A user has no tags. With the policy `always`, the evidence is that an object of another cluster created its server.
@@ -112,7 +109,7 @@ async def _is_restored_login(assessment: Assessment, ports: Ports, deadline: Dea
     [server] = assessment.references.for_field(assessment.kind.owner.name)
     path, _, server_id = reference_uri(server).rpartition("/")
     since = assessment.now - MaxAge.TO_ADOPT
-    reading = await ports.cloud.get_resource(assessment.tenant, path, server_id, since, deadline, proof=True)
+    reading = await ports.cloud.get_resource(assessment.tenant, path, server_id, since, proof=True)
     if isinstance(reading, Failure):
         return reading._replace(sent=False)
     tags = reading.live.tags if reading.live is not None else ()
@@ -120,24 +117,24 @@ async def _is_restored_login(assessment: Assessment, ports: Ports, deadline: Dea
 
 
 async def _patch_annotations(
-    assessment: Assessment, annotations: Mapping[str, str | None], version: str, ports: Ports, deadline: Deadline
+    assessment: Assessment, annotations: Mapping[str, str | None], version: str, ports: Ports
 ) -> Stale | KubeFailure | None:
     if not annotations:
         return None
-    patched = await patch_self(assessment, ports, deadline, annotations, version=version)
+    patched = await patch_self(assessment, ports, annotations, version=version)
     return None if isinstance(patched, Patched) else patched
 
 
-async def _find_rival(assessment: Assessment, live: Live, ports: Ports, deadline: Deadline) -> Done | KubeFailure:
+async def _find_rival(assessment: Assessment, live: Live, ports: Ports) -> Done | KubeFailure:
     """Finds an object with a better claim: the owner of the resource, else the oldest object that is adopting it."""
     moving = bool(assessment.move.offered_id)
-    owner = None if moving else await read_reported_owner(assessment, live, ports.kube, deadline)
+    owner = None if moving else await read_reported_owner(assessment, live, ports.kube)
     outsider = None if moving else _external_rival(assessment, live)
     if owner:
         return Done(live, rival=owner)
     if outsider and owner is not None:
         return outsider
-    claimants = await _list_claimants(assessment, live, ports, deadline)
+    claimants = await _list_claimants(assessment, live, ports)
     if isinstance(claimants, KubeFailure):
         return claimants
     for other in claimants:
@@ -156,11 +153,9 @@ async def _find_rival(assessment: Assessment, live: Live, ports: Ports, deadline
     return Done(live, rival=rivals[0].object_name, rival_yields=yields)
 
 
-async def _list_claimants(
-    assessment: Assessment, live: Live, ports: Ports, deadline: Deadline
-) -> list[OtherObject] | KubeFailure:
+async def _list_claimants(assessment: Assessment, live: Live, ports: Ports) -> list[OtherObject] | KubeFailure:
     """Lists the objects that own or want the resource."""
-    others = await list_others(assessment, ports.kube, deadline)
+    others = await list_others(assessment, ports.kube)
     if isinstance(others, KubeFailure):
         return others
     if assessment.move.offered_id and (old := assessment.move.predecessor) is not None:

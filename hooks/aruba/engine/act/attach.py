@@ -17,16 +17,13 @@ from hooks.aruba.model.live import Ids, Live
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.sent import AttachmentRecord, mark_attachments, read_attachments, state_changed_at
 from hooks.aruba.model.states import StateClass
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import Patched
 
 ALREADY_APPLIED_CAUSES = frozenset({Cause.SEMANTIC, Cause.NOT_READY, Cause.CONFLICT, Cause.GONE})
 """Causes with which the cloud may refuse a request because it has already applied it."""
 
 
-async def send_attachment(
-    assessment: Assessment, pending: PendingChange, live: Live, ports: Ports, deadline: Deadline
-) -> Outcome:
+async def send_attachment(assessment: Assessment, pending: PendingChange, live: Live, ports: Ports) -> Outcome:
     """Sends the action; `live` is a recent reading. The first patch is fenced, so only one replica sends it."""
     observed, meta = assessment.observation.live, assessment.parent.metadata
     assert observed is not None, "decide changes only a resource that is ready"
@@ -38,29 +35,24 @@ async def send_attachment(
     if earlier is not None and (earlier.before, earlier.after) == (sent.before, sent.after):
         sent = earlier
     call = requests.change_request(assessment, pending, observed)
-    fence = await patch_self(assessment, ports, deadline, mark_attachments(meta, {**record, field.name: sent}))
+    fence = await patch_self(assessment, ports, mark_attachments(meta, {**record, field.name: sent}))
     if not isinstance(fence, Patched):
         return fence
-    response = await ports.cloud.write(assessment.tenant, call, deadline)
+    response = await ports.cloud.write(assessment.tenant, call)
     ids: Ids | None = sent.after
     if isinstance(response, Failure):
-        ids = await _infer_attached_ids(assessment, response, sent, earlier, ports, deadline)
+        ids = await _infer_attached_ids(assessment, response, sent, earlier, ports)
     if ids is not None:  # if this patch fails, the result stays unknown, as after a kill
         version = str(fence.raw.get("metadata", {}).get("resourceVersion", ""))
         annotations = mark_attachments(meta, {**record, field.name: AttachmentRecord(ids, ids)})
-        await patch_self(assessment, ports, deadline, annotations, version)
+        await patch_self(assessment, ports, annotations, version)
     if isinstance(response, Failure):
         return Done() if ids == sent.after else response
     return Done(response)
 
 
 async def _infer_attached_ids(
-    assessment: Assessment,
-    failure: Failure,
-    sent: AttachmentRecord,
-    earlier: AttachmentRecord | None,
-    ports: Ports,
-    deadline: Deadline,
+    assessment: Assessment, failure: Failure, sent: AttachmentRecord, earlier: AttachmentRecord | None, ports: Ports
 ) -> Ids | None:
     """Returns the IDs that are attached after a failed request, or None if that is unknown.
 
@@ -72,7 +64,7 @@ async def _infer_attached_ids(
         return sent.before
     path, _, resource_id = assessment.resource_path.rpartition("/")
     since = ports.clock.now() + timedelta(milliseconds=1)  # after the request, also if the clock has not moved
-    reading = await ports.cloud.get_resource(assessment.tenant, path, resource_id, since, deadline, proof=True)
+    reading = await ports.cloud.get_resource(assessment.tenant, path, resource_id, since, proof=True)
     current = None if isinstance(reading, Failure) else reading.live
     if current is None or state_of(assessment, current) is not StateClass.READY:
         return None  # a gateway may have repeated a request that the cloud had accepted

@@ -20,7 +20,6 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.fields import value_at
 from hooks.aruba.model.marks import PASSWORD
 from hooks.aruba.model.schema import SecretKey
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 
@@ -39,19 +38,19 @@ class ConfidentialValues(NamedTuple):
         return Fingerprint.from_status(ctx.previous.raw).successor(self.rotated.value, self.rotated.fingerprint.version)
 
 
-async def read_values(ctx: Context, kube: KubePort, deadline: Deadline) -> ConfidentialValues | Failure:
+async def read_values(ctx: Context, kube: KubePort) -> ConfidentialValues | Failure:
     spec, namespace = ctx.references.spec, ctx.parent.metadata.namespace or ""
     values = ConfidentialValues({})
     if spec is None:
         return values
     if ctx.kind.variables is not None and (mark := ctx.kind.variables.variables) is not None:
-        user_data = await read_user_data(ctx.kind, spec, namespace, kube, deadline)
+        user_data = await read_user_data(ctx.kind, spec, namespace, kube)
         if isinstance(user_data, SecretRead):
             return _unavailable(user_data)
         return ConfidentialValues({mark.path: user_data.text} if user_data.text else {}, user_data=user_data)
     for field in ctx.kind.fields:
         if field.confidential is not None and isinstance(key := value_at(spec, field.name), SecretKey):
-            secret = await read_secret(field, key, namespace, kube, deadline)
+            secret = await read_secret(field, key, namespace, kube)
             if secret.error:
                 return _unavailable(secret)
             values.by_path[field.confidential.path] = secret.value
@@ -64,7 +63,7 @@ def _unavailable(secret: SecretRead) -> Failure:
     return failure._replace(reason="SecretUnavailable", remedies=secret.advice)
 
 
-async def store_generated_password(ctx: Context, kube: KubePort, deadline: Deadline) -> Failure | KubeFailure | None:
+async def store_generated_password(ctx: Context, kube: KubePort) -> Failure | KubeFailure | None:
     """Creates the Secret of a new resource, if the spec asks for that and the Secret is missing.
 
     The request then reads the password from the Secret, so the cloud gets only a stored value, even if two replicas
@@ -82,7 +81,7 @@ async def store_generated_password(ctx: Context, kube: KubePort, deadline: Deadl
         "type": PASSWORD,
         "data": {key.key: b64encode(_random_password().encode()).decode()},
     }
-    created = await kube.create_secret(secret, deadline)
+    created = await kube.create_secret(secret)
     if not isinstance(created, KubeFailure):
         return None
     # The response is not quoted, because an admission webhook may repeat the Secret in it.

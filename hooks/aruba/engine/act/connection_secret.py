@@ -23,7 +23,6 @@ from hooks.aruba.model.marks import CONNECTION
 from hooks.aruba.model.output import Accepted, Download, Written
 from hooks.aruba.model.ports import Outputs, Ports
 from hooks.common.advice import Advice, Message
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
 
@@ -46,7 +45,7 @@ class _MissingValue(NamedTuple):
     keep_old: bool = False
 
 
-async def sync_secret(step: Step, assessment: Assessment, ports: Ports, deadline: Deadline) -> SecretState | StaleCheck:
+async def sync_secret(step: Step, assessment: Assessment, ports: Ports) -> SecretState | StaleCheck:
     """Brings the connection Secret up to date. Returns None if none is wanted, or if this pass may not write it."""
     active = assessment.goal is Goal.KEEP and assessment.references.spec is not None
     if assessment.kind.output is None or ports.outputs is None or not active:
@@ -58,7 +57,7 @@ async def sync_secret(step: Step, assessment: Assessment, ports: Ports, deadline
         text = f"the mode is observe, so the operator does not write the Secret {name} of spec.connectionSecret"
         return SecretState(written, "" if written.version else WAITING, text) if name else None
     name = "" if decide.is_obsolete(step, assessment, assessment.kind.output) else name
-    writer = _SecretWriter(assessment, name, ports, ports.outputs, deadline)
+    writer = _SecretWriter(assessment, name, ports, ports.outputs)
     if not name:
         return await writer.delete_old_secrets(written)
     if name not in written.names:
@@ -67,9 +66,9 @@ async def sync_secret(step: Step, assessment: Assessment, ports: Ports, deadline
 
 
 class _SecretWriter:
-    def __init__(self, assessment: Assessment, name: str, ports: Ports, outputs: Outputs, deadline: Deadline) -> None:
+    def __init__(self, assessment: Assessment, name: str, ports: Ports, outputs: Outputs) -> None:
         assert assessment.kind.output is not None, "only such a kind has a Secret"
-        self._ctx, self._output, self._kube, self._deadline = assessment, assessment.kind.output, ports.kube, deadline
+        self._ctx, self._output, self._kube = assessment, assessment.kind.output, ports.kube
         self._secrets, self._download = outputs
         self._namespace, self._name = assessment.parent.metadata.namespace or "", name
         self._recorded = decide.recorded_secret(assessment)
@@ -80,7 +79,7 @@ class _SecretWriter:
         """Adds the new name to the status, and drops the earlier names that have no Secret."""
         names = []
         for name in self._recorded.names:
-            found = await self._secrets.get(self._namespace, name, self._deadline)
+            found = await self._secrets.get(self._namespace, name)
             if self._may_be_ours(found):
                 names.append(name)
         written = self._recorded.model_copy(update={"names": (*names, self._name)})
@@ -92,7 +91,7 @@ class _SecretWriter:
         return found is not None and decide.is_ours(self._ctx, found)
 
     async def write(self) -> SecretState | StaleCheck:
-        live = await self._secrets.get(self._namespace, self._name, self._deadline)
+        live = await self._secrets.get(self._namespace, self._name)
         foreign = isinstance(live, dict) and not decide.is_ours(self._ctx, live)
         if isinstance(live, dict) and foreign and decide.may_take_ownership(self._ctx, live):
             return await self._take_ownership(live)
@@ -115,7 +114,7 @@ class _SecretWriter:
         if stale := await self._check_fresh():
             return stale
         owners = self._new_secret({})["metadata"]["ownerReferences"]
-        taken = await self._secrets.set_owners(live, owners, self._deadline)
+        taken = await self._secrets.set_owners(live, owners)
         if isinstance(taken, KubeFailure):
             return self._explain_failure(taken, on_write=True)
         return taken if isinstance(taken, Stale) else await self.write()
@@ -158,7 +157,7 @@ class _SecretWriter:
         other = self._ctx.references.for_field(key.reference)[0]
         key_ref = rotated_key(other.kind, other.spec)
         if key_ref is not None:
-            secret = await read_secret(*key_ref, self._namespace, self._kube, self._deadline)
+            secret = await read_secret(*key_ref, self._namespace, self._kube)
             fingerprint, version = Fingerprint.from_status(other.status), secret.fingerprint.version
             usable = secret.value and version != other.status.get("pendingSecret")
             if secret.failure or (usable and fingerprint.matches(secret.value, version)):
@@ -167,7 +166,7 @@ class _SecretWriter:
 
     async def _download_values(self, key: Download) -> dict[str, bytes] | _MissingValue:
         """Downloads the values. Errors omit details of the response: a changing status would start endless passes."""
-        response = await self._download(self._ctx.tenant, f"{self._ctx.resource_path}/{key.name}", self._deadline)
+        response = await self._download(self._ctx.tenant, f"{self._ctx.resource_path}/{key.name}")
         readers = ((key.key, key.read), *key.more)
         values = {name: b"" if isinstance(response, Failure) else read(response) for name, read in readers}
         if isinstance(response, Failure) and response.lacks_permission:
@@ -187,9 +186,9 @@ class _SecretWriter:
         elif stale := await self._check_fresh():
             return stale
         elif live is None:
-            stored = await self._secrets.create(self._new_secret(data), self._deadline)
+            stored = await self._secrets.create(self._new_secret(data))
         else:
-            stored = await self._secrets.set_data(live, data, self._deadline)
+            stored = await self._secrets.set_data(live, data)
         if isinstance(stored, KubeFailure):
             return self._explain_failure(stored, on_write=True)
         if isinstance(stored, Stale):
@@ -208,12 +207,12 @@ class _SecretWriter:
         """Deletes the Secrets with earlier names. A failed deletion does not prevent the object from being Ready."""
         names = [self._name] if self._name else []
         for name in (name for name in written.names if name != self._name):
-            found = await self._secrets.get(self._namespace, name, self._deadline)
+            found = await self._secrets.get(self._namespace, name)
             if found is None or not self._may_be_ours(found):
                 continue
             if stale := await self._check_fresh():
                 return stale
-            deleted = found if isinstance(found, KubeFailure) else await self._secrets.delete(found, self._deadline)
+            deleted = found if isinstance(found, KubeFailure) else await self._secrets.delete(found)
             if not isinstance(deleted, dict):
                 names.append(name)
                 text = f"the earlier Secret {name} is not deleted yet"
@@ -226,7 +225,7 @@ class _SecretWriter:
 
     async def _check_fresh(self) -> StaleCheck:
         """Checks, once per pass, that the webhook call is not stale."""
-        stale = None if self._is_fresh else await check_before_secret(self._ctx, self._kube, self._deadline)
+        stale = None if self._is_fresh else await check_before_secret(self._ctx, self._kube)
         self._is_fresh = stale is None
         return stale
 

@@ -48,7 +48,6 @@ from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.replaced import Replaced, mark_replaced
 from hooks.aruba.model.sent import AttachmentRecord, mark_attachments
 from hooks.aruba.model.wire import Call
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.common.reconcile.fencing import SchemaChanged, check_fresh, patch_if_fresh
@@ -57,13 +56,13 @@ from hooks.common.times import format_time
 _AUTHORIZATION_CAUSES = (Cause.CREDENTIALS, Cause.FORBIDDEN, Cause.ACCOUNT)
 
 
-async def record_intent(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome | SchemaChanged:
+async def record_intent(assessment: Assessment, ports: Ports) -> Outcome | SchemaChanged:
     """Records on the object that a resource is about to be created, and removes the previous resource's records."""
     tenant = assessment.tenant
     parent = assessment.parent
     intent = mark_intent(parent.metadata, tenant, "" if assessment.earlier_uid else str(assessment.installation))
     if assessment.diff.replaced and (old := assessment.observation.live) is not None:
-        if conflict := await check_no_rival(assessment, old, ports.kube, deadline):
+        if conflict := await check_no_rival(assessment, old, ports.kube):
             return conflict
         replaced = Replaced(old.id.lower(), assessment.path or "")
         intent |= mark_replaced(parent.metadata, assessment.previous.replaced, replaced)
@@ -76,60 +75,58 @@ async def record_intent(assessment: Assessment, ports: Ports, deadline: Deadline
             obsolete_keys.append(RESOURCE_ID)
         intent = {**intent, **dict.fromkeys(obsolete_keys)}
     if assessment.needs_intent_patch:
-        patched = await patch_if_fresh(ports.kube, assessment.kind.names.plural, parent, deadline, intent, {})
+        patched = await patch_if_fresh(ports.kube, assessment.kind.names.plural, parent, intent, {})
         if not isinstance(patched, Patched):
             return patched
     # The status gets the account before any request, because `kubectl replace` removes the annotation with it.
-    account = await ports.cloud.account(tenant, deadline)
+    account = await ports.cloud.account(tenant)
     return Done() if isinstance(account, Failure) else Done(account=account)
 
 
-async def restore_lost_mark(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+async def restore_lost_mark(assessment: Assessment, ports: Ports) -> Outcome:
     """Rewrites a lost create mark with the current time, so that a full create window precedes the next attempt."""
     mark = restore_mark(assessment.parent.metadata, ports.clock.now(), assessment.path)
-    return await patch_self(assessment, ports, deadline, mark)
+    return await patch_self(assessment, ports, mark)
 
 
-async def create(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+async def create(assessment: Assessment, ports: Ports) -> Outcome:
     """Does all slow preparation first, then makes the fenced write, and sends the POST at once or not at all."""
     kind, tenant = assessment.kind, assessment.tenant
     ids = assessment.references.parent_ids(kind)
     assert ids is not None, "decide creates only if every reference is Active"
     path, meta = kind.collection.at(ids), assessment.parent.metadata
-    not_stored = await confidential.store_generated_password(assessment, ports.kube, deadline)
-    values = not_stored or await confidential.read_values(assessment, ports.kube, deadline)
+    not_stored = await confidential.store_generated_password(assessment, ports.kube)
+    values = not_stored or await confidential.read_values(assessment, ports.kube)
     if not isinstance(values, confidential.ConfidentialValues):
         return values
     call = _build_request(assessment, path, values)
-    failure = await _check_before_request(assessment, path, ports, deadline) or await ports.cloud.reserve(
-        tenant, deadline
-    )
-    account = failure or await ports.cloud.account(tenant, deadline)
+    failure = await _check_before_request(assessment, path, ports) or await ports.cloud.reserve(tenant)
+    account = failure or await ports.cloud.account(tenant)
     if not isinstance(account, str):
         return account
     fenced_at, mark_time = ports.clock.monotonic(), ports.clock.now()
     mark = mark_attempt(meta, mark_time, ResourceLocation(tenant, path, account))
-    fence = await patch_self(assessment, ports, deadline, mark | _describe_request(assessment, values))
+    fence = await patch_self(assessment, ports, mark | _describe_request(assessment, values))
     if not isinstance(fence, Patched):
         return fence
     if _has_clock_jumped(mark_time, fenced_at, ports):
-        return await _correct_mark(assessment, ports, deadline, fence)
+        return await _correct_mark(assessment, ports, fence)
     send_by = fenced_at + assessment.settings.act_within.total_seconds()
     unchanged = _is_unchanged(assessment, fence.raw)
-    stale = await _record_overwrite(assessment, ports, deadline) if unchanged else Stale("the object changed")
+    stale = await _record_overwrite(assessment, ports) if unchanged else Stale("the object changed")
     if stale or ports.clock.monotonic() > send_by:
-        await _withdraw_attempt(assessment, ports, deadline, fence)
+        await _withdraw_attempt(assessment, ports, fence)
         return stale or Stale("recording the create request took too long, so it was not sent")
-    response = await ports.cloud.write(tenant, call, deadline, send_by)
+    response = await ports.cloud.write(tenant, call, send_by)
     if isinstance(response, Failure):
-        return await _handle_failure(assessment, ports, deadline, fence, response)
+        return await _handle_failure(assessment, ports, fence, response)
     created = _identify_created(assessment, response)
     if created is None:
         if is_id(response.id):  # without a tag or its name, no lookup would find it, and each window would add another
-            await patch_self(assessment, ports, deadline, mark_unproven(meta, response.id), _resource_version(fence))
+            await patch_self(assessment, ports, mark_unproven(meta, response.id), _resource_version(fence))
         return Done(Live({}))  # later lookups search for the resource
     # If this patch fails, the status has the ID, and a later pass writes the annotation.
-    await patch_self(assessment, ports, deadline, mark_created(meta, created.id), version=_resource_version(fence))
+    await patch_self(assessment, ports, mark_created(meta, created.id), version=_resource_version(fence))
     return Done(created, account=account, secret=values.fingerprint(assessment))
 
 
@@ -164,25 +161,25 @@ def _identify_created(assessment: Assessment, response: Live) -> Live | None:
     return created if confirms_create(assessment, created) else None
 
 
-async def _check_before_request(assessment: Assessment, path: str, ports: Ports, deadline: Deadline) -> Outcome | None:
+async def _check_before_request(assessment: Assessment, path: str, ports: Ports) -> Outcome | None:
     """Returns the first reason why the create must not be sent, or why the cloud would refuse it."""
     fields = assessment.kind.by_name
     used_ids = {ref.id.lower() for ref in assessment.references.objects if not fields[ref.field].attached_later}
     return (
-        await _check_not_in_use(assessment, used_ids, ports, deadline)
-        or await check_tenant_key(assessment, path, ports, deadline)
-        or await check_name_free(assessment, path, ports, deadline)
-        or await check_prerequisites(assessment, ports, deadline)
-        or await check_references_ready(assessment, ports.cloud, deadline)
+        await _check_not_in_use(assessment, used_ids, ports)
+        or await check_tenant_key(assessment, path, ports)
+        or await check_name_free(assessment, path, ports)
+        or await check_prerequisites(assessment, ports)
+        or await check_references_ready(assessment, ports.cloud)
     )
 
 
-async def _record_overwrite(assessment: Assessment, ports: Ports, deadline: Deadline) -> Stale | KubeFailure | None:
+async def _record_overwrite(assessment: Assessment, ports: Ports) -> Stale | KubeFailure | None:
     """Records this object on the object whose data it overwrites, fenced by the version that has the consent."""
     if (target := overwrite_consent.overwrite_target(assessment)) is None:
         return None
     key = target.kind.names.plural, target.namespace, target.name
-    raw = await ports.kube.get_object(*key, deadline)
+    raw = await ports.kube.get_object(*key)
     if isinstance(raw, KubeFailure):
         return raw
     live = OtherObject(target.kind, target.namespace, target.name, raw)
@@ -192,15 +189,13 @@ async def _record_overwrite(assessment: Assessment, ports: Ports, deadline: Dead
     record = {OVERWRITTEN_BY: ",".join(dict.fromkeys(entries))}
     if target.kind.collection.by_name:  # its ID follows from its creation time, which the restore may change
         record[OVERWRITTEN_AT] = f"{format_time(ports.clock.now())} {live.uid}"
-    return await patch_other(live, record, {}, ports.kube, deadline)
+    return await patch_other(live, record, {}, ports.kube)
 
 
-async def _check_not_in_use(
-    assessment: Assessment, used_ids: set[str], ports: Ports, deadline: Deadline
-) -> Failure | Stale | None:
+async def _check_not_in_use(assessment: Assessment, used_ids: set[str], ports: Ports) -> Failure | Stale | None:
     """Checks that no other resource uses these IDs. In a stale call, the user may be our own new resource."""
-    conflict = await check_exclusive_use(assessment, used_ids, ports, deadline)
-    stale = conflict and await check_fresh(ports.kube, assessment.kind.names.plural, assessment.parent, deadline)
+    conflict = await check_exclusive_use(assessment, used_ids, ports)
+    stale = conflict and await check_fresh(ports.kube, assessment.kind.names.plural, assessment.parent)
     return stale if isinstance(stale, Stale) else conflict
 
 
@@ -211,9 +206,7 @@ def _initial_attachments(assessment: Assessment) -> dict[str, AttachmentRecord]:
     return {name: AttachmentRecord(attached, attached) for name, attached in ids.items()}
 
 
-async def _handle_failure(
-    assessment: Assessment, ports: Ports, deadline: Deadline, fence: Patched, failure: Failure
-) -> Outcome:
+async def _handle_failure(assessment: Assessment, ports: Ports, fence: Patched, failure: Failure) -> Outcome:
     """Handles a failed create, and withdraws the attempt if the cloud refused it."""
     if assessment.kind.invocation and failure.status:
         return failure._replace(sent=True)  # no lookup can confirm that the refused request had no effect
@@ -224,9 +217,9 @@ async def _handle_failure(
     delay = listing_delay(assessment.settings.create_window) if failure.unexplained else timedelta(0)
     if failure.unexplained:
         failure = failure._replace(retry_after=max(failure.retry_after or 0.0, delay.total_seconds()))
-    withdrawn = await _withdraw_attempt(assessment, ports, deadline, fence, delay)
+    withdrawn = await _withdraw_attempt(assessment, ports, fence, delay)
     if assessment.pending_replaced and isinstance(withdrawn, Patched):
-        return await RefusedReplacement(assessment, failure, withdrawn, ports, deadline).handle()
+        return await RefusedReplacement(assessment, failure, withdrawn, ports).handle()
     return failure
 
 
@@ -236,13 +229,13 @@ def _has_clock_jumped(mark_time: datetime, fenced_at: float, ports: Ports) -> bo
     return abs(ports.clock.now() - mark_time - elapsed) > MAX_SKEW
 
 
-async def _correct_mark(assessment: Assessment, ports: Ports, deadline: Deadline, fence: Patched) -> Outcome:
+async def _correct_mark(assessment: Assessment, ports: Ports, fence: Patched) -> Outcome:
     """Corrects the time in the create mark. An earlier attempt gets a full window, because its age was wrong too."""
     meta = assessment.parent.metadata
     nothing_pending = assessment.create_mark in NOTHING_PENDING
     now = ports.clock.now()
     mark = mark_refused(meta, now) if nothing_pending else restore_mark(meta, now, assessment.path)
-    await patch_self(assessment, ports, deadline, mark, version=_resource_version(fence))
+    await patch_self(assessment, ports, mark, version=_resource_version(fence))
     return Stale("the clock was wrong, so the request was not sent")
 
 
@@ -254,11 +247,11 @@ def _is_unchanged(assessment: Assessment, live: Raw) -> bool:
 
 
 async def _withdraw_attempt(
-    assessment: Assessment, ports: Ports, deadline: Deadline, fence: Patched, delay: timedelta = timedelta(0)
+    assessment: Assessment, ports: Ports, fence: Patched, delay: timedelta = timedelta(0)
 ) -> Patched | Stale | KubeFailure:
     """Records that the request was refused or not sent. Only a lookup after `delay` proves that nothing exists."""
     mark = mark_refused(assessment.parent.metadata, ports.clock.now() + delay)
-    return await patch_self(assessment, ports, deadline, mark, version=_resource_version(fence))
+    return await patch_self(assessment, ports, mark, version=_resource_version(fence))
 
 
 def _resource_version(fence: Patched) -> str:

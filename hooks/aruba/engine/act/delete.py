@@ -38,7 +38,7 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import GROUP
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.states import StateClass, States, classify_state
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import time_left
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.text import list_first
@@ -50,7 +50,7 @@ BATCH_SIZE = 10
 TIME_TO_REPORT = 5.0
 
 
-async def delete_children(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+async def delete_children(assessment: Assessment, ports: Ports) -> Outcome:
     """Deletes the child objects that no remaining sibling uses, as many as the deadline allows.
 
     `delete-policy: orphan` is copied to all children before the first child is deleted, because its purpose is to
@@ -68,59 +68,57 @@ async def delete_children(assessment: Assessment, ports: Ports, deadline: Deadli
         (partial(_wake_child, assessment.now), assessment.dependents.waiting_children()),
     ):
         for start in range(0, len(children), BATCH_SIZE):
-            if start and deadline.remaining(ports.clock.monotonic()) < TIME_TO_REPORT:
+            if start and time_left(ports.clock) < TIME_TO_REPORT:
                 return Done()  # the changes of the children start the next pass
             batch = children[start : start + BATCH_SIZE]
-            for failure in await ports.kube.gather(write(child, ports.kube, deadline) for child in batch):
+            for failure in await ports.kube.gather(write(child, ports.kube) for child in batch):
                 if failure is not None:
                     return failure
     return Done()
 
 
-async def _delete_child(child: OtherObject, kube: KubePort, deadline: Deadline) -> Stale | KubeFailure | None:
-    outcome = await kube.delete(child.kind.names.plural, child.namespace, child.name, child.uid, deadline)
+async def _delete_child(child: OtherObject, kube: KubePort) -> Stale | KubeFailure | None:
+    outcome = await kube.delete(child.kind.names.plural, child.namespace, child.name, child.uid)
     return outcome if isinstance(outcome, KubeFailure) else None
 
 
-async def _wake_child(now: datetime, child: OtherObject, kube: KubePort, deadline: Deadline) -> None:
+async def _wake_child(now: datetime, child: OtherObject, kube: KubePort) -> None:
     """Starts a pass of a child, which does not watch its owner. After a failure, the child's own timer does that."""
-    await patch_other(child, {RECONCILE_AT: now.isoformat()}, {}, kube, deadline)
+    await patch_other(child, {RECONCILE_AT: now.isoformat()}, {}, kube)
 
 
-async def _set_policy(
-    policy: str, child: OtherObject, kube: KubePort, deadline: Deadline
-) -> Stale | KubeFailure | None:
-    return await patch_other(child, {DELETE_POLICY: policy}, {}, kube, deadline)
+async def _set_policy(policy: str, child: OtherObject, kube: KubePort) -> Stale | KubeFailure | None:
+    return await patch_other(child, {DELETE_POLICY: policy}, {}, kube)
 
 
-async def delete(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+async def delete(assessment: Assessment, ports: Ports) -> Outcome:
     """Sends the DELETE, unless another object has the resource or another resource still needs it."""
     assert assessment.observation.live is not None, "decide deletes only a resource that was seen"
     if assessment.observation.live.unremovable:
         return _defer_to_owner(assessment)
-    blocker: Outcome | None = await check_no_rival(assessment, assessment.observation.live, ports.kube, deadline)
-    blocker = blocker or await check_delete_blockers(assessment, assessment.resource_path, ports, deadline)
-    blocker = blocker or await _recheck_objections(assessment, ports, deadline)
-    blocker = blocker or await check_name_not_reused(assessment, assessment.observation.live, ports, deadline)
+    blocker: Outcome | None = await check_no_rival(assessment, assessment.observation.live, ports.kube)
+    blocker = blocker or await check_delete_blockers(assessment, assessment.resource_path, ports)
+    blocker = blocker or await _recheck_objections(assessment, ports)
+    blocker = blocker or await check_name_not_reused(assessment, assessment.observation.live, ports)
     if blocker is not None:
         return blocker
     call = requests.delete_request(assessment.kind, assessment.resource_path, assessment.references.spec)
-    response = await ports.cloud.write(assessment.tenant, call, deadline)
+    response = await ports.cloud.write(assessment.tenant, call)
     if not isinstance(response, Failure):
         return Done(response)
     if response.cause is Cause.GONE and assessment.create_mark is CreateMark.RECENT:
         return response._replace(cause=Cause.NOT_READY, sent=False)  # a new resource is not known everywhere yet
     if response.cause is Cause.GONE:
-        return await _check_404(assessment, ports, deadline)
+        return await _check_404(assessment, ports)
     if response.cause not in REFUSAL_CAUSES:
         return response
-    outcome = await _check_already_gone(assessment, ports, deadline)
-    outcome = outcome or await _unset_default(response, assessment, ports, deadline)
-    outcome = outcome or await _delete_presets(response, assessment, ports, deadline)
-    return outcome or await _explain_refusal(response, assessment, ports, deadline)
+    outcome = await _check_already_gone(assessment, ports)
+    outcome = outcome or await _unset_default(response, assessment, ports)
+    outcome = outcome or await _delete_presets(response, assessment, ports)
+    return outcome or await _explain_refusal(response, assessment, ports)
 
 
-async def _recheck_objections(assessment: Assessment, ports: Ports, deadline: Deadline) -> Failure | None:
+async def _recheck_objections(assessment: Assessment, ports: Ports) -> Failure | None:
     """Runs the deletion guards again before the DELETE, with the resource's contents after its children are gone."""
     facts = assessment.deletion_facts
     assert facts is not None, "decide deletes only what `objections` has cleared"
@@ -129,7 +127,7 @@ async def _recheck_objections(assessment: Assessment, ports: Ports, deadline: De
     if assessment.kind.holds_data:
         obj = assessment.as_object
         obj.id = assessment.resource_path.rpartition("/")[2]  # the status may not have it yet
-        unmanaged = await find_unmanaged(assessment, [obj], ports.clock.now(), ports.cloud, deadline)
+        unmanaged = await find_unmanaged(assessment, [obj], ports.clock.now(), ports.cloud)
         facts = facts._replace(unmanaged=unmanaged)
     for objection in strongest(find_objections(assessment, facts)):
         text, advice = objection.text, (remedies.KEEP_RESOURCE.advise(assessment.subject), *objection.advice)
@@ -138,9 +136,9 @@ async def _recheck_objections(assessment: Assessment, ports: Ports, deadline: De
     return None
 
 
-async def set_orphan_policy(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+async def set_orphan_policy(assessment: Assessment, ports: Ports) -> Outcome:
     """Copies the owner's `delete-policy: orphan` to the object, so that it still applies when the owner is gone."""
-    patched = await patch_self(assessment, ports, deadline, {DELETE_POLICY: "orphan"})
+    patched = await patch_self(assessment, ports, {DELETE_POLICY: "orphan"})
     return Done() if isinstance(patched, Patched) else patched
 
 
@@ -163,7 +161,7 @@ def _or_keep(assessment: Assessment, refusal: Failure) -> Failure:
     return refusal._replace(remedies=(remedies.KEEP_RESOURCE.advise(assessment.subject),))
 
 
-async def _unset_default(refusal: Failure, assessment: Assessment, ports: Ports, deadline: Deadline) -> Failure | None:
+async def _unset_default(refusal: Failure, assessment: Assessment, ports: Ports) -> Failure | None:
     """Clears the flag `default`, because the cloud refuses to delete a default VPC, subnet or group (api §9.3).
 
     This happens only if the owner is being deleted too, so that a remaining project does not lose its default.
@@ -177,11 +175,11 @@ async def _unset_default(refusal: Failure, assessment: Assessment, ports: Ports,
     if owner is None or not owner.deleting:
         return with_advice
     path, _, resource_id = assessment.resource_path.rpartition("/")
-    reading = await ports.cloud.get_resource(tenant, path, resource_id, ports.clock.now(), deadline, proof=True)
+    reading = await ports.cloud.get_resource(tenant, path, resource_id, ports.clock.now(), proof=True)
     if isinstance(reading, Failure) or reading.live is None or reading.live.get("default") is False:
         return None
     call = requests.flag_request(assessment.kind, assessment.resource_path, put, reading.live, "default", value=False)
-    if isinstance(await ports.cloud.write(tenant, call, deadline), Failure):
+    if isinstance(await ports.cloud.write(tenant, call), Failure):
         return with_advice
     text = f"it is the default {assessment.kind}, so the operator has asked the cloud to remove that flag"
     advice = "If this message persists, make another resource the default in the console"
@@ -190,24 +188,24 @@ async def _unset_default(refusal: Failure, assessment: Assessment, ports: Ports,
     return refusal._replace(cause=Cause.NOT_READY, text=text, advice=advice)
 
 
-async def _delete_presets(refusal: Failure, assessment: Assessment, ports: Ports, deadline: Deadline) -> Failure | None:
+async def _delete_presets(refusal: Failure, assessment: Assessment, ports: Ports) -> Failure | None:
     """Deletes the presets that the cloud has put into the resource. Most have none, so this follows a refusal."""
     live = assessment.observation.live
-    presets = await find_presets(assessment, live, ports.clock.now(), ports.cloud, deadline) if live else ()
+    presets = await find_presets(assessment, live, ports.clock.now(), ports.cloud) if live else ()
     if not presets:
         return None
     text = f"it contains the preset {list_first([str(preset) for preset in presets])}, which the operator deletes first"
-    failure = await delete_innermost(assessment, presets, ports, deadline)
+    failure = await delete_innermost(assessment, presets, ports)
     return refusal._replace(cause=Cause.NOT_READY, text=f"{text}: {failure.text}" if failure else text)
 
 
-async def _check_404(assessment: Assessment, ports: Ports, deadline: Deadline) -> Done | Failure:
+async def _check_404(assessment: Assessment, ports: Ports) -> Done | Failure:
     """Treats a 404 as an accepted DELETE if the project is visible.
 
     Later lookups must confirm the deletion, because a new resource may not be visible everywhere yet.
     """
     resource_id = assessment.resource_path.rpartition("/")[2]
-    failure = await confirm_not_found(assessment, ports.cloud, resource_id, _after_now(ports), deadline, sent=True)
+    failure = await confirm_not_found(assessment, ports.cloud, resource_id, _after_now(ports), sent=True)
     return Done() if failure is None else failure._replace(sent=False)
 
 
@@ -216,22 +214,22 @@ def _after_now(ports: Ports) -> datetime:
     return ports.clock.now() + timedelta(milliseconds=1)
 
 
-async def _check_already_gone(assessment: Assessment, ports: Ports, deadline: Deadline) -> Done | Failure | None:
+async def _check_already_gone(assessment: Assessment, ports: Ports) -> Done | Failure | None:
     """Checks with a GET whether the resource is gone anyway: the API also refuses a second DELETE."""
     path, _, resource_id = assessment.resource_path.rpartition("/")
     now = ports.clock.now()
-    reading = await ports.cloud.get_resource(assessment.tenant, path, resource_id, now, deadline, proof=True)
+    reading = await ports.cloud.get_resource(assessment.tenant, path, resource_id, now, proof=True)
     if isinstance(reading, Failure):
         return None
     if reading.live is None:
-        failure = await confirm_not_found(assessment, ports.cloud, resource_id, _after_now(ports), deadline, sent=True)
+        failure = await confirm_not_found(assessment, ports.cloud, resource_id, _after_now(ports), sent=True)
         return Done(gone=True) if failure is None else failure._replace(sent=False)
     return Done() if state_of(assessment, reading.live) in (StateClass.DELETING, StateClass.GONE) else None
 
 
-async def _explain_refusal(refusal: Failure, assessment: Assessment, ports: Ports, deadline: Deadline) -> Failure:
+async def _explain_refusal(refusal: Failure, assessment: Assessment, ports: Ports) -> Failure:
     """Adds the names of contained resources that no object manages, which only a person can delete."""
-    contents = [row async for row in _list_contents(assessment, ports, deadline)]
+    contents = [row async for row in _list_contents(assessment, ports)]
     if not contents:
         return refusal
     names = [f"{row.meta('category.typology.name') or 'resource'} {row.name!r} ({row.id})" for row in contents]
@@ -239,12 +237,12 @@ async def _explain_refusal(refusal: Failure, assessment: Assessment, ports: Port
     return _or_keep(assessment, refusal._replace(cause=Cause.SEMANTIC, advice=f"{advice}: {list_first(names)}"))
 
 
-async def _list_contents(assessment: Assessment, ports: Ports, deadline: Deadline) -> AsyncIterator[Live]:
+async def _list_contents(assessment: Assessment, ports: Ports) -> AsyncIterator[Live]:
     """Lists what the resource contains: from its inventory if it has one, else from the collections of its children."""
     children = [child.collection.name for child in assessment.catalog.children(assessment.kind)]
     for name in [assessment.kind.inventory] if assessment.kind.inventory else children:
         path, now = f"{assessment.resource_path}/{name}", ports.clock.now()
-        listing = await ports.cloud.list_resources(assessment.tenant, path, now, deadline, proof=False)
+        listing = await ports.cloud.list_resources(assessment.tenant, path, now, proof=False)
         for row in () if isinstance(listing, Failure) else listing.rows:
             deleting = classify_state(States.SHOWN, row.state) in (StateClass.DELETING, StateClass.GONE)
             if not deleting and not row.unremovable:
@@ -262,8 +260,8 @@ def only_other_finalizers(assessment: Assessment) -> bool:
     return bool(finalizers) and finalizer_name(assessment.kind.names.plural, GROUP) not in finalizers
 
 
-async def release(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+async def release(assessment: Assessment, ports: Ports) -> Outcome:
     """Removes the Go operator's finalizer. Metacontroller removes its own."""
     meta, finalizer = assessment.parent.metadata, go_finalizer(assessment.kind.names.singular)
     remaining = [name for name in meta.finalizers if name != finalizer]
-    return await ports.kube.set_finalizers(meta.fenced(assessment.kind.names.plural), remaining, deadline)
+    return await ports.kube.set_finalizers(meta.fenced(assessment.kind.names.plural), remaining)

@@ -18,53 +18,52 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.replaced import Replaced, mark_replaced
 from hooks.aruba.model.states import StateClass
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure, Patched
 
 
-async def delete_replaced(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+async def delete_replaced(assessment: Assessment, ports: Ports) -> Outcome:
     """Deletes the oldest replaced resource. Failures have `sent=False`, which refers to the current resource."""
     old = assessment.pending_replaced[0]
-    outcome = await _delete_if_ours(assessment, old, ports, deadline)
+    outcome = await _delete_if_ours(assessment, old, ports)
     if isinstance(outcome, Failure):
         return outcome._replace(text=f"cannot delete the replaced resource {old.id}: {outcome.text}", sent=False)
     return outcome
 
 
-async def _delete_if_ours(assessment: Assessment, old: Replaced, ports: Ports, deadline: Deadline) -> Outcome:
+async def _delete_if_ours(assessment: Assessment, old: Replaced, ports: Ports) -> Outcome:
     if assessment.tenant_violations:
         violation = assessment.tenant_violations[0]
         advice = "The replaced resource is kept until the tenant is valid"
         return Failure(Cause.FORBIDDEN, violation.text, advice=advice, remedies=violation.advice)
     now = ports.clock.now()
-    reading = await ports.cloud.get_resource(assessment.tenant, old.collection, old.id, now, deadline, proof=True)
+    reading = await ports.cloud.get_resource(assessment.tenant, old.collection, old.id, now, proof=True)
     if isinstance(reading, Failure):
         return reading
     live = reading.live
     if live is None and not old.deleted_at:
-        failure = await confirm_not_found(assessment, ports.cloud, old.id, reading.started, deadline, sent=True)
+        failure = await confirm_not_found(assessment, ports.cloud, old.id, reading.started, sent=True)
         if failure is not None:
             return failure
     is_gone = live is None or state_of(assessment, live) is StateClass.GONE
     if live is None or is_gone or (foreign_tag(assessment, live) and not is_ours(assessment, old, live)):
-        return await _record_replaced(assessment, Replaced(old.id), Done(gone=True), ports, deadline)
+        return await _record_replaced(assessment, Replaced(old.id), Done(gone=True), ports)
     if not is_ours(assessment, old, live):  # to forget it could leave a port open
         return _unproven_failure(assessment, old)
     if old.is_being_deleted(now) or state_of(assessment, live) in (StateClass.DELETING, StateClass.IN_PROGRESS):
         return Done()
-    if server := await find_switching_server(assessment, old, live, ports.kube, deadline):
+    if server := await find_switching_server(assessment, old, live, ports.kube):
         return server if isinstance(server, KubeFailure) else Done(awaited=str(server))
-    return await _send_delete(assessment, old, live, ports, deadline)
+    return await _send_delete(assessment, old, live, ports)
 
 
-async def _send_delete(assessment: Assessment, old: Replaced, live: Live, ports: Ports, deadline: Deadline) -> Outcome:
+async def _send_delete(assessment: Assessment, old: Replaced, live: Live, ports: Ports) -> Outcome:
     now = ports.clock.now()
-    if conflict := await check_no_rival(assessment, live, ports.kube, deadline):
+    if conflict := await check_no_rival(assessment, live, ports.kube):
         return conflict
-    response = await ports.cloud.write(assessment.tenant, requests.delete_request(assessment.kind, old.path), deadline)
+    response = await ports.cloud.write(assessment.tenant, requests.delete_request(assessment.kind, old.path))
     if isinstance(response, Failure):
         return response
-    return await _record_replaced(assessment, old._replace(deleted_at=now), Done(live), ports, deadline)
+    return await _record_replaced(assessment, old._replace(deleted_at=now), Done(live), ports)
 
 
 def is_ours(assessment: Assessment, old: Replaced, live: Live) -> bool:
@@ -91,9 +90,7 @@ def _unproven_failure(assessment: Assessment, old: Replaced) -> Failure:
     return failure._replace(advice="If it does, delete it in the console", remedies=(forget,))
 
 
-async def _record_replaced(
-    assessment: Assessment, changed: Replaced, done: Done, ports: Ports, deadline: Deadline
-) -> Outcome:
+async def _record_replaced(assessment: Assessment, changed: Replaced, done: Done, ports: Ports) -> Outcome:
     annotations = mark_replaced(assessment.parent.metadata, assessment.previous.replaced, changed)
-    patched = await patch_self(assessment, ports, deadline, annotations)
+    patched = await patch_self(assessment, ports, annotations)
     return done if isinstance(patched, Patched) else patched

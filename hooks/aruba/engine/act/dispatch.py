@@ -26,31 +26,31 @@ from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.paths import InvalidPath
 from hooks.aruba.model.ports import Ports
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import time_left
 from hooks.common.reconcile.fencing import SchemaChanged, patch_if_fresh
 
 MIN_TIME_TO_WRITE = 3.0
 """Seconds that must be left in the pass before a write to the cloud may start."""
 
-StepHandler = Callable[[Assessment, Ports, Deadline], Awaitable[Outcome]]
+StepHandler = Callable[[Assessment, Ports], Awaitable[Outcome]]
 
 
-async def act(step: Step, assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome | SchemaChanged:
+async def act(step: Step, assessment: Assessment, ports: Ports) -> Outcome | SchemaChanged:
     """Carries out the step, unless the webhook call is stale."""
     if step is Step.RELEASE and not has_go_finalizer(assessment):
         if not only_other_finalizers(assessment):
             return Done()
-        return await check_before_reply(step, assessment, ports.kube, deadline) or Done()
+        return await check_before_reply(step, assessment, ports.kube) or Done()
     if step not in _CLOUD_WRITES and not _writes_to_kubernetes(step, assessment):
-        return await check_before_reply(step, assessment, ports.kube, deadline) or Done()
-    if step in _CLOUD_WRITES and (throttled := await ports.cloud.admit_write(assessment.tenant, deadline)):
+        return await check_before_reply(step, assessment, ports.kube) or Done()
+    if step in _CLOUD_WRITES and (throttled := await ports.cloud.admit_write(assessment.tenant)):
         return throttled
-    stale = await check_before_write(step, assessment, ports.kube, deadline)
+    stale = await check_before_write(step, assessment, ports.kube)
     if stale is not None:
         return stale
     if step in _CLOUD_WRITES:
-        return await _write_to_cloud(_CLOUD_WRITES[step], assessment, ports, deadline)
-    return await _KUBERNETES_WRITES[step](assessment, ports, deadline)
+        return await _write_to_cloud(_CLOUD_WRITES[step], assessment, ports)
+    return await _KUBERNETES_WRITES[step](assessment, ports)
 
 
 def _writes_to_kubernetes(step: Step, assessment: Assessment) -> bool:
@@ -59,18 +59,18 @@ def _writes_to_kubernetes(step: Step, assessment: Assessment) -> bool:
     return step in _KUBERNETES_WRITES and not only_waits
 
 
-async def _write_to_cloud(write: StepHandler, assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
-    if deadline.remaining(ports.clock.monotonic()) < MIN_TIME_TO_WRITE:
+async def _write_to_cloud(write: StepHandler, assessment: Assessment, ports: Ports) -> Outcome:
+    if time_left(ports.clock) < MIN_TIME_TO_WRITE:
         return Failure(Cause.BUSY, "no time left in this pass for a request", sent=False, retry_after=1)
     try:
-        return await write(assessment, ports, deadline)
+        return await write(assessment, ports)
     except InvalidPath as error:
         return Failure(Cause.SEMANTIC, str(error), sent=False)
 
 
-async def _patch_ownership(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome | SchemaChanged:
+async def _patch_ownership(assessment: Assessment, ports: Ports) -> Outcome | SchemaChanged:
     plural = assessment.kind.names.plural
-    return await patch_if_fresh(ports.kube, plural, assessment.parent, deadline, *assessment.metadata_patch)
+    return await patch_if_fresh(ports.kube, plural, assessment.parent, *assessment.metadata_patch)
 
 
 _CLOUD_WRITES = MappingProxyType(

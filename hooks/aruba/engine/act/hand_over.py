@@ -58,7 +58,7 @@ from hooks.aruba.model.moves import MOVE_LABEL, MOVED
 from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.replaced import mark_all_replaced
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import time_left
 from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.common.reconcile.ports import KubePort
@@ -68,20 +68,18 @@ SUCCESSOR_TIMEOUT = timedelta(seconds=60)
 _INHERITED_ANNOTATIONS = (ATTACHMENTS, ITEMS_REQUESTED, REQUESTED, REPLACED, RESIZING, RESTORED, SECRET_REPLACED)
 
 
-async def mark_predecessor(
-    assessment: Assessment, old: OtherObject, kube: KubePort, deadline: Deadline
-) -> Stale | KubeFailure | None:
+async def mark_predecessor(assessment: Assessment, old: OtherObject, kube: KubePort) -> Stale | KubeFailure | None:
     """Marks the old object as handed over, with a fenced write."""
     meta = assessment.parent.metadata
-    return await patch_other(old, {HANDED_OVER: f"{meta.path} {old.uid}", USED_BY: None}, {}, kube, deadline)
+    return await patch_other(old, {HANDED_OVER: f"{meta.path} {old.uid}", USED_BY: None}, {}, kube)
 
 
-async def hand_back(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+async def hand_back(assessment: Assessment, ports: Ports) -> Outcome:
     """Starts a rename in the opposite direction. Without the label, the annotation counts as new (`returns_from`)."""
     other = assessment.returning_object
     assert other is not None, "`assess` chooses this step only for a reverted rename"
     annotations = {MOVED_FROM: assessment.parent.metadata.name}
-    return await patch_other(other, annotations, {MOVE_LABEL: None}, ports.kube, deadline) or Done()
+    return await patch_other(other, annotations, {MOVE_LABEL: None}, ports.kube) or Done()
 
 
 def inherited_tag(old: OtherObject) -> str:
@@ -125,21 +123,19 @@ def inherited_replacement(
     return {RESOURCE_NAME: meta.annotations.get(RESOURCE_NAME) or resource_name(old.meta), **records}
 
 
-async def hand_over(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+async def hand_over(assessment: Assessment, ports: Ports) -> Outcome:
     """Carries out the old object's side of a rename. `Done.gone` means that the object may be released."""
     meta, successor = assessment.parent.metadata, assessment.move.successor
     if successor is not None and recorded_value(meta, HANDED_OVER) is None:  # `kubectl replace` has removed it
-        patched = await patch_self(assessment, ports, deadline, {HANDED_OVER: f"{successor.key} {meta.uid}"})
+        patched = await patch_self(assessment, ports, {HANDED_OVER: f"{successor.key} {meta.uid}"})
         return Done() if isinstance(patched, Patched) else patched
     if not meta.deleting:
         return Done(gone=assessment.goal is Goal.RELEASE)
     if successor is not None and not _is_successor_ready(assessment, successor):
         return Done()
-    relabeled = (
-        await _relabel_dependents(assessment, successor, ports, deadline) if successor is not None else Done(gone=True)
-    )
+    relabeled = await _relabel_dependents(assessment, successor, ports) if successor is not None else Done(gone=True)
     if isinstance(relabeled, Done) and relabeled.gone and has_go_finalizer(assessment):
-        released = await release(assessment, ports, deadline)
+        released = await release(assessment, ports)
         return relabeled if isinstance(released, Patched) else released
     return relabeled
 
@@ -156,15 +152,13 @@ def _is_successor_ready(assessment: Assessment, successor: OtherObject) -> bool:
     return has_taken_over and (settled or assessment.now - deleted_at > SUCCESSOR_TIMEOUT)
 
 
-async def _relabel_dependents(
-    assessment: Assessment, successor: OtherObject, ports: Ports, deadline: Deadline
-) -> Outcome:
+async def _relabel_dependents(assessment: Assessment, successor: OtherObject, ports: Ports) -> Outcome:
     """Points the labels of children and users to the new object, whose deletion finds them only by these labels.
 
     If another team's object cannot be written, its resource counts as one without an object, which is just as safe.
     """
     old, catalog, kube = assessment.as_object, assessment.catalog, ports.kube
-    search = RelativeSearch(kube, deadline, successor)
+    search = RelativeSearch(kube, successor)
     as_child: dict[str, str | None] = {f"{OWNER_LABEL}{old.kind.names.singular}": successor.uid}
     as_user: dict[str, str | None] = {user_label(old.uid): None, user_label(successor.uid): "true"}
     for find, labels in (
@@ -175,10 +169,10 @@ async def _relabel_dependents(
         if isinstance(found, KubeFailure):
             return found
         for start in range(0, len(found), BATCH_SIZE):
-            if deadline.remaining(ports.clock.monotonic()) < TIME_TO_REPORT:
+            if time_left(ports.clock) < TIME_TO_REPORT:
                 return Done()
             batch = found[start : start + BATCH_SIZE]
-            failures = await kube.gather(patch_other(other, {}, labels, kube, deadline) for other in batch)
+            failures = await kube.gather(patch_other(other, {}, labels, kube) for other in batch)
             for other, failure in zip(batch, failures, strict=True):
                 if failure is not None and other.namespace in (old.namespace, successor.namespace):
                     return failure

@@ -10,7 +10,6 @@ from hooks.aruba.engine.read.resize import OpenResize
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Changes, FencedObject
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.common.reconcile.fencing import patch_metadata
@@ -44,18 +43,18 @@ Outcome = Done | Patched | Stale | Failure | KubeFailure
 
 
 async def patch_self(
-    assessment: Assessment, ports: Ports, deadline: Deadline, annotations: Changes, version: str | None = None
+    assessment: Assessment, ports: Ports, annotations: Changes, version: str | None = None
 ) -> Patched | Stale | KubeFailure:
     """Patches the object's metadata, fenced by the version in the webhook call or in a later response."""
     plural = assessment.kind.names.plural
-    return await patch_metadata(ports.kube, plural, assessment.parent, deadline, annotations, {}, version)
+    return await patch_metadata(ports.kube, plural, assessment.parent, annotations, {}, version)
 
 
 async def patch_other(
-    other: OtherObject, annotations: Changes, labels: Changes, kube: KubePort, deadline: Deadline
+    other: OtherObject, annotations: Changes, labels: Changes, kube: KubePort
 ) -> Stale | KubeFailure | None:
     """Patches the metadata of another object, fenced by the version that was read."""
     version = str(other.metadata["resourceVersion"])
     target = FencedObject(other.kind.names.plural, other.namespace, other.name, other.uid, version)
-    outcome = await kube.patch_metadata(target, annotations, labels, deadline)
+    outcome = await kube.patch_metadata(target, annotations, labels)
     return None if isinstance(outcome, Patched) else outcome

@@ -32,7 +32,6 @@ from hooks.aruba.model.replaced import mark_all_replaced
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.aruba.model.wire import Call
 from hooks.aruba.needs import missing_members
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import Patched, Stale
 from hooks.common.times import format_time
 
@@ -47,11 +46,9 @@ _MENTIONS_DUPLICATE = re.compile(r"\b(name|port|already|duplicate|conflict|overl
 class RefusedReplacement:
     """The rest of a pass whose create was refused. Each write is fenced by the version after the previous write."""
 
-    def __init__(
-        self, assessment: Assessment, refusal: Failure, fence: Patched, ports: Ports, deadline: Deadline
-    ) -> None:
+    def __init__(self, assessment: Assessment, refusal: Failure, fence: Patched, ports: Ports) -> None:
         self._assessment, self._refusal, self._fence = assessment, refusal, fence
-        self._ports, self._deadline = ports, deadline
+        self._ports = ports
         self._records = {old.id: old for old in assessment.previous.replaced}
         self._stored = self._annotation()
 
@@ -73,7 +70,7 @@ class RefusedReplacement:
         if same := next((live for live in ready if shown_values_digest(assessment, live) == wanted), None):
             return await self._keep(same)
         obstacle = await self._free_name(own, grace_period)
-        obstacle = obstacle or await find_obstacle(assessment, own, self._ports, self._deadline)
+        obstacle = obstacle or await find_obstacle(assessment, own, self._ports)
         if self._blames_new_value():
             return refusal
         if obstacle is None:
@@ -117,9 +114,7 @@ class RefusedReplacement:
         assessment, now, found = self._assessment, self._ports.clock.now(), []
         path = assessment.kind.collection.at(assessment.references.parent_ids(assessment.kind) or {})
         for old in (old for old in assessment.pending_replaced if old.collection.lower() == path.lower()):
-            reading = await self._ports.cloud.get_resource(
-                assessment.tenant, old.collection, old.id, now, self._deadline, proof=True
-            )
+            reading = await self._ports.cloud.get_resource(assessment.tenant, old.collection, old.id, now, proof=True)
             if isinstance(reading, Failure):
                 return None
             state = StateClass.GONE if reading.live is None else state_of(assessment, reading.live)
@@ -162,7 +157,7 @@ class RefusedReplacement:
         body = requests.put_body(subject, next(c for c in assessment.kind.changes if isinstance(c, Put)), (), live)
         body["metadata"]["name"] = temporary_name(assessment, live.id)
         call = Call("PUT", self._records[live.id.lower()].path, body)
-        return await self._ports.cloud.write(assessment.tenant, call, self._deadline)
+        return await self._ports.cloud.write(assessment.tenant, call)
 
     async def _delete_when_due(self, cause: str, live: Live, grace_period: timedelta) -> Outcome:
         """Deletes the obstacle after an unbroken series of such refusals, unless a dependency explains them."""
@@ -176,13 +171,13 @@ class RefusedReplacement:
                 f"{cause}. If the cloud still refuses at {format_time(since + grace_period)}, the operator deletes "
                 f"{live.id} first, and nothing is in effect until the new one is ready. To keep it, revert the edit"
             )
-        if rival := await check_no_rival(self._assessment, live, self._ports.kube, self._deadline):
+        if rival := await check_no_rival(self._assessment, live, self._ports.kube):
             return rival
         self._update(old_id, deleted_at=now)
         if not await self._store():
             return Stale("the object has changed")
         call = requests.delete_request(self._assessment.kind, self._records[old_id].path)
-        response = await self._ports.cloud.write(self._assessment.tenant, call, self._deadline)
+        response = await self._ports.cloud.write(self._assessment.tenant, call)
         if not isinstance(response, Failure):
             return self._explain(f"{cause}, so the operator has sent the request to delete {live.id} first")
         if not response.sent:
@@ -201,7 +196,7 @@ class RefusedReplacement:
         tenant, now = self._assessment.tenant, self._ports.clock.now()
         for reference in self._assessment.references.objects:
             path, _, resource_id = reference_uri(reference).rpartition("/")
-            reading = await self._ports.cloud.get_resource(tenant, path, resource_id, now, self._deadline, proof=True)
+            reading = await self._ports.cloud.get_resource(tenant, path, resource_id, now, proof=True)
             live = None if isinstance(reading, Failure) else reading.live
             if live is None or classify_state(reference.kind.states, live.state) is not StateClass.READY:
                 return False
@@ -222,7 +217,7 @@ class RefusedReplacement:
         if annotation == self._stored:
             return True
         self._stored, version = annotation, str(self._fence.raw["metadata"].get("resourceVersion", ""))
-        patched = await patch_self(self._assessment, self._ports, self._deadline, annotation | (more or {}), version)
+        patched = await patch_self(self._assessment, self._ports, annotation | (more or {}), version)
         if isinstance(patched, Patched):
             self._fence = patched
         return isinstance(patched, Patched)

@@ -31,56 +31,53 @@ from hooks.aruba.model.naming import unused_name
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.aruba.model.wire import Listing
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.common.text import one_line
 
 RESIZE_BLOCKED = "ResizeBlocked"
 
 
-async def resize(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+async def resize(assessment: Assessment, ports: Ports) -> Outcome:
     """Checks the cloud. The first pass then only reports the record; the next one makes the fenced write and deletes.
 
     So the status has the record before the DELETE, and `kubectl replace` cannot remove the only one.
     """
-    live = await _check_cloud(assessment, ports, deadline)
+    live = await _check_cloud(assessment, ports)
     if not isinstance(live, Live):
         return live._replace(sent=False) if isinstance(live, Failure) else live
-    if conflict := await check_no_rival(assessment, live, ports.kube, deadline):
+    if conflict := await check_no_rival(assessment, live, ports.kube):
         return conflict
-    endangered = await rename_guard.find_possibly_renamed(assessment, ports.kube, deadline)
+    endangered = await rename_guard.find_possibly_renamed(assessment, ports.kube)
     if isinstance(endangered, KubeFailure):
         return endangered
     record = _build_record(assessment, live, endangered)
     if not record.is_stored_in(assessment.previous.raw):
         return Done(resize=record)
-    if failure := await rename_guard.protect(endangered, ports.kube, deadline):
+    if failure := await rename_guard.protect(endangered, ports.kube):
         return failure
-    return await _claim_and_delete(assessment, live, record, ports, deadline)
+    return await _claim_and_delete(assessment, live, record, ports)
 
 
-async def _claim_and_delete(
-    assessment: Assessment, live: Live, record: OpenResize, ports: Ports, deadline: Deadline
-) -> Outcome:
+async def _claim_and_delete(assessment: Assessment, live: Live, record: OpenResize, ports: Ports) -> Outcome:
     meta = assessment.parent.metadata
     send_by = ports.clock.monotonic() + assessment.settings.act_within.total_seconds()
-    fence = await patch_self(assessment, ports, deadline, record.to_annotation(meta, ports.clock.now()))
+    fence = await patch_self(assessment, ports, record.to_annotation(meta, ports.clock.now()))
     if not isinstance(fence, Patched):
         return fence
     version = str(fence.raw["metadata"].get("resourceVersion", ""))
-    if rivals := await has_rival_claims(assessment, assessment.observation, ports.kube, deadline):
-        await patch_self(assessment, ports, deadline, {RESIZING: None}, version)
+    if rivals := await has_rival_claims(assessment, assessment.observation, ports.kube):
+        await patch_self(assessment, ports, {RESIZING: None}, version)
         return rivals if isinstance(rivals, KubeFailure) else Stale("another server is being replaced")
     call = requests.delete_request(assessment.kind, assessment.resource_path)
-    response = await ports.cloud.write(assessment.tenant, call, deadline, send_by)
+    response = await ports.cloud.write(assessment.tenant, call, send_by)
     if not isinstance(response, Failure):
         return Done(live, resize=record.model_copy(update={"deleteAccepted": True}))
     if not (response.sent or response.unexplained):
-        await patch_self(assessment, ports, deadline, record.to_annotation(meta, None), version)
+        await patch_self(assessment, ports, record.to_annotation(meta, None), version)
     return response._replace(text=f"cannot delete the server: {response.text}")
 
 
-async def end_resize(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+async def end_resize(assessment: Assessment, ports: Ports) -> Outcome:
     """Removes the record, so that a later deletion in the console counts as a lost resource again.
 
     If the annotation is lost, a DELETE may just have been sent. It is then restored with the current time instead.
@@ -88,9 +85,9 @@ async def end_resize(assessment: Assessment, ports: Ports, deadline: Deadline) -
     meta, record = assessment.parent.metadata, assessment.previous.resize
     annotated = read_resize(meta, {})
     if record and assessment.deletes_for_resize and (annotated is None or annotated.resourceID != record.resourceID):
-        patched = await patch_self(assessment, ports, deadline, record.to_annotation(meta, ports.clock.now()))
+        patched = await patch_self(assessment, ports, record.to_annotation(meta, ports.clock.now()))
         return Done(resize=record) if isinstance(patched, Patched) else patched
-    patched = await patch_self(assessment, ports, deadline, {RESIZING: None})
+    patched = await patch_self(assessment, ports, {RESIZING: None})
     return Done() if isinstance(patched, Patched) else patched
 
 
@@ -118,20 +115,20 @@ def _build_record(assessment: Assessment, live: Live, endangered: list[OtherObje
     )
 
 
-async def _check_cloud(assessment: Assessment, ports: Ports, deadline: Deadline) -> Live | Failure | Stale:
+async def _check_cloud(assessment: Assessment, ports: Ports) -> Live | Failure | Stale:
     """Returns a new reading of the resource if nothing is in the way. A failed read prevents the resize too."""
-    values = await confidential.read_values(assessment, ports.kube, deadline)
+    values = await confidential.read_values(assessment, ports.kube)
     if isinstance(values, Failure):
         return _blocked(values.text)
     observed = assessment.observation.live
     assert observed is not None, "decide resizes only a resource that was seen"
-    live = await _read(assessment, assessment.resource_path, ports, deadline)
+    live = await _read(assessment, assessment.resource_path, ports)
     if isinstance(live, Failure):
         return live
     if live is None or _has_changed(assessment, observed, live):
         return Stale("the server has just changed in the cloud")
     for check in (_check_references, _check_name, _check_attachments):
-        if failure := await check(assessment, live, ports, deadline):
+        if failure := await check(assessment, live, ports):
             return failure
     return live
 
@@ -144,10 +141,10 @@ def _has_changed(assessment: Assessment, observed: Live, live: Live) -> bool:
     return not same or ownership_of(assessment, live) is not Ownership.OURS
 
 
-async def _check_references(assessment: Assessment, live: Live, ports: Ports, deadline: Deadline) -> Failure | None:
+async def _check_references(assessment: Assessment, live: Live, ports: Ports) -> Failure | None:
     """Checks that each referenced resource exists, is ready, and serves no other resource if it can serve only one."""
     for reference in assessment.references.objects:
-        found = await _read(assessment, reference_uri(reference), ports, deadline)
+        found = await _read(assessment, reference_uri(reference), ports)
         if isinstance(found, Failure):
             return found
         if found is None or classify_state(reference.kind.states, found.state) is not StateClass.READY:
@@ -157,9 +154,9 @@ async def _check_references(assessment: Assessment, live: Live, ports: Ports, de
     return None
 
 
-async def _check_name(assessment: Assessment, live: Live, ports: Ports, deadline: Deadline) -> Failure | None:
+async def _check_name(assessment: Assessment, live: Live, ports: Ports) -> Failure | None:
     """Checks that no other resource has the name, because the create would then wait for a person."""
-    listing = await _list(assessment, assessment.path or "", ports, deadline)
+    listing = await _list(assessment, assessment.path or "", ports)
     if isinstance(listing, Failure):
         return listing
     for row in listing.rows:
@@ -170,13 +167,13 @@ async def _check_name(assessment: Assessment, live: Live, ports: Ports, deadline
     return None
 
 
-async def _check_attachments(assessment: Assessment, live: Live, ports: Ports, deadline: Deadline) -> Failure | None:
+async def _check_attachments(assessment: Assessment, live: Live, ports: Ports) -> Failure | None:
     """Checks that the spec names all that is attached. The link may show only on the attached resource."""
     named = {reference.id.lower() for reference in assessment.references.objects}
     named |= {value.id for value in built_values(assessment).values()}  # the old boot volume
     named |= {str(field.read(live)) for field in assessment.kind.rebuild_fields if field.exclusive}
     for field in assessment.kind.attachments:
-        listing = await _list(assessment, collection_of(assessment, field), ports, deadline)
+        listing = await _list(assessment, collection_of(assessment, field), ports)
         if isinstance(listing, Failure):
             return listing
         if unnamed := (as_set(field.read(live)) | ids_linked_to(live, listing.rows)) - named:
@@ -184,15 +181,15 @@ async def _check_attachments(assessment: Assessment, live: Live, ports: Ports, d
     return None
 
 
-async def _read(assessment: Assessment, uri: str, ports: Ports, deadline: Deadline) -> Live | Failure | None:
+async def _read(assessment: Assessment, uri: str, ports: Ports) -> Live | Failure | None:
     path, _, resource_id = uri.rpartition("/")
     now = ports.clock.now()
-    reading = await ports.cloud.get_resource(assessment.tenant, path, resource_id, now, deadline, proof=True)
+    reading = await ports.cloud.get_resource(assessment.tenant, path, resource_id, now, proof=True)
     return reading if isinstance(reading, Failure) else reading.live
 
 
-async def _list(assessment: Assessment, path: str, ports: Ports, deadline: Deadline) -> Listing | Failure:
-    listing = await ports.cloud.list_resources(assessment.tenant, path, ports.clock.now(), deadline, proof=True)
+async def _list(assessment: Assessment, path: str, ports: Ports) -> Listing | Failure:
+    listing = await ports.cloud.list_resources(assessment.tenant, path, ports.clock.now(), proof=True)
     if isinstance(listing, Listing) and not listing.complete:
         return incomplete_list(path)
     return listing

@@ -16,7 +16,6 @@ from hooks.aruba.engine.read.failed_reads import has_failed_read
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.policies import namespace_annotations
 from hooks.aruba.model.phases import GROUP, Phase
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.common.reconcile.fencing import SchemaChanged, check_fresh
@@ -27,7 +26,7 @@ StaleCheck = Stale | KubeFailure | SchemaChanged | None
 _VANISHING_STATES = (ResourceState.DELETING, ResourceState.NOT_FOUND, ResourceState.GONE)
 
 
-async def check_before_reply(step: Step, assessment: Assessment, kube: KubePort, deadline: Deadline) -> StaleCheck:
+async def check_before_reply(step: Step, assessment: Assessment, kube: KubePort) -> StaleCheck:
     """Checks a call whose step only writes the status.
 
     A reply to a stale call could overwrite a newer status, which would start another pass, and so on without end
@@ -38,7 +37,7 @@ async def check_before_reply(step: Step, assessment: Assessment, kube: KubePort,
     if trusted and not assessment.is_flapping and not _may_be_deleted_by_other_replica(assessment):
         return None
     plural = assessment.kind.names.plural
-    return await check_fresh(kube, plural, assessment.parent, deadline, compare_content=step is Step.DONE)
+    return await check_fresh(kube, plural, assessment.parent, compare_content=step is Step.DONE)
 
 
 def _may_be_deleted_by_other_replica(assessment: Assessment) -> bool:
@@ -59,32 +58,32 @@ def is_at_rest(step: Step, assessment: Assessment) -> bool:
     return step is Step.DONE and assessment.previous.phase == Phase.ACTIVE and same
 
 
-async def check_before_write(step: Step, assessment: Assessment, kube: KubePort, deadline: Deadline) -> StaleCheck:
+async def check_before_write(step: Step, assessment: Assessment, kube: KubePort) -> StaleCheck:
     """Checks a call whose step writes. The object itself comes last, so that this read is the most recent."""
-    checks = [_check_reference(reference, kube, deadline) for reference in _references_in_use(step, assessment)]
+    checks = [_check_reference(reference, kube) for reference in _references_in_use(step, assessment)]
     if _depends_on_policies(step, assessment):
-        checks.append(_check_namespace(assessment, kube, deadline))
+        checks.append(_check_namespace(assessment, kube))
     for stale in await kube.gather(checks):
         if stale is not None:
             return stale
     if step is Step.CLAIM or (step is Step.RECORD_INTENT and assessment.needs_intent_patch):
         return None  # their patch compares the object: see `patch_if_fresh`
-    return await check_fresh(kube, assessment.kind.names.plural, assessment.parent, deadline, compare_content=True)
+    return await check_fresh(kube, assessment.kind.names.plural, assessment.parent, compare_content=True)
 
 
-async def check_before_secret(assessment: Assessment, kube: KubePort, deadline: Deadline) -> StaleCheck:
+async def check_before_secret(assessment: Assessment, kube: KubePort) -> StaleCheck:
     """Checks a call before a confidential value is read or a Secret is written, including the referenced statuses."""
-    checks = [_check_namespace(assessment, kube, deadline)]
+    checks = [_check_namespace(assessment, kube)]
     used = assessment.kind.output.references if assessment.kind.output else ()
-    checks += [_check_unchanged(ref, kube, deadline) for ref in assessment.references.objects if ref.field in used]
+    checks += [_check_unchanged(ref, kube) for ref in assessment.references.objects if ref.field in used]
     for stale in await kube.gather(checks):
         if stale is not None:
             return stale
-    return await check_fresh(kube, assessment.kind.names.plural, assessment.parent, deadline, compare_content=True)
+    return await check_fresh(kube, assessment.kind.names.plural, assessment.parent, compare_content=True)
 
 
-async def _check_unchanged(other: OtherObject, kube: KubePort, deadline: Deadline) -> StaleCheck:
-    raw = await kube.get_shared(other.kind.names.plural, other.namespace, other.name, deadline)
+async def _check_unchanged(other: OtherObject, kube: KubePort) -> StaleCheck:
+    raw = await kube.get_shared(other.kind.names.plural, other.namespace, other.name)
     if isinstance(raw, KubeFailure):
         return raw
     live = OtherObject(other.kind, other.namespace, other.name, raw)
@@ -108,8 +107,8 @@ def _references_in_use(step: Step, assessment: Assessment) -> list[OtherObject]:
     return existing if step in (Step.CREATE, Step.RESIZE, Step.ADOPT) else []
 
 
-async def _check_reference(reference: OtherObject, kube: KubePort, deadline: Deadline) -> StaleCheck:
-    raw = await kube.get_shared(reference.kind.names.plural, reference.namespace, reference.name, deadline)
+async def _check_reference(reference: OtherObject, kube: KubePort) -> StaleCheck:
+    raw = await kube.get_shared(reference.kind.names.plural, reference.namespace, reference.name)
     if isinstance(raw, KubeFailure):
         return raw
     live = OtherObject(reference.kind, reference.namespace, reference.name, raw)
@@ -124,9 +123,9 @@ def _used_values(reference: OtherObject) -> Raw:
     return {**ids, **inherited, "uid": reference.uid, "deleting": reference.deleting}
 
 
-async def _check_namespace(assessment: Assessment, kube: KubePort, deadline: Deadline) -> StaleCheck:
+async def _check_namespace(assessment: Assessment, kube: KubePort) -> StaleCheck:
     name, cached = assessment.parent.metadata.namespace or "", assessment.namespace
-    raw = await kube.get_namespace(name, deadline)
+    raw = await kube.get_namespace(name)
     if isinstance(raw, KubeFailure):
         return raw
     return None if have_same_policies(raw, cached) else Stale(f"the Namespace {name} has changed since it was read")

@@ -29,11 +29,10 @@ from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.states import NO_STATE, StateClass
 from hooks.aruba.model.wire import Call
 from hooks.aruba.needs import missing_members
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import Patched, Stale
 
 
-async def update(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+async def update(assessment: Assessment, ports: Ports) -> Outcome:
     """Sends the first pending change, after reading the resource again, because its owner may have changed.
 
     A PUT needs a new GET, because it repeats values that others set. An action accepts a recent reading, except on a
@@ -45,7 +44,7 @@ async def update(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
     is_action = isinstance(pending.change, Action)
     needs_get = not is_action or not assessment.previous.was_active or pending.fields[0] in observed.assumed
     since = ports.clock.now() - (timedelta() if needs_get else MaxAge.BEFORE_ACTION)
-    reading = await ports.cloud.get_resource(assessment.tenant, path, resource_id, since, deadline, proof=needs_get)
+    reading = await ports.cloud.get_resource(assessment.tenant, path, resource_id, since, proof=needs_get)
     if isinstance(reading, Failure):
         return reading
     if reading.live is None and (assessment.kind.collection.by_name or assessment.kind.keyed):
@@ -56,35 +55,31 @@ async def update(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
         return Stale("the resource now has the tag of another object")
     if state_of(assessment, live) is not StateClass.READY:
         return Failure(Cause.NOT_READY, f"the cloud reports {live.state or NO_STATE}", sent=False)
-    conflict = await check_no_rival(assessment, live, ports.kube, deadline)
-    conflict = conflict or await check_exclusive_use(assessment, pending.add, ports, deadline)
+    conflict = await check_no_rival(assessment, live, ports.kube)
+    conflict = conflict or await check_exclusive_use(assessment, pending.add, ports)
     if conflict is not None:
         return conflict
-    return await _send_change(assessment, pending, live, ports, deadline)
+    return await _send_change(assessment, pending, live, ports)
 
 
-async def _send_change(
-    assessment: Assessment, pending: PendingChange, live: Live, ports: Ports, deadline: Deadline
-) -> Outcome:
+async def _send_change(assessment: Assessment, pending: PendingChange, live: Live, ports: Ports) -> Outcome:
     if isinstance(pending.change, Action):
-        return await send_attachment(assessment, pending, live, ports, deadline)
+        return await send_attachment(assessment, pending, live, ports)
     if isinstance(pending.change, Rotate) or sends_secret_in_every_put(assessment):
-        return await _send_with_secret(assessment, pending, live, ports, deadline)
+        return await _send_with_secret(assessment, pending, live, ports)
     if isinstance(pending.change, Put) and assessment.kind.changes_by_itself:
-        return await _rediff_and_put(assessment, pending, live, ports, deadline)
-    response = await ports.cloud.write(assessment.tenant, requests.change_request(assessment, pending, live), deadline)
+        return await _rediff_and_put(assessment, pending, live, ports)
+    response = await ports.cloud.write(assessment.tenant, requests.change_request(assessment, pending, live))
     return response if isinstance(response, Failure) else Done(response)
 
 
-async def _send_with_secret(
-    assessment: Assessment, pending: PendingChange, live: Live, ports: Ports, deadline: Deadline
-) -> Outcome:
+async def _send_with_secret(assessment: Assessment, pending: PendingChange, live: Live, ports: Ports) -> Outcome:
     """Sends a request that contains the value of a Secret.
 
     An annotation first records that the old value is being replaced. Otherwise, after a lost reply, reverting the
     Secret to the old value would look like no change.
     """
-    values = await confidential.read_values(assessment, ports.kube, deadline)
+    values = await confidential.read_values(assessment, ports.kube)
     if isinstance(values, Failure):
         return values
     call = requests.secret_request(assessment, pending, live, values.by_path)
@@ -92,13 +87,11 @@ async def _send_with_secret(
     new_version = values.rotated.fingerprint.version if values.rotated else ""
     replaces = recorded.digest and new_version not in ("", recorded.version)
     annotations = {SECRET_REPLACED: f"{recorded.digest} {assessment.parent.metadata.uid}"} if replaces else {}
-    outcome = await _annotate_and_send(assessment, call, annotations, ports, deadline)
+    outcome = await _annotate_and_send(assessment, call, annotations, ports)
     return Done(secret=values.fingerprint(assessment)) if isinstance(outcome, Done) else outcome
 
 
-async def _rediff_and_put(
-    assessment: Assessment, pending: PendingChange, live: Live, ports: Ports, deadline: Deadline
-) -> Outcome:
+async def _rediff_and_put(assessment: Assessment, pending: PendingChange, live: Live, ports: Ports) -> Outcome:
     """Compares the spec with a fresh GET before the PUT, because the cloud also changes this resource."""
     remaining = next((item for item in compute_diff(assessment, live).changes if item.change == pending.change), None)
     if remaining is None:
@@ -111,7 +104,7 @@ async def _rediff_and_put(
     has_keyed_list = any(field.name in remaining.fields for field in assessment.kind.keyed)
     annotations = added_items_annotation(assessment, live) if has_keyed_list else {}
     call = requests.change_request(assessment, remaining, live)
-    return await _annotate_and_send(assessment, call, annotations, ports, deadline)
+    return await _annotate_and_send(assessment, call, annotations, ports)
 
 
 def _check_items(assessment: Assessment, field: FieldSpec, live: Live) -> Failure | None:
@@ -131,17 +124,17 @@ def _check_items(assessment: Assessment, field: FieldSpec, live: Live) -> Failur
 
 
 async def _annotate_and_send(
-    assessment: Assessment, call: Call, annotations: Mapping[str, str | None], ports: Ports, deadline: Deadline
+    assessment: Assessment, call: Call, annotations: Mapping[str, str | None], ports: Ports
 ) -> Outcome:
     """Writes the annotations, then sends the request. If the cloud clearly refuses it, the annotations are reverted."""
-    fence = await patch_self(assessment, ports, deadline, annotations) if annotations else None
+    fence = await patch_self(assessment, ports, annotations) if annotations else None
     if fence is not None and not isinstance(fence, Patched):
         return fence
-    response = await ports.cloud.write(assessment.tenant, call, deadline)
+    response = await ports.cloud.write(assessment.tenant, call)
     if not isinstance(response, Failure):
         return Done(response)
     if fence is not None and not response.sent and not response.unexplained:
         before = {name: assessment.parent.metadata.annotations.get(name) for name in annotations}
         version = str(fence.raw.get("metadata", {}).get("resourceVersion", ""))
-        await patch_self(assessment, ports, deadline, before, version)
+        await patch_self(assessment, ports, before, version)
     return response

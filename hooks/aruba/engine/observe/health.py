@@ -18,7 +18,7 @@ from hooks.aruba.model.health import UNKNOWN, EventList, Health
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.ports import Ports, ReadUncached
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import time_limit
 from hooks.common.kube_types.objects import Raw
 
 TIMEOUT = 3.0
@@ -45,9 +45,7 @@ class HealthSchedule(LRUCache[str, _NextReading]):
         super().__init__(MAX_RESOURCES)
 
 
-async def observe_health(
-    ctx: Context, observed: Observation, schedule: HealthSchedule, ports: Ports, deadline: Deadline
-) -> Observation:
+async def observe_health(ctx: Context, observed: Observation, schedule: HealthSchedule, ports: Ports) -> Observation:
     """Adds the health of the resource, if a reading is due."""
     health, live = ctx.kind.health, observed.ready
     if health is None or ports.read_health is None or ctx.goal is not Goal.KEEP:
@@ -62,8 +60,9 @@ async def observe_health(
     planned = schedule.get(path, _NextReading(ctx.now))
     if verdict and ctx.now < planned.due and not ctx.reconcile_requested:
         return observed._replace(health=HealthReading({}, planned.due if planned.is_recheck else None))
-    reader = _HealthReader(ctx.tenant, ports.read_health, deadline.within(ports.clock.monotonic(), TIMEOUT))
-    fields = await reader.read(health, f"{path}/{health.name}")
+    reader = _HealthReader(ctx.tenant, ports.read_health)
+    with time_limit(ports.clock, TIMEOUT):
+        fields = await reader.read(health, f"{path}/{health.name}")
     is_first_failure = verdict in health.values and not (planned.is_recheck or ctx.reconcile_requested)
     if fields is None and (is_first_failure or (verdict and reader.was_postponed)):
         schedule[path] = _NextReading(ctx.now + RECHECK_AFTER, is_recheck=True)
@@ -75,10 +74,9 @@ async def observe_health(
 class _HealthReader:
     """The requests of one reading. None means that the cloud has given no usable response."""
 
-    def __init__(self, tenant: str, get: ReadUncached, deadline: Deadline) -> None:
+    def __init__(self, tenant: str, get: ReadUncached) -> None:
         self._tenant = tenant
         self._get = get
-        self._deadline = deadline
         self.was_postponed = False
         """Whether the operator's own rate limit has held a request back, which says nothing about the cloud."""
 
@@ -117,7 +115,7 @@ class _HealthReader:
 
     async def _request(self, path: str, query: Mapping[str, str]) -> Raw:
         """Returns the body of the response, which is empty after a failure."""
-        response = await self._get(self._tenant, path, self._deadline, query)
+        response = await self._get(self._tenant, path, query)
         if not isinstance(response, Failure):
             return response
         self.was_postponed = response.cause is Cause.BUSY

@@ -9,19 +9,18 @@ from hooks.aruba.engine.read.status import ADOPTED, origin_of, read_status
 from hooks.aruba.model.annotations import REQUESTED, create_attempt
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.phases import API_VERSION
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.webhook_api.requests import Parent
 
 
 async def read_namespace_annotations(
-    objects: Sequence[OtherObject], kube: KubePort, deadline: Deadline
+    objects: Sequence[OtherObject], kube: KubePort
 ) -> dict[str, Mapping[str, str]] | KubeFailure:
     """Returns the annotations of the Namespaces that these objects are in."""
     annotations: dict[str, Mapping[str, str]] = {}
     for name in sorted({other.namespace for other in objects}):
-        raw = await kube.get_namespace(name, deadline)
+        raw = await kube.get_namespace(name)
         if isinstance(raw, KubeFailure):
             return raw
         annotations[name] = namespace_annotations(raw)

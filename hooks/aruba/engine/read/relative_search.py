@@ -6,7 +6,6 @@ from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.relatives import RelativeFilter
 from hooks.aruba.model.annotations import OWNER_LABEL, user_label
 from hooks.aruba.model.kind import Kind
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 
@@ -17,8 +16,8 @@ OWNERS_PER_LIST = 40
 class RelativeSearch:
     """Lists live. `renamed` is the new object of a rename, whose name the relatives may already use."""
 
-    def __init__(self, kube: KubePort, deadline: Deadline, renamed: OtherObject | None = None) -> None:
-        self._kube, self._deadline = kube, deadline
+    def __init__(self, kube: KubePort, renamed: OtherObject | None = None) -> None:
+        self._kube = kube
         self._renamed = [renamed] if renamed else []
 
     async def users(self, target: OtherObject, kinds: Sequence[Kind]) -> list[OtherObject] | KubeFailure:
@@ -45,7 +44,7 @@ class RelativeSearch:
     async def _find(
         self, kinds: Sequence[Kind], selector: str, tests: Sequence[Callable[[OtherObject], bool]]
     ) -> list[OtherObject] | KubeFailure:
-        requests = (self._kube.list_objects(kind.names.plural, selector, self._deadline) for kind in kinds)
+        requests = (self._kube.list_objects(kind.names.plural, selector) for kind in kinds)
         candidates: list[OtherObject] = []
         for kind, listed in zip(kinds, await self._kube.gather(requests), strict=True):
             if isinstance(listed, KubeFailure):

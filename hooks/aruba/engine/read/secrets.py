@@ -11,7 +11,6 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.marks import CONNECTION, SECRETS_ROLE, USER_DATA, Confidential
 from hooks.aruba.model.schema import SecretKey
 from hooks.common.advice import Advice, ObjectName, Subject
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw, raw_at
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
@@ -38,12 +37,10 @@ class SecretRead(NamedTuple):
     is_missing: bool = False
 
 
-async def read_secret(
-    field: FieldSpec, key: SecretKey, namespace: str, kube: KubePort, deadline: Deadline
-) -> SecretRead:
+async def read_secret(field: FieldSpec, key: SecretKey, namespace: str, kube: KubePort) -> SecretRead:
     """Reads the value of a confidential field, and checks that it can be sent."""
     assert field.confidential is not None, "only such a field names a Secret"
-    secret = await read_key(field.name, key, (field.confidential.secret_type,), namespace, kube, deadline)
+    secret = await read_key(field.name, key, (field.confidential.secret_type,), namespace, kube)
     if problem := _validate_value(field.confidential, secret.value):
         return secret._replace(error=f"{describe_key(field.name, key, namespace)}, whose key {problem}")
     return secret
@@ -54,11 +51,11 @@ def describe_key(field_name: str, key: SecretKey, namespace: str) -> str:
 
 
 async def read_key(
-    field_name: str, key: SecretKey, types: tuple[str, ...], namespace: str, kube: KubePort, deadline: Deadline
+    field_name: str, key: SecretKey, types: tuple[str, ...], namespace: str, kube: KubePort
 ) -> SecretRead:
     """Reads one key. A missing Secret and a Secret of another type give the same error, so that neither is revealed."""
     prefix = describe_key(field_name, key, namespace)
-    found = await kube.secret_value(namespace, key.name, key.key, types, deadline)
+    found = await kube.secret_value(namespace, key.name, key.key, types)
     if found is None:
         return _describe_missing(prefix, key, types, namespace)
     if isinstance(found, KubeFailure):
@@ -129,12 +126,12 @@ def is_generated(kind: Kind, spec: Raw) -> bool:
     return bool(flag) and raw_at(spec, flag) is True
 
 
-async def read_rotated_secret(kind: Kind, parent: Parent, kube: KubePort, deadline: Deadline) -> SecretRead:
+async def read_rotated_secret(kind: Kind, parent: Parent, kube: KubePort) -> SecretRead:
     """Reads the fingerprint of the rotated Secret, and drops its value. Metacontroller must not watch Secrets."""
     key_ref = rotated_key(kind, parent.spec)
     if key_ref is None or parent.metadata.deleting:
         return SecretRead()
-    secret = await read_secret(*key_ref, parent.metadata.namespace or "", kube, deadline)
+    secret = await read_secret(*key_ref, parent.metadata.namespace or "", kube)
     if secret.is_missing and is_generated(kind, parent.spec):
         return secret._replace(advice=(remedies.advise_step(_RESTORE_GENERATED),))
     status, fingerprint = parent.status or {}, secret.fingerprint

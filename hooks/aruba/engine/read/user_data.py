@@ -11,7 +11,6 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.marks import CONNECTION, PASSWORD, USER_DATA
 from hooks.aruba.model.schema import BaseSpec, SecretKey
 from hooks.aruba.model.variables import PLAIN_RULE, Variable, describe_unused, substitute
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
@@ -57,17 +56,12 @@ def describe_inputs(kind: Kind, spec: BaseSpec) -> list[str]:
     return sorted({f"Secret {key.name}" for key in secret_keys(kind, spec)} | addresses)
 
 
-async def read_user_data(
-    kind: Kind, spec: BaseSpec, namespace: str, kube: KubePort, deadline: Deadline
-) -> UserData | SecretRead:
+async def read_user_data(kind: Kind, spec: BaseSpec, namespace: str, kube: KubePort) -> UserData | SecretRead:
     """Returns the user data, or the first read that has an error. The keys of one Secret share a request."""
     assert kind.variables is not None, "only such a kind has user data"
     field_name, variables = kind.variables.name, _variables(kind, spec)
-    reads = [
-        _read_variable(f"{field_name}.{name}", variable, namespace, kube, deadline)
-        for name, variable in variables.items()
-    ]
-    template, *values = await kube.gather([_read_template(kind, spec, namespace, kube, deadline), *reads])
+    reads = [_read_variable(f"{field_name}.{name}", variable, namespace, kube) for name, variable in variables.items()]
+    template, *values = await kube.gather([_read_template(kind, spec, namespace, kube), *reads])
     if failed := [read for read in (template, *values) if read.error]:
         return min(failed, key=lambda read: read.is_missing)  # a missing Secret may still come
     if template.fingerprint.version and (unused := describe_unused(field_name, template.value, variables)):
@@ -87,23 +81,21 @@ def _variables(kind: Kind, spec: BaseSpec) -> dict[str, Variable]:
     return dict(value_at(spec, kind.variables.name) or {}) if kind.variables else {}
 
 
-async def _read_template(kind: Kind, spec: BaseSpec, namespace: str, kube: KubePort, deadline: Deadline) -> SecretRead:
+async def _read_template(kind: Kind, spec: BaseSpec, namespace: str, kube: KubePort) -> SecretRead:
     for field in _source_fields(kind):
         source = value_at(spec, field.name)
         if isinstance(source, SecretKey):
-            return await read_secret(field, source, namespace, kube, deadline)
+            return await read_secret(field, source, namespace, kube)
         if source:
             return SecretRead(source.encode())
     return SecretRead()
 
 
-async def _read_variable(
-    field_name: str, variable: Variable, namespace: str, kube: KubePort, deadline: Deadline
-) -> SecretRead:
+async def _read_variable(field_name: str, variable: Variable, namespace: str, kube: KubePort) -> SecretRead:
     key = variable.secretKeyRef
     if key is None:
-        return await _read_address(field_name, variable, namespace, kube, deadline)
-    read = await read_key(field_name, key, VARIABLE_TYPES, namespace, kube, deadline)
+        return await _read_address(field_name, variable, namespace, kube)
+    read = await read_key(field_name, key, VARIABLE_TYPES, namespace, kube)
     if read.error:
         return read
     value = variable.encode(read.value)
@@ -118,13 +110,11 @@ async def _read_variable(
     )
 
 
-async def _read_address(
-    field_name: str, variable: Variable, namespace: str, kube: KubePort, deadline: Deadline
-) -> SecretRead:
+async def _read_address(field_name: str, variable: Variable, namespace: str, kube: KubePort) -> SecretRead:
     """Reads the address like the key of a Secret. The server need not use it, so this is no reference of the kind."""
     assert variable.elasticIPReference is not None, "a variable has one source"
     name = variable.elasticIPReference.name
-    found = await kube.get_shared("elasticips", namespace, name, deadline)
+    found = await kube.get_shared("elasticips", namespace, name)
     if isinstance(found, KubeFailure):
         return SecretRead(error=f"spec.{field_name} cannot be read: {found.text}", failure=found)
     address = str(dig(found, "status", "address") or "")

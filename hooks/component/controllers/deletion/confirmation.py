@@ -40,12 +40,12 @@ async def await_confirmation(
     """Returns the outcome of a deletion that must wait, or None if it is confirmed or loses nothing."""
     if not can_lose_data(component) or is_deletion_confirmed(component):
         return None
-    terminating = await read_terminating_namespace(component, ports, rollout.deadline)
+    terminating = await read_terminating_namespace(component, ports)
     question = _find_question(propagation, component, terminating)
     if question is None:
         return None
     consent = _find_consent(question, component)
-    data = await find_data(component, consent, rollout.client, rollout.kube, rollout.deadline)
+    data = await find_data(component, consent, rollout.client, rollout.kube)
     if terminating:
         data = [key for key in data if not _is_in_own_namespace(key, component)]
     effects = [f"delete {list_first(list(map(str, data)))} with the data"] if data else []

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked
 from hooks.component.controllers.deletion.terminating_namespace import namespace_is_terminating
@@ -43,12 +42,12 @@ async def _load_hooks(
     if terminating:
         return _skip_hooks(component, event, terminating, ports)
     try:
-        stored = await _read_stored_hooks(component, operation, ports, rollout.deadline)
+        stored = await _read_stored_hooks(component, operation, ports)
     except RequestFailed as error:
         if not error.failure.permanent:
             raise
         raise FaultError(refused(f"cannot read the {event} hooks: {error.failure.text}")) from None
-    if stored is None and await namespace_is_terminating(component, ports, rollout.deadline):
+    if stored is None and await namespace_is_terminating(component, ports):
         return _skip_hooks(component, event, component.namespace, ports)
     if stored is None:
         secret = find_hooks_secret(component) or release_secret_name(component.name)
@@ -56,11 +55,9 @@ async def _load_hooks(
     return await _validate_hooks(component, stored, event, rollout)
 
 
-async def _read_stored_hooks(
-    component: Component, operation: Operation, ports: Ports, deadline: Deadline
-) -> list[Raw] | None:
-    release = Release(await ports.releases.get_secret(component, deadline))
-    return await ports.releases.read_hooks(component, release, operation.storedHooks, deadline)
+async def _read_stored_hooks(component: Component, operation: Operation, ports: Ports) -> list[Raw] | None:
+    release = Release(await ports.releases.get_secret(component))
+    return await ports.releases.read_hooks(component, release, operation.storedHooks)
 
 
 async def _validate_hooks(
@@ -71,7 +68,7 @@ async def _validate_hooks(
     defaults = require(
         read_defaults(component.spec, component.namespace, rollout.attempt_id, advisor=component.advisor)
     )
-    resources = checked(await rollout.client.resources(rollout.deadline, fresh=True))
+    resources = checked(await rollout.client.resources(fresh=True))
     hooks = read_hooks(SplitManifests([], stored), (event,), defaults._replace(stored=True), resources)
     return require(hooks).get(event, ())
 
@@ -86,7 +83,7 @@ def _skip_hooks(component: Component, event: str, namespace: str, ports: Ports) 
 async def _find_terminating(namespaces: Iterable[str], rollout: Rollout) -> str | None:
     """Returns a Namespace that is terminating or deleted. A Namespace that may not be read counts as active."""
     for name in filter(None, namespaces):
-        found = await rollout.client.get(NAMESPACES, "", name, rollout.deadline)
+        found = await rollout.client.get(NAMESPACES, "", name)
         if isinstance(found, KubeFailure) and found.permanent:
             continue
         found = checked(found)

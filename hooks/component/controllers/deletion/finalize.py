@@ -5,7 +5,6 @@ from dataclasses import replace
 from http import HTTPStatus
 
 from hooks.common.advice import Message
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, none_if_refused, or_failure
 from hooks.common.text import list_first
 from hooks.component.clusters.remotes import no_slot_failure
@@ -50,15 +49,15 @@ from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.status import Item, Operation, OperationStage, OperationType, Reason
 
 
-async def delete_component(component: Component, ports: Ports, deadline: Deadline) -> Outcome:
+async def delete_component(component: Component, ports: Ports) -> Outcome:
     """Deletes the objects of the inventory, after the Components that depend on them. The source is not needed."""
     inventory, operation = component.status.inventory, component.status.operation
     records, propagation = (*inventory, *component.hooks), Propagation.DELETE
     has_delete_hooks = bool(operation and operation.deleteHooksIn)
     if reads_lease := has_delete_hooks or any(item.deletePolicy is not DeletePolicy.ORPHAN for item in records):
-        found = await ports.cascade.read_propagation(component, deadline)
+        found = await ports.cascade.read_propagation(component)
         if isinstance(found, KubeFailure):
-            return await _handle_failure(found, component, ports, deadline)
+            return await _handle_failure(found, component, ports)
         if (propagation := found) is Propagation.ORPHAN:  # stored first: the Lease can vanish with its Namespace
             changes = StatusChanges(
                 inventory=_with_orphan_policy(inventory),
@@ -67,24 +66,24 @@ async def delete_component(component: Component, ports: Ports, deadline: Deadlin
             )
             cause = "all objects are kept, because --cascade=orphan was used"
             return deletion_pending(cause, REQUEUE_NOW).merge(changes)
-    result = await delete_inventory(component, propagation, ports, deadline)
+    result = await delete_inventory(component, propagation, ports)
     if result is not DELETED:
-        return await _with_undelete_advice(_with_permission_advice(result), component, ports, deadline)
+        return await _with_undelete_advice(_with_permission_advice(result), component, ports)
     # A refusal does not block the deletion.
-    none_if_refused(await or_failure(_delete_release(component, ports, deadline)))
-    none_if_refused(await or_failure(ports.history.clear(component, deadline)))
+    none_if_refused(await or_failure(_delete_release(component, ports)))
+    none_if_refused(await or_failure(ports.history.clear(component)))
     if not reads_lease:  # otherwise this pass has seen that the Lease is gone or still has its owner
-        await ports.cascade.delete_lease(component, deadline)
+        await ports.cascade.delete_lease(component)
     return DELETED
 
 
-async def _delete_release(component: Component, ports: Ports, deadline: Deadline) -> None:
+async def _delete_release(component: Component, ports: Ports) -> None:
     status = component.status
     is_orphaned = bool(status.inventory) and all(item.deletePolicy is DeletePolicy.ORPHAN for item in status.inventory)
     keeps_values = is_orphaned or delete_policies(component).orphan
     if status.keyFingerprint and not keeps_values:  # the templates have generated values
-        keeps_values = await leaves_volumes(component, ports, deadline)
-    await ports.releases.delete(component, deadline, keeps_values=keeps_values)
+        keeps_values = await leaves_volumes(component, ports)
+    await ports.releases.delete(component, keeps_values=keeps_values)
 
 
 def _with_permission_advice(result: Outcome) -> Outcome:
@@ -95,14 +94,14 @@ def _with_permission_advice(result: Outcome) -> Outcome:
     return result._replace(message=replace(result.message, advice=advice))
 
 
-async def _with_undelete_advice(result: Outcome, component: Component, ports: Ports, deadline: Deadline) -> Outcome:
+async def _with_undelete_advice(result: Outcome, component: Component, ports: Ports) -> Outcome:
     """Offers to cancel a deletion that is blocked before it has deleted an object."""
     if not (result.reason is Reason.DELETION_BLOCKED or result.next_pass.blockers):
         return result
     operation = _delete_operation(result.changes.operation or component.status.operation)
     inventory = result.inventory_of(component)
     is_intact = operation.stage is OperationStage.PRE_HOOKS or any(item.is_needed for item in inventory)
-    if not is_intact or await namespace_is_terminating(component, ports, deadline):
+    if not is_intact or await namespace_is_terminating(component, ports):
         return result
     undelete = component.advisor.for_component(remedies.UNDELETE)
     parts = (result.message, undelete) if result.unconfirmed else (undelete, result.message)
@@ -113,12 +112,12 @@ def _with_orphan_policy(records: Iterable[Item]) -> tuple[Item, ...]:
     return tuple(item.model_copy(update={"deletePolicy": DeletePolicy.ORPHAN}) for item in records)
 
 
-async def delete_inventory(component: Component, propagation: Propagation, ports: Ports, deadline: Deadline) -> Outcome:
+async def delete_inventory(component: Component, propagation: Propagation, ports: Ports) -> Outcome:
     """Runs the delete hooks and deletes the objects, as far as this pass can. The stored Secrets and Leases remain."""
     operation = component.status.operation
     started = any(condition.reason == Reason.DELETION_PROCESSING for condition in component.status.conditions)
     started |= operation is not None and operation.type is OperationType.DELETE
-    if not started and (wait_result := await ports.dependencies.check_deletion(component, deadline)):
+    if not started and (wait_result := await ports.dependencies.check_deletion(component)):
         # Marked now, so that `SETTLE_TIME` passes during this wait, not once for each Component of a chain.
         now = ports.kube.now()
         unneeded = tuple(mark_unneeded(item, now) for item in component.status.inventory)
@@ -129,33 +128,33 @@ async def delete_inventory(component: Component, propagation: Propagation, ports
     if not (component.status.inventory or has_hooks_to_run(component) or not all(map(is_settled, component.hooks))):
         return DELETED
     try:
-        target = await ports.steps.resolve_cluster(component, deadline)
+        target = await ports.steps.resolve_cluster(component)
     except FaultError as error:
-        if await ports.clusters.is_gone(component, deadline):
+        if await ports.clusters.is_gone(component):
             return DELETED
         return deletion_pending(sentences(error.fault.message, _abandon_advice(component)), RETRY_DELAY)
     unless_started = None if started else propagation
     return check_cluster_change(component, target.location) or await _delete_in_cluster(
-        target, component, unless_started, ports, deadline
+        target, component, unless_started, ports
     )
 
 
 async def _delete_in_cluster(
-    target: TargetCluster, component: Component, propagation: Propagation | None, ports: Ports, deadline: Deadline
+    target: TargetCluster, component: Component, propagation: Propagation | None, ports: Ports
 ) -> Outcome:
     async with ports.clusters.slot(component, target) as has_slot:
         if not has_slot:
             raise RequestFailed(no_slot_failure(target.location.server))
         try:
-            return await target.run(_run_stages(component, propagation, target, ports, deadline))
+            return await target.run(_run_stages(component, propagation, target, ports))
         except FaultError as error:
             return fault_result(error.fault)
         except RequestFailed as error:
             failure = error.failure
-    return await _handle_failure(failure, component, ports, deadline)
+    return await _handle_failure(failure, component, ports)
 
 
-async def _handle_failure(failure: KubeFailure, component: Component, ports: Ports, deadline: Deadline) -> Outcome:
+async def _handle_failure(failure: KubeFailure, component: Component, ports: Ports) -> Outcome:
     """Ends the deletion despite a refusal if all dependents are in the Component's own terminating Namespace.
 
     Kubernetes deletes them anyway, and has already deleted the permissions that this pass lacks.
@@ -165,8 +164,8 @@ async def _handle_failure(failure: KubeFailure, component: Component, ports: Por
     namespace, remote = component.namespace, (component.raw.get("spec") or {}).get("kubeConfig")
     records = (*component.status.inventory, *component.hooks)
     all_inside = not remote and all(item.namespace == namespace for item in records)
-    if all_inside and await namespace_is_terminating(component, ports, deadline):
-        none_if_refused(await or_failure(release_finalizers(component, ports, deadline)))
+    if all_inside and await namespace_is_terminating(component, ports):
+        none_if_refused(await or_failure(release_finalizers(component, ports)))
         return DELETED
     return failed(explain(failure.text, _abandon_advice(component)), failure.code)
 
@@ -177,11 +176,11 @@ def _abandon_advice(component: Component) -> Message:
 
 
 async def _run_stages(
-    component: Component, propagation: Propagation | None, target: TargetCluster, ports: Ports, deadline: Deadline
+    component: Component, propagation: Propagation | None, target: TargetCluster, ports: Ports
 ) -> Outcome:
     """Runs the pre-delete hooks, deletes the objects, and runs the post-delete hooks."""
     listener = ports.steps.new_listener(component, target)
-    rollout = Rollout(target.client, ports.kube, deadline, component_digest(component.raw, {}), listener)
+    rollout = Rollout(target.client, ports.kube, component_digest(component.raw, {}), listener)
     rollout = rollout._replace(readiness=ports.wrap_readiness(rollout.readiness))
     if stopped := await _check_deletion(component, propagation, target, rollout, ports):
         return stopped
@@ -220,7 +219,7 @@ async def _check_deletion(
         if not plan.done:
             return deletion_outcome(plan)
     if is_dropped(component.raw) and has_hooks_to_run(component):
-        handed_over = await check_handed_over(component, target, ports, rollout.deadline)
+        handed_over = await check_handed_over(component, target, ports)
         if handed_over:
             skipped = deletion_pending("no delete hook runs, because another Component has taken over", REQUEUE_NOW)
             return skipped.merge(StatusChanges(operation=handed_over.changes.operation))
@@ -244,7 +243,7 @@ async def _check_before_hooks(component: Component, rollout: Rollout) -> Outcome
 
 
 async def _delete_objects(component: Component, rollout: Rollout) -> Outcome:
-    obstacle = await find_foreign_instance(component, rollout.client, rollout.kube, rollout.deadline)
+    obstacle = await find_foreign_instance(component, rollout.client, rollout.kube)
     if obstacle is not None:
         return deletion_blocked(obstacle)
     plan = await rollout.apply_waves(component, {})

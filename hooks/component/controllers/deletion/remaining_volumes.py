@@ -3,7 +3,6 @@
 import re
 from collections.abc import Iterable, Iterator
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.controllers.ports import Ports
@@ -16,22 +15,22 @@ from hooks.component.model.kinds import PVC, deletes_pvcs
 from hooks.component.model.resources import PVCS
 
 
-async def leaves_volumes(component: Component, ports: Ports, deadline: Deadline) -> bool:
+async def leaves_volumes(component: Component, ports: Ports) -> bool:
     """A volume that cannot be checked counts as existing."""
-    release = Release(await ports.releases.get_secret(component, deadline))
+    release = Release(await ports.releases.get_secret(component))
     digest = component.status.release.target if component.status.release else None
-    stored = await ports.releases.read_manifests(component, release, digest, deadline)
+    stored = await ports.releases.read_manifests(component, release, digest)
     if stored is None:
         return digest is not None
     claims = list(_find_claims(stored.objects, stored.namespace))
     if not claims:
         return False
     try:
-        target = await ports.steps.resolve_cluster(component, deadline)
+        target = await ports.steps.resolve_cluster(component)
     except FaultError:
-        return not await ports.clusters.is_gone(component, deadline)
+        return not await ports.clusters.is_gone(component)
     for namespace in sorted({namespace for namespace, _ in claims}):
-        listed = await target.client.list(PVCS, deadline, namespace=namespace, metadata_only=True)
+        listed = await target.client.list(PVCS, namespace=namespace, metadata_only=True)
         if isinstance(listed, KubeFailure):
             return True
         names = [pvc["metadata"]["name"] for pvc in listed if not is_deleting(pvc)]

@@ -1,6 +1,5 @@
 """Finalizes a Component whose own Namespace is terminating, together with the permissions and Secrets in it."""
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import checked, failure_of
 from hooks.component.controllers.ports import Ports
@@ -11,28 +10,28 @@ from hooks.component.model.kinds import RUN_KINDS
 from hooks.component.model.names import RESULT_FINALIZER
 
 
-async def read_terminating_namespace(component: Component, ports: Ports, deadline: Deadline) -> Raw | None:
+async def read_terminating_namespace(component: Component, ports: Ports) -> Raw | None:
     """Returns the Component's Namespace if it is terminating."""
-    namespace = await ports.kube.get_namespace(component.namespace, deadline)
+    namespace = await ports.kube.get_namespace(component.namespace)
     return namespace if isinstance(namespace, dict) and is_deleting(namespace) else None
 
 
-async def namespace_is_terminating(component: Component, ports: Ports, deadline: Deadline) -> bool:
-    return await read_terminating_namespace(component, ports, deadline) is not None
+async def namespace_is_terminating(component: Component, ports: Ports) -> bool:
+    return await read_terminating_namespace(component, ports) is not None
 
 
-async def release_finalizers(component: Component, ports: Ports, deadline: Deadline) -> None:
+async def release_finalizers(component: Component, ports: Ports) -> None:
     """Removes the finalizer from Jobs and Pods with the operator's own permissions. It would block the Namespace."""
     runs = [item for item in (*component.status.inventory, *component.hooks) if item.key[:2] in RUN_KINDS]
     if not runs:
         return
-    owner = await read_owner(component, ports.kube, deadline)
-    resources = checked(await ports.client.resources(deadline))
+    owner = await read_owner(component, ports.kube)
+    resources = checked(await ports.client.resources())
     for item in runs:
         resource = resources.find(item.group, item.kind)
-        live = resource and checked(await ports.client.get(resource, component.namespace, item.name, deadline))
+        live = resource and checked(await ports.client.get(resource, component.namespace, item.name))
         finalizers = live["metadata"].get("finalizers", ()) if live else ()
         if resource and live and is_owned_by(live, owner) and RESULT_FINALIZER in finalizers:
             remaining = [name for name in live["metadata"]["finalizers"] if name != RESULT_FINALIZER]
             change = {"metadata": {"finalizers": remaining, "resourceVersion": live["metadata"]["resourceVersion"]}}
-            checked(failure_of(await ports.client.patch(resource, live, change, deadline)))
+            checked(failure_of(await ports.client.patch(resource, live, change)))

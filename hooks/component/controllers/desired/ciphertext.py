@@ -7,7 +7,6 @@ decrypted: because of the spec, an annotation, a rollback or a new version of th
 
 from collections.abc import Iterator
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import checked
 from hooks.common.text import list_first
@@ -26,15 +25,13 @@ from hooks.component.render.sops.ciphertext_check import find_encrypted_fields
 from hooks.kube.dynamic import ClusterClient
 
 
-async def check_ciphertext(
-    component: Component, desired: Desired, client: ClusterClient, deadline: Deadline
-) -> Fault | None:
+async def check_ciphertext(component: Component, desired: Desired, client: ClusterClient) -> Fault | None:
     """At rest, it needs no request."""
     state: dict[str, object] = {}
     for dependent in _find_unapplied(component, desired):
         if not find_encrypted_fields(dependent.body):
             continue
-        live = await _read_running(component, dependent, client, deadline)
+        live = await _read_running(component, dependent, client)
         if live and _replaces_plain_text(with_live_values(dependent, live).body, live):
             meta = live["metadata"]
             version = meta.get("generation") or meta["resourceVersion"]
@@ -57,18 +54,16 @@ def _find_unapplied(component: Component, desired: Desired) -> Iterator[Dependen
         yield from desired.running_hooks.values()
 
 
-async def _read_running(
-    component: Component, dependent: Dependent, client: ClusterClient, deadline: Deadline
-) -> Raw | None:
+async def _read_running(component: Component, dependent: Dependent, client: ClusterClient) -> Raw | None:
     """Reads the object, or else the one that it succeeds. A generator of kustomize gives new content a new name."""
     key = dependent.key
-    resource = checked(await client.resources(deadline)).find_any_version(key.group, key.kind, dependent.version)
+    resource = checked(await client.resources()).find_any_version(key.group, key.kind, dependent.version)
     if resource is None:
         return None
     needed = (item.key for item in component.status.inventory if item.is_needed)
     predecessors = (other for other in needed if other != key and _without_hash(other) == _without_hash(key))
     for candidate in (key, *predecessors):
-        if live := checked(await client.get(resource, candidate.namespace, candidate.name, deadline)):
+        if live := checked(await client.get(resource, candidate.namespace, candidate.name)):
             return live
     return None
 

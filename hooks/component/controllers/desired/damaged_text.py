@@ -7,7 +7,6 @@ A skipped manifest has no object, so it stops the next change of the values or f
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from hooks.common.deadline import Deadline
 from hooks.common.text import list_first
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.ports import Ports
@@ -62,7 +61,7 @@ def _find_concerned(
 
 
 async def check_text(
-    component: Component, desired: Desired, release: Release, client: ClusterClient, ports: Ports, deadline: Deadline
+    component: Component, desired: Desired, release: Release, client: ClusterClient, ports: Ports
 ) -> Fault | None:
     """Refuses the damaged objects and Helm hooks that are new or would change. At rest, it needs no request."""
     warnings = desired.rendered.warnings
@@ -84,7 +83,7 @@ async def check_text(
     unknown += (hook for hook in hooks if hook.key in concerned and not any(is_run_of(run, hook) for run in runs))
     if is_restored:  # the backup may lack the objects themselves
         unknown = [obj for obj in unknown if obj.key in records and not records[obj.key].is_unwritten]
-    changed = await _find_changed(component, unknown, client, ports, deadline) if unknown else []
+    changed = await _find_changed(component, unknown, client, ports) if unknown else []
     if is_running:
         changed += sorted(set(_find_rollback_hooks(component, desired)) - concerned.keys())
     return refuse_damaged_text(warnings, changed, desired.namespace)
@@ -109,12 +108,12 @@ def _repeats_restored_release(component: Component, desired: Desired, release: R
 
 
 async def _find_changed(
-    component: Component, dependents: Sequence[Dependent], client: ClusterClient, ports: Ports, deadline: Deadline
+    component: Component, dependents: Sequence[Dependent], client: ClusterClient, ports: Ports
 ) -> list[Key]:
     """Returns the objects that are missing, or that an update would change. Another tool may have applied them."""
-    owner, resources = await read_owner_and_kinds(component, client, ports.kube, deadline)
+    owner, resources = await read_owner_and_kinds(component, client, ports.kube)
     by_key = {obj.key: obj for obj in dependents}
-    found = await read_live_objects((), by_key, owner, resources, client, deadline)
+    found = await read_live_objects((), by_key, owner, resources, client)
     existing = NewDependents(by_key, found, owner, resources)
 
     async def would_change(dependent: Dependent) -> bool:
@@ -122,7 +121,7 @@ async def _find_changed(
         if live is None:
             return True
         has_digest = applied_digest(live) == dependent.digest
-        return not has_digest and bool(await describe_update(dependent, live, existing, client, deadline))
+        return not has_digest and bool(await describe_update(dependent, live, existing, client))
 
     verdicts = await gather_or_fail(map(would_change, dependents))
     return [obj.key for obj, is_changed in zip(dependents, verdicts, strict=True) if is_changed]

@@ -4,7 +4,6 @@ from collections.abc import Iterable, Iterator, Mapping
 from datetime import timedelta
 from typing import NamedTuple
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import checked
 from hooks.common.times import parse_time
@@ -76,7 +75,7 @@ class ExistingValues(NamedTuple):
 
 
 async def read_existing_values(
-    component: Component, desired: Desired, release: Release, client: ClusterClient, ports: Ports, deadline: Deadline
+    component: Component, desired: Desired, release: Release, client: ClusterClient, ports: Ports
 ) -> ExistingValues | None:
     """Returns None if the render has the stored calls and the applied manifests, so that most passes read nothing."""
     generated = desired.rendered.generated
@@ -91,9 +90,9 @@ async def read_existing_values(
         dependents = {name: obj for name, obj in dependents.items() if _may_be_written(obj, records.get(obj.key))}
         if not dependents:
             return None
-    live = await _read_live(component, desired, dependents.values(), client, ports, deadline)
+    live = await _read_live(component, desired, dependents.values(), client, ports)
     digest = component.status.release.target if component.status.release else None
-    manifests = await ports.releases.read_manifests(component, release, digest, deadline)
+    manifests = await ports.releases.read_manifests(component, release, digest)
     spelling = NamespaceSpelling(desired.rendered.objects, desired.namespace)
     calls = spelling.of_calls(release.private.calls)
     names |= _holders_of(calls)
@@ -134,18 +133,13 @@ def _may_be_written(dependent: Dependent, record: Item | None) -> bool:
 
 
 async def _read_live(
-    component: Component,
-    desired: Desired,
-    dependents: Iterable[Dependent],
-    client: ClusterClient,
-    ports: Ports,
-    deadline: Deadline,
+    component: Component, desired: Desired, dependents: Iterable[Dependent], client: ClusterClient, ports: Ports
 ) -> dict[Key, Raw]:
     """Objects of other owners are no concern until they are recorded, because nothing is written before that."""
-    owner = await read_owner(component, ports.kube, deadline)
-    resources = checked(await client.resources(deadline))
+    owner = await read_owner(component, ports.kube)
+    resources = checked(await client.resources())
     served = ((obj.key, resources.find_any_version(*obj.key[:2], obj.version)) for obj in dependents)
-    reads = (client.get(kind, key.namespace, key.name, deadline) for key, kind in served if kind)
+    reads = (client.get(kind, key.namespace, key.name) for key, kind in served if kind)
     found = {Key.of(obj): obj for obj in await gather_or_fail(reads) if obj}
     recorded = {item.key for item in component.status.inventory}
 

@@ -2,7 +2,6 @@
 
 from typing import NamedTuple
 
-from hooks.common.deadline import Deadline
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.conversion.digests import effective_digest, is_only_resumed, keep_sap_source_digest
@@ -22,17 +21,17 @@ class Inputs(NamedTuple):
     """Only `spec.suspend` has changed, so the last operation continues although it has no digest to prove that."""
 
 
-async def fetch_inputs(component: Component, target: TargetCluster, ports: Ports, deadline: Deadline) -> Inputs:
+async def fetch_inputs(component: Component, target: TargetCluster, ports: Ports) -> Inputs:
     """Reads the source and the Secrets with the operator's own permissions."""
     assert component.spec is not None, "the caller has checked the spec"
     sticky = component.sticky_source(ports.clock.now())
     last = component.status.sourceRef
-    source = await ports.steps.resolve_source(component.namespace, component.spec, deadline, sticky, last)
+    source = await ports.steps.resolve_source(component.namespace, component.spec, sticky, last)
     objects = source_objects(component.namespace, component.spec.sourceRef)
     if not isinstance(source, FetchedSource):
         raise FaultError(source._replace(objects=objects))
     component.redactor.learn_texts(source.sensitive)
-    secrets = await load_secrets(component, ports, deadline)
+    secrets = await load_secrets(component, ports)
     if component.spec.sourceRef.httpRepository:
         source = source._replace(status=keep_sap_source_digest(component.status, source.status))
     references = {"source": source.status.digest or "", **secrets.digests, **target.digests}
@@ -43,10 +42,10 @@ async def fetch_inputs(component: Component, target: TargetCluster, ports: Ports
     return Inputs(source, secrets, digest, is_only_resumed(component.raw, references))
 
 
-async def load_secrets(component: Component, ports: Ports, deadline: Deadline) -> ReferencedData:
+async def load_secrets(component: Component, ports: Ports) -> ReferencedData:
     """Reads the Secrets that the spec names, and registers their values with the redactor."""
     if component.spec is None:
         raise FaultError(invalid(component.fault))
-    secrets = require(await read_secrets(component.namespace, component.spec, ports.client, deadline))
+    secrets = require(await read_secrets(component.namespace, component.spec, ports.client))
     component.redactor.learn_texts(secrets.sensitive)
     return secrets

@@ -4,7 +4,6 @@ from collections.abc import Awaitable, Callable, Container, Iterable, Mapping, S
 from contextlib import nullcontext
 from typing import Any, NamedTuple
 
-from hooks.common.deadline import Deadline
 from hooks.common.json_depth import KEPT_DEPTH, is_too_deep, truncate_depth
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
@@ -38,7 +37,6 @@ class QueryResolver(NamedTuple):
     files: Mapping[str, str | bytes]
     target: TargetCluster
     ports: Ports
-    deadline: Deadline
     read_seed: ReadSeed
     redactor: Redactor
     owner: OwnerId
@@ -79,9 +77,9 @@ class QueryResolver(NamedTuple):
             case ("seed",):
                 return await self.read_seed()
             case ("version", *_):
-                return await client.version(self.deadline)
+                return await client.version()
             case ("resources", *_):
-                served = await client.resources(self.deadline, fresh=True)  # so that all replicas render the same
+                served = await client.resources(fresh=True)  # so that all replicas render the same
                 if isinstance(served, KubeFailure):
                     return served
                 return api_resources(served.all_versions(), served.unavailable)
@@ -145,7 +143,7 @@ class QueryResolver(NamedTuple):
         if query_type == "object" and resource.namespaced and not namespace:
             return None
         lookup = Lookup(namespace, name=selector) if query_type == "object" else Lookup(namespace, selector=selector)
-        found = await self.reader.read(client, kubeconfig, resource, lookup, self.deadline)
+        found = await self.reader.read(client, kubeconfig, resource, lookup)
         if isinstance(found, list) and len(found) > MAX_LIST_ITEMS:
             message = (
                 f"there are more than {MAX_LIST_ITEMS} objects of the kind {kind}: specify a Namespace or a selector"
@@ -156,7 +154,7 @@ class QueryResolver(NamedTuple):
     async def _find_resource(self, client: ClusterClient, api_version: str, kind: str) -> ApiResource | KubeFailure:
         group, _, version = api_version.rpartition("/")
         for fresh in (False, True):
-            served = await client.resources(self.deadline, fresh)
+            served = await client.resources(fresh)
             if isinstance(served, KubeFailure):
                 return served
             if group not in served.unavailable and (found := served.find(group, kind, version)):

@@ -8,7 +8,6 @@ the passwords.
 import hmac
 
 from hooks.common.advice import Message
-from hooks.common.deadline import Deadline
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.random_key import KEY_BYTES
 from hooks.component.engine.read.component import Component
@@ -30,7 +29,6 @@ class RandomSeed:
         self,
         component: Component,
         ports: Ports,
-        deadline: Deadline,
         predecessor: Component | None = None,
         *,
         has_stored_seeds: bool = False,
@@ -38,7 +36,6 @@ class RandomSeed:
         self._component = component
         self._predecessor = predecessor
         self._ports = ports
-        self._deadline = deadline
         self._has_stored_seeds = has_stored_seeds
         self._secret = str(ports.releases.key)
         tokens = (token for token in confirmed_tokens(component) if token.startswith(RESTORED_PREFIX))
@@ -66,10 +63,10 @@ class RandomSeed:
         """Returns the seed. Raises BadInput if it is not the expected one and the user has not confirmed that."""
         is_bound = self._expected is not None and not self.is_new_key
         must_match, store = is_bound and not self._has_stored_seeds, self._ports.releases.key
-        key = await store.read(self._deadline)
+        key = await store.read()
         if key is None and must_match:  # a new key would be in the way of the backup
             raise self._lost_key("with the random key is missing")
-        key = await store.create(self._deadline) if key is None else key
+        key = await store.create() if key is None else key
         if len(key) < KEY_BYTES:
             raise BadInput(f"the Secret {self._secret} needs {KEY_BYTES} random bytes in its key `key`: restore it")
         # A backup wins over a seed that the Component got before it was annotated.

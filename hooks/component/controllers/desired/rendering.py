@@ -10,7 +10,7 @@ from functools import partial
 from typing import NamedTuple
 
 from hooks.common.advice import Message
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import time_left
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked
@@ -138,12 +138,12 @@ class RenderRequest(NamedTuple):
 
 
 async def render_and_validate(
-    component: Component, request: RenderRequest, target: TargetCluster, ports: Ports, deadline: Deadline
+    component: Component, request: RenderRequest, target: TargetCluster, ports: Ports
 ) -> Desired:
     assert component.spec is not None, "the caller has checked the spec"
-    owner = await read_owner(component, ports.kube, deadline)
+    owner = await read_owner(component, ports.kube)
     status = _status_without_inventory(component.raw["status"])
-    render = partial(_render_source, component, owner, request, target, ports, deadline)
+    render = partial(_render_source, component, owner, request, target, ports)
     render_live = partial(render, None)
 
     async def render_in_view(view: OwnView | None) -> RenderResult:
@@ -158,7 +158,7 @@ async def render_and_validate(
         raise FaultError(invalid(Message(rendered.fault, rendered.advice)))
     operation = current_operation(status, rendered.inputs, component.parent_is_rolled_back)
     parts = split_hooks(rendered.objects, chart=rendered.crds is not None)
-    stored = await _read_stored_hooks(component, operation, request.release, ports, deadline)
+    stored = await _read_stored_hooks(component, operation, request.release, ports)
     events: tuple[str, ...] = (operation.hook_event("pre"), operation.hook_event("post"), *DELETE_EVENTS)
     if stored is not None and operation.stage is OperationStage.DONE:
         events = ()
@@ -166,14 +166,14 @@ async def render_and_validate(
         events = DELETE_EVENTS
     hooks = [] if component.spec.skipHooks else parts.hooks if stored is None else stored
     defaults = _read_defaults(component, request.inputs.digest)
-    validated = await _validate(component, parts._replace(hooks=hooks), events, rendered, defaults, target, deadline)
+    validated = await _validate(component, parts._replace(hooks=hooks), events, rendered, defaults, target)
     objects = await mark_irreplaceable(component, rendered, validated[0], render_live)
     if operation.takeover:
         objects = objects | {key: obj._replace(continues_helm=True) for key, obj in objects.items() if obj.is_chart_crd}
 
-    async def render_decoy(limit: Deadline, secret: SecretInputs) -> RenderResult:
+    async def render_decoy(secret: SecretInputs) -> RenderResult:
         view = OwnView(own_writes.by_key)
-        return await _render_source(component, owner, request._replace(decoy=secret), target, ports, limit, view, None)
+        return await _render_source(component, owner, request._replace(decoy=secret), target, ports, view, None)
 
     stays = _stays_in_namespace(component, (*validated[0], *own_writes.by_key), parts.hooks, defaults.namespace)
     generates_for_others = ("seed",) in rendered.queries and not stays
@@ -193,7 +193,7 @@ async def render_and_validate(
         prepare_stored=partial(prepare_stored, component, request.inputs, rendered, manifests, render_decoy, ports),
         unhidden=unhidden,
     )
-    return await _with_other_hooks(component, desired, request.release, parts, defaults, target, deadline)
+    return await _with_other_hooks(component, desired, request.release, parts, defaults, target)
 
 
 def _read_defaults(component: Component, digest: str) -> DependentDefaults:
@@ -215,7 +215,6 @@ async def _with_other_hooks(
     parts: SplitManifests,
     defaults: DependentDefaults,
     target: TargetCluster,
-    deadline: Deadline,
 ) -> Desired:
     """Adds the tests and `data_hooks`. An invalid one is left out, because it matters only when it must run."""
     assert component.spec is not None, "the caller has checked the spec"
@@ -227,7 +226,7 @@ async def _with_other_hooks(
     holders = [hook for hook in parts.hooks if hook["kind"] in ("Secret", "ConfigMap")] if is_checked else []
     if not (has_tests or holders):
         return desired
-    resources = checked(await target.client.resources(deadline))
+    resources = checked(await target.client.resources())
     tests = require(read_hooks(parts, (TEST,) if has_tests else (), defaults, resources))
     data_hooks: dict[Key, Dependent] = {}
     for holder in holders:
@@ -243,12 +242,7 @@ def wants_tests(component: Raw) -> bool:
 
 
 async def validate_stored(
-    component: Component,
-    operation: Operation,
-    stored: StoredManifests,
-    private: PrivateState,
-    target: TargetCluster,
-    deadline: Deadline,
+    component: Component, operation: Operation, stored: StoredManifests, private: PrivateState, target: TargetCluster
 ) -> Desired:
     """Validates stored manifests, for a rollback or behind a gate. The policies are those of the current spec."""
     assert component.spec is not None, "the caller has checked the spec"
@@ -260,16 +254,16 @@ async def validate_stored(
 
     is_foreign = stored.has_foreign_secrets or has_foreign_secrets(component, rendered, stored.namespace)
 
-    async def as_stored(_: Deadline) -> StoredManifests:
+    async def as_stored() -> StoredManifests:
         return stored._replace(has_foreign_secrets=is_foreign)
 
     done = operation.stage is OperationStage.DONE
     events = () if done else (operation.hook_event("pre"), operation.hook_event("post"))
     enabled = parts._replace(hooks=[]) if component.spec.skipHooks else parts
-    validated = await _validate(component, enabled, (*events, *DELETE_EVENTS), rendered, defaults, target, deadline)
+    validated = await _validate(component, enabled, (*events, *DELETE_EVENTS), rendered, defaults, target)
     tests: tuple[Dependent, ...] = ()
     if component.spec.runTests and not (done or operation.rollback):
-        resources = checked(await target.client.resources(deadline))
+        resources = checked(await target.client.resources())
         tests = require(read_hooks(enabled, (TEST,), defaults, resources)).get(TEST, ())
     return Desired(
         rendered,
@@ -291,18 +285,18 @@ def _kinds_and_names(hooks: Sequence[Raw]) -> frozenset[tuple[str, str]]:
 
 
 async def _read_stored_hooks(
-    component: Component, operation: Operation, release: Release, ports: Ports, deadline: Deadline
+    component: Component, operation: Operation, release: Release, ports: Ports
 ) -> list[Raw] | None:
     """Returns the Helm hooks as they were rendered when the operation began, or when a failed hook was last retried."""
     own_hooks = (item for item in component.hooks if item.hook and item.hook.operation == operation.revision)
     retrying = any(item.failedIn not in (None, *hook_attempts(component.raw, operation)) for item in own_hooks)
     if not operation.storedHooks or retrying or (component.spec and component.spec.skipHooks):
         return None
-    return await ports.releases.read_hooks(component, release, operation.storedHooks, deadline)
+    return await ports.releases.read_hooks(component, release, operation.storedHooks)
 
 
 async def _read_missing_secret(
-    component: Component, owner: OwnerId, release: Release, ports: Ports, deadline: Deadline, key: Key
+    component: Component, owner: OwnerId, release: Release, ports: Ports, key: Key
 ) -> Raw | None:
     """Returns a deleted Secret as it was last applied, so that a lookup keeps a password that was changed by hand."""
     stored = component.status.release
@@ -310,7 +304,7 @@ async def _read_missing_secret(
     if not (stored and item and item.is_needed and item.lastAppliedAt and item.phase not in PURGE_PHASES):
         return None
     digest = stored.applied if item.phase is Phase.SCHEDULED_FOR_APPLICATION and stored.applied else stored.target
-    manifests = await ports.releases.read_manifests(component, release, digest, deadline)
+    manifests = await ports.releases.read_manifests(component, release, digest)
     if manifests is None or (body := manifests.bodies(()).get(key)) is None:
         return None
     return merge_values({"type": "Opaque", "data": {}} | with_stored_data(body), {"metadata": owner.metadata})
@@ -322,7 +316,6 @@ async def _render_source(
     request: RenderRequest,
     target: TargetCluster,
     ports: Ports,
-    deadline: Deadline,
     view: OwnView | None,
     is_hidden: IsHidden | None,
 ) -> RenderResult:
@@ -335,7 +328,7 @@ async def _render_source(
     variants["decoy"] = request.decoy is not None
     variants["all files"] = request.decrypts_all_files
     cache_key = "/".join((component.uid, *(name for name, applies in variants.items() if applies)))
-    read_missing = partial(_read_missing_secret, component, owner, request.release, ports, deadline)
+    read_missing = partial(_read_missing_secret, component, owner, request.release, ports)
     results_key = cache_key, target.location.server
     reader = LookupReader(ports.lookup_cache.get(results_key, {}))
     try:
@@ -344,12 +337,12 @@ async def _render_source(
         job = job._replace(calls=calls, found_values=found, decoy=request.decoy)
         job = job._replace(decrypts_all_files=request.decrypts_all_files)
         release = (job.namespace, job.name) if posixpath.join(job.folder, "Chart.yaml") in source.files else None
-        access = target, ports, deadline, request.read_seed, component.redactor
+        access = target, ports, request.read_seed, component.redactor
         crds = {item.key for item in component.status.inventory if item.chartCrd}
         resolver = QueryResolver(
             raw, source.files, *access, owner, release, read_missing, reader, view, is_hidden, crds
         )
-        ends_at = asyncio.get_running_loop().time() + deadline.remaining(ports.clock.monotonic())
+        ends_at = asyncio.get_running_loop().time() + time_left(ports.clock)
         async with asyncio.timeout_at(ends_at + 0.1):  # the pool stops first, because it knows the cause
             result = checked(await ports.steps.render(cache_key, job._replace(ends_at=ends_at), resolver.answer))
     except BadInput as fault:
@@ -382,16 +375,15 @@ async def _validate(
     rendered: RenderResult,
     defaults: DependentDefaults,
     target: TargetCluster,
-    deadline: Deadline,
 ) -> tuple[dict[Key, Dependent], HooksByEvent]:
     """Returns the dependents by key, and the hooks of these events."""
-    resources = checked(await target.client.resources(deadline, fresh=False))
+    resources = checked(await target.client.resources(fresh=False))
     try:
         objects, hooks = await _read_manifests(component, parts, events, rendered, defaults, resources)
     except FaultError:  # a kind that is unknown may have been installed a moment ago
-        resources = checked(await target.client.resources(deadline, fresh=True))
+        resources = checked(await target.client.resources(fresh=True))
         with suppress(RequestFailed):
-            defaults = defaults._replace(kinds=await read_kinds(resources, target.client, deadline))
+            defaults = defaults._replace(kinds=await read_kinds(resources, target.client))
         objects, hooks = await _read_manifests(component, parts, events, rendered, defaults, resources)
     inventory = component.status.inventory
     prunable = without_hook_records(inventory, _kinds_and_names(parts.hooks))

@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
 
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import half_of_time_left
 from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.common.parsing.documents import read_values
 from hooks.common.parsing.errors import InvalidFileError
@@ -22,7 +22,7 @@ from hooks.component.stored.manifests import StoredManifests
 
 _PROGRAM_SUFFIXES = (".yaml", ".yml", ".tpl", ".tgz")
 """A secret file with such a name is a part of the templates, which would not work with other content."""
-RenderDecoy = Callable[[Deadline, SecretInputs], Awaitable[RenderResult]]
+RenderDecoy = Callable[[SecretInputs], Awaitable[RenderResult]]
 
 
 async def prepare_stored(
@@ -32,10 +32,9 @@ async def prepare_stored(
     manifests: StoredManifests,
     render: RenderDecoy,
     ports: Ports,
-    deadline: Deadline,
 ) -> StoredManifests:
     """Adds to the manifests what a later plan or rollback must know about their secret inputs."""
-    fields = await _render_secret_fields(component, inputs, rendered, render, ports, deadline)
+    fields = await _render_secret_fields(component, inputs, rendered, render, ports)
     values = await read_secret_values(component, inputs.secrets)
     passwords = await asyncio.to_thread(select_passwords, values, rendered.objects) if values else {}
     return manifests._replace(secret_fields=fields, passwords=passwords)
@@ -59,7 +58,7 @@ async def read_secret_values(component: Component, secrets: ReferencedData) -> d
 
 
 async def _render_secret_fields(
-    component: Component, inputs: Inputs, rendered: RenderResult, render: RenderDecoy, ports: Ports, deadline: Deadline
+    component: Component, inputs: Inputs, rendered: RenderResult, render: RenderDecoy, ports: Ports
 ) -> FieldsByObject | None:
     """Renders a decoy if there are secret inputs. Returns None if that takes over half of the time that is left.
 
@@ -70,8 +69,8 @@ async def _render_secret_fields(
     decrypts = bool(inputs.secrets.keys and rendered.secrets)
     if not (any(secret) or looks_up_secrets or decrypts or ("seed",) in rendered.queries):
         return {}
-    now = ports.clock.monotonic()
-    decoy = await or_failure(render(Deadline(now + deadline.remaining(now) / 2), secret))
+    with half_of_time_left(ports.clock):
+        decoy = await or_failure(render(secret))
     if isinstance(decoy, KubeFailure):
         return None
     return await asyncio.to_thread(find_secret_fields, rendered.objects, decoy.objects, component.redactor)

@@ -7,7 +7,6 @@ from contextlib import suppress
 from functools import partial
 from types import MappingProxyType
 
-from hooks.common.deadline import Deadline
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.ciphertext import check_ciphertext
 from hooks.component.controllers.desired.completeness import check_complete
@@ -45,26 +44,23 @@ async def render_desired(
     release: Release,
     target: TargetCluster,
     ports: Ports,
-    deadline: Deadline,
     compared_as: Operation | None = None,
 ) -> Desired:
     """Renders and validates the manifests. Refuses them if they may be incomplete or damaged, or change passwords.
 
     With `compared_as`, the templates see that operation. Such a result is only for a comparison, and is never applied.
     """
-    result = await _render_checked(
-        _Renders(component, inputs, release, target, ports, deadline, compared_as), component
-    )
+    result = await _render_checked(_Renders(component, inputs, release, target, ports, compared_as), component)
     if isinstance(result, Question):
         raise FaultError(result.fault)
     return result
 
 
 async def render_or_ask(
-    component: Component, inputs: Inputs, release: Release, target: TargetCluster, ports: Ports, deadline: Deadline
+    component: Component, inputs: Inputs, release: Release, target: TargetCluster, ports: Ports
 ) -> Desired | Question:
     """Works like `render_desired`, but returns a question about passwords instead of raising it."""
-    return await _render_checked(_Renders(component, inputs, release, target, ports, deadline), component)
+    return await _render_checked(_Renders(component, inputs, release, target, ports), component)
 
 
 async def _render_checked(renders: _Renders, component: Component) -> Desired | Question:
@@ -95,7 +91,6 @@ class _Renders:
         release: Release,
         target: TargetCluster,
         ports: Ports,
-        deadline: Deadline,
         compared_as: Operation | None = None,
     ) -> None:
         self._component = component
@@ -103,7 +98,6 @@ class _Renders:
         self._release = release
         self._target = target
         self._ports = ports
-        self._deadline = deadline
         self._compared_as = compared_as
         # Templates see the status with the version that they are rendered for, also in the first pass.
         stored_status, attempt = component.raw["status"], Attempt(inputs.digest, inputs.source.status)
@@ -117,7 +111,7 @@ class _Renders:
     def _new_seed(self) -> RandomSeed:
         predecessor = None if self._holder is self._component else self._holder
         has_seeds = bool(self._release.private.calls)
-        return RandomSeed(self._component, self._ports, self._deadline, predecessor, has_stored_seeds=has_seeds)
+        return RandomSeed(self._component, self._ports, predecessor, has_stored_seeds=has_seeds)
 
     async def _render(
         self,
@@ -135,7 +129,7 @@ class _Renders:
             self._inputs, self._release, self.seed.read, found_values, is_comparison or self._compared_as is not None
         )
         request = request._replace(decrypts_all_files=self._decrypts_all_files)
-        return await render_and_validate(for_templates, request, self._target, self._ports, self._deadline)
+        return await render_and_validate(for_templates, request, self._target, self._ports)
 
     async def render_operation(self, decrypts_all_files: bool) -> Desired:
         self._decrypts_all_files = decrypts_all_files
@@ -185,13 +179,13 @@ class _Renders:
 
     async def _render_first_operation(self) -> Desired:
         """Renders for an install, or for an upgrade if the chart is already installed."""
-        component, revision, deadline = self._component, self._status["revision"], self._deadline
+        component, revision = self._component, self._status["revision"]
         assert component.spec is not None, "the caller has checked the spec"
         files = files_below(self._inputs.source.files, resolve_path("", (component.spec.path or "").strip("/")) or "")
         if "Chart.yaml" not in files:
             return await self._render(None)
         name = component.spec.name or component.name
-        release = await ReplacedReader(component, self._target, self._ports, deadline).find_release(name, files)
+        release = await ReplacedReader(component, self._target, self._ports).find_release(name, files)
         if release and release.installed:
             if release.values:
                 with suppress(FaultError):
@@ -202,8 +196,8 @@ class _Renders:
         desired = await self._render(None)
         if release:
             return desired
-        owner = await read_owner(component, self._ports.kube, deadline)
-        installed = await is_installed(desired.objects.values(), name, owner, self._target.client, deadline)
+        owner = await read_owner(component, self._ports.kube)
+        installed = await is_installed(desired.objects.values(), name, owner, self._target.client)
         return await self._render(takeover_operation(None, revision, unchanged=False)) if installed else desired
 
     async def render_as_successor(self, desired: Desired) -> Desired:
@@ -217,13 +211,13 @@ class _Renders:
             is_chart or uses_seed(desired.rendered)
         ):
             return desired
-        predecessor = await read_predecessor(component, desired.objects, self._ports, self._deadline)
+        predecessor = await read_predecessor(component, desired.objects, self._ports)
         if predecessor is None:
             return desired
-        inherited = await self._ports.releases.load(predecessor, self._deadline)
+        inherited = await self._ports.releases.load(predecessor)
         self._release = self._release._replace(private=PrivateState(inherited.private.calls), is_verified=True)
         if not desired.stays_in_namespace:
-            verified = await self._ports.releases.verify(predecessor, inherited, self._deadline)
+            verified = await self._ports.releases.verify(predecessor, inherited)
             self._release = self._release._replace(private=PrivateState(verified.private.calls))
         self._holder = predecessor
         self.seed = self._new_seed()
@@ -238,7 +232,7 @@ class _Renders:
         """
         release = self._release
         if not (release.is_verified or desired.stays_in_namespace) and self._ports.has_random_key():
-            release = await self._ports.releases.verify(self._component, release, self._deadline)
+            release = await self._ports.releases.verify(self._component, release)
         if self.seed.is_replaced_by_backup:
             existing = {position: call for position, call in release.private.calls.items() if call.value}
             release = release._replace(private=release.private._replace(calls=existing))
@@ -256,7 +250,7 @@ class _Renders:
         if not (self._ports.has_random_key() or release.private.calls):
             return desired  # a plan without the key cannot know the values, and would see a change in each
         client = self._target.client
-        existing = await read_existing_values(component, desired, release, client, self._ports, self._deadline)
+        existing = await read_existing_values(component, desired, release, client, self._ports)
         if existing is None:
             return desired
         record = release.record
@@ -272,10 +266,10 @@ class _Renders:
 
     async def check_text(self, desired: Desired) -> Fault | None:
         client = self._target.client
-        return await check_text(self._component, desired, self._release, client, self._ports, self._deadline)
+        return await check_text(self._component, desired, self._release, client, self._ports)
 
     async def check_ciphertext(self, desired: Desired) -> Fault | None:
-        return await check_ciphertext(self._component, desired, self._target.client, self._deadline)
+        return await check_ciphertext(self._component, desired, self._target.client)
 
     def _find_waiver(self) -> Reason | None:
         status = self._component.status

@@ -8,7 +8,6 @@ from functools import partial
 from typing import NamedTuple, Self
 
 from hooks.common.advice import Message
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import MAX_LISTED, one_line
@@ -86,15 +85,13 @@ class Gatekeeper:
         release: Release,
         target: TargetCluster,
         ports: Ports,
-        deadline: Deadline,
     ) -> None:
         self._component = component
         self._inputs = inputs
         self._holder = holder
         self._ports = ports
-        self._deadline = deadline
-        self._running = RunningRelease(component, release, target, ports, deadline)
-        self._render_as = partial(render_desired, component, inputs, release, target, ports, deadline)
+        self._running = RunningRelease(component, release, target, ports)
+        self._render_as = partial(render_desired, component, inputs, release, target, ports)
         self._approval = read_approval(component.raw)
         self._gate = with_current_rules(component, self._approval)
 
@@ -171,7 +168,7 @@ class Gatekeeper:
     async def _pass(self, desired: Desired, templates: _Templates, consent: tuple[str, ...], apply: Apply) -> Outcome:
         if self._gate.rules is None:
             if self._component.has_gate:
-                await self._ports.history.clear_gate(self._component, self._deadline)
+                await self._ports.history.clear_gate(self._component)
             return self._report(await apply(), Gate())
         last = self._gate.running
         release = self._describe(desired, templates)
@@ -226,12 +223,12 @@ class Gatekeeper:
             release = release.model_copy(update=earlier.model_dump(include={"secret", "digest", "message"}))
         elif self._gate.rules:
             release = await self._store(release, desired)
-        return release, stored or await desired.prepare_stored(self._deadline)
+        return release, stored or await desired.prepare_stored()
 
     async def _read_stored(self, release: GatedRelease) -> StoredManifests | None:
         """A pass whose status was lost may have overwritten the Secret."""
         with suppress(FaultError):
-            return await self._ports.history.read(self._component, release.as_revision, self._deadline)
+            return await self._ports.history.read(self._component, release.as_revision)
         return None
 
     async def _without_render(self, fault: Fault, apply: Apply) -> Outcome:
@@ -274,11 +271,9 @@ class Gatekeeper:
         """A release whose manifests cannot be stored still waits and passes. Only its plan is shorter."""
         assert self._component.spec is not None, "the pass has checked the spec"
         origin = describe_origin(self._component.spec, self._inputs)
-        manifests = await desired.prepare_stored(self._deadline)
+        manifests = await desired.prepare_stored()
         try:
-            secret, digest = await self._ports.history.write_gated(
-                self._component, manifests, origin.values, self._deadline
-            )
+            secret, digest = await self._ports.history.write_gated(self._component, manifests, origin.values)
         except (FaultError, RequestFailed) as error:
             if isinstance(error, RequestFailed) and not error.failure.permanent:
                 raise

@@ -1,6 +1,5 @@
 """Continues the running release from its stored manifests, because the source has another one by now."""
 
-from hooks.common.deadline import Deadline
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.rendering import Desired, validate_stored
 from hooks.component.controllers.handover.takers import TakerReader
@@ -29,14 +28,11 @@ _NOT_STORED = "the running release is neither continued nor corrected, because i
 class RunningRelease:
     """The running release of one pass. `operation` is None if nothing is installed."""
 
-    def __init__(
-        self, component: Component, release: Release, target: TargetCluster, ports: Ports, deadline: Deadline
-    ) -> None:
+    def __init__(self, component: Component, release: Release, target: TargetCluster, ports: Ports) -> None:
         self._component = component
         self._release = release
         self._target = target
         self._ports = ports
-        self._deadline = deadline
         self._origin = Origin(None, None, {})
         self._manifests: StoredManifests | None = None
         self.operation = running_operation(component)
@@ -66,19 +62,19 @@ class RunningRelease:
         admitted = gate.running if gate else None
         if admitted is None or admitted.operation.revision != operation.revision:
             return None
-        found = await self._ports.history.read_with_values(self._component, admitted.as_revision, self._deadline)
+        found = await self._ports.history.read_with_values(self._component, admitted.as_revision)
         self._origin = Origin(admitted.source, admitted.chart, (found and found[1]) or {})
         return found[0] if found else None
 
     async def _read_revision(self, revision: int) -> StoredManifests | None:
         entry = find_revision(self._component.status.history, revision)
-        found = await self._ports.history.read_with_values(self._component, entry, self._deadline) if entry else None
+        found = await self._ports.history.read_with_values(self._component, entry) if entry else None
         return found[0] if found else None
 
     async def _read_applied(self) -> StoredManifests | None:
         stored = self._component.status.release
         digest = stored.target if stored else None
-        return await self._ports.releases.read_manifests(self._component, self._release, digest, self._deadline)
+        return await self._ports.releases.read_manifests(self._component, self._release, digest)
 
     async def _read_complete(self, operation: Operation) -> StoredManifests | None:
         """The release Secret has no Helm hooks, so it can only finish an operation that has none."""
@@ -91,7 +87,7 @@ class RunningRelease:
 
     async def continue_running(self, source: FetchedSource) -> Outcome:
         """Finishes, repairs and corrects the release. Other Components that may take its objects have read `source`."""
-        component, operation, ports, deadline = self._component, self.operation, self._ports, self._deadline
+        component, operation, ports = self._component, self.operation, self._ports
         assert operation is not None, "the caller has checked that a release is running"
         if operation.rollback:
             return await self._continue_rollback(with_recovery_noted(operation, component))
@@ -99,36 +95,29 @@ class RunningRelease:
         if manifests is None:
             return not_started(missing(_NOT_STORED))
         try:
-            desired = await validate_held(component, operation, manifests, self._release, self._target, deadline)
+            desired = await validate_held(component, operation, manifests, self._release, self._target)
         except FaultError as error:
             return not_started(error.fault)
-        takers = TakerReader(component, source, ports, deadline)
-        outcome = await roll_out(component, desired, self._release, self._target, ports, deadline, takers.read)
+        takers = TakerReader(component, source, ports)
+        outcome = await roll_out(component, desired, self._release, self._target, ports, takers.read)
         await takers.wake_claimants()
         if operation.stage is not OperationStage.DONE:
-            outcome = await record_revision(component, desired, lambda: self._origin, outcome, ports, deadline)
-        return await remediate(component, outcome, ports, deadline)
+            outcome = await record_revision(component, desired, lambda: self._origin, outcome, ports)
+        return await remediate(component, outcome, ports)
 
     async def _continue_rollback(self, operation: Operation) -> Outcome:
         """The rollback has been undone or superseded, and lasts only until the waiting release begins."""
         component = self._component
-        outcome = await apply_rollback(
-            component, operation, None, self._release, self._target, self._ports, self._deadline
-        )
+        outcome = await apply_rollback(component, operation, None, self._release, self._target, self._ports)
         handled = StatusChanges(handled_rollback=component.annotations.get(ROLLBACK, ""))
         return outcome.without_advice(remedies.UNDO_ROLLBACK, remedies.RETRY_UPGRADE).merge(handled)
 
 
 async def validate_held(
-    component: Component,
-    operation: Operation,
-    manifests: StoredManifests,
-    release: Release,
-    target: TargetCluster,
-    deadline: Deadline,
+    component: Component, operation: Operation, manifests: StoredManifests, release: Release, target: TargetCluster
 ) -> Desired:
     """Validates the stored manifests of a release. A finished one keeps its hooks as the release Secret has them."""
-    desired = await validate_stored(component, operation, manifests, release.private, target, deadline)
+    desired = await validate_stored(component, operation, manifests, release.private, target)
     if operation.stage is not OperationStage.DONE:
         return desired._replace(is_held=True)
     recorded = frozenset((item.kind, item.name) for item in component.hooks)

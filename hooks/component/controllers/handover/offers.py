@@ -3,7 +3,6 @@
 from collections.abc import Iterable, Mapping
 
 from hooks.common.advice import Message
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import checked, none_if_refused
 from hooks.common.text import list_first
@@ -45,10 +44,9 @@ def allows_other_namespaces(ports: Ports) -> bool:
 class OfferReader:
     """Reads the offers for one pass of a taker."""
 
-    def __init__(self, taker: Component, ports: Ports, deadline: Deadline) -> None:
+    def __init__(self, taker: Component, ports: Ports) -> None:
         self._taker = taker
         self._ports = ports
-        self._deadline = deadline
         self._givers: dict[ComponentName, Raw] = {}
         self._keys: set[Key] = set()
 
@@ -72,7 +70,7 @@ class OfferReader:
         uids: set[str] = set()
         raw: Raw | None = self._taker.raw
         while raw and (name := parent_of(raw)):
-            raw = checked(await self._ports.kube.get_shared(COMPONENT.plural, *name, self._deadline))
+            raw = checked(await self._ports.kube.get_shared(COMPONENT.plural, *name))
             if raw is None or raw["metadata"]["uid"] in uids:
                 break
             uids.add(raw["metadata"]["uid"])
@@ -92,7 +90,7 @@ class OfferReader:
     async def _read_component(self, name: ComponentName) -> Component | None:
         if name.namespace != self._taker.namespace and not allows_other_namespaces(self._ports):
             return None
-        found = checked(await self._ports.kube.get_shared(COMPONENT.plural, *name, self._deadline))
+        found = checked(await self._ports.kube.get_shared(COMPONENT.plural, *name))
         return next(iter(_readable([found])), None)
 
     async def wake_givers(self) -> None:
@@ -101,31 +99,27 @@ class OfferReader:
             status = self._taker.status
             recorded = sorted(item.key for item in status.inventory if item.is_needed)
             cause = self._taker.uid, status.revision, recorded, sorted(self._keys)
-            await self._ports.labels.wake(self._givers.values(), cause, self._deadline)
+            await self._ports.labels.wake(self._givers.values(), cause)
 
 
-async def read_predecessor(
-    component: Component, rendered: Iterable[Key], ports: Ports, deadline: Deadline
-) -> Component | None:
+async def read_predecessor(component: Component, rendered: Iterable[Key], ports: Ports) -> Component | None:
     """Returns the Component whose new name this one is."""
-    listed = await ports.client.list(COMPONENT, deadline, namespace=component.namespace, selector=DROPPED)
+    listed = await ports.client.list(COMPONENT, namespace=component.namespace, selector=DROPPED)
     dropped = none_if_refused(listed) or []
     return find_predecessor(rendered, (other for other in _readable(dropped) if other.name != component.name))
 
 
-async def check_handed_over(
-    component: Component, target: TargetCluster, ports: Ports, deadline: Deadline
-) -> Outcome | None:
+async def check_handed_over(component: Component, target: TargetCluster, ports: Ports) -> Outcome | None:
     """Returns the outcome of a dropped Component that has lost objects to another one, and so applies nothing.
 
     The outcome removes the delete hooks, which would harm the application that the other Component continues.
     """
-    owner, resources = await read_owner_and_kinds(component, target.client, ports.kube, deadline)
+    owner, resources = await read_owner_and_kinds(component, target.client, ports.kube)
     inventory = component.status.inventory
-    owned = await read_live_objects(inventory, {}, owner, resources, target.client, deadline)
+    owned = await read_live_objects(inventory, {}, owner, resources, target.client)
     missing = ((item, resources.find(item.group, item.kind)) for item in inventory if item.key not in owned)
     others = await gather_or_fail(
-        target.client.get(resource, item.namespace, item.name, deadline) for item, resource in missing if resource
+        target.client.get(resource, item.namespace, item.name) for item, resource in missing if resource
     )
     found = {Key.of(live): name for live in others if live and (name := other_owner(live, owner))}
     takers = {key: name.name if name.namespace == component.namespace else str(name) for key, name in found.items()}
@@ -134,7 +128,7 @@ async def check_handed_over(
     # The parent must not count them as deleted with this Component, and after a revert they must be claimed again.
     given = {"deletePolicy": DeletePolicy.ORPHAN, "phase": Phase.SCHEDULED_FOR_APPLICATION, "lastAppliedAt": None}
     operation = component.status.operation
-    deletions = await forecast_deletion(component, target.client, ports.kube, deadline)
+    deletions = await forecast_deletion(component, target.client, ports.kube)
     changes = StatusChanges(
         inventory=tuple(item.model_copy(update=given) if item.key in takers else item for item in inventory),
         operation=operation and operation.model_copy(update={"deleteHooksIn": ()}),

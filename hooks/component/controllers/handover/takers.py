@@ -3,7 +3,6 @@
 from collections.abc import Collection, Mapping
 from itertools import starmap
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import checked
 from hooks.component.controllers.handover.offers import allows_other_namespaces
@@ -23,11 +22,10 @@ from hooks.component.sources.source import FetchedSource
 class TakerReader:
     """Reads the takers for one pass of a giver. `source` is the version that the pass applies."""
 
-    def __init__(self, giver: Component, source: FetchedSource, ports: Ports, deadline: Deadline) -> None:
+    def __init__(self, giver: Component, source: FetchedSource, ports: Ports) -> None:
         self._giver = giver
         self._source = source
         self._ports = ports
-        self._deadline = deadline
         self._found: Takers | None = None
         self._claimants: dict[ComponentName, Raw] = {}
 
@@ -41,7 +39,7 @@ class TakerReader:
         """Tells them that the stored status offers the objects. They may have reported a conflict before."""
         if self._found and self._claimants:
             offered = sorted(item.key for item in self._giver.status.inventory if not item.is_needed)
-            await self._ports.labels.wake(self._claimants.values(), (self._giver.uid, offered), self._deadline)
+            await self._ports.labels.wake(self._claimants.values(), (self._giver.uid, offered))
 
     async def _read(self, dropped: Mapping[Key, Raw]) -> Takers:
         artifact = self._source.status.artifact
@@ -73,8 +71,8 @@ class TakerReader:
     async def _list_components(self) -> list[Raw]:
         kube, plural = self._ports.kube, COMPONENT.plural
         if allows_other_namespaces(self._ports):
-            return list(checked(await kube.list_objects(plural, "", self._deadline)))
-        return list(checked(await kube.list_in_namespace(plural, self._giver.namespace, "", self._deadline)))
+            return list(checked(await kube.list_objects(plural, "")))
+        return list(checked(await kube.list_in_namespace(plural, self._giver.namespace, "")))
 
     async def _read_contents(self, key: Key, live: Raw) -> dict[Key, Raw]:
         """Returns the key, and for a child Component those of all objects below it, each with its Component."""
@@ -105,7 +103,7 @@ class TakerReader:
     async def _get(self, name: ComponentName) -> Raw | None:
         if name.namespace != self._giver.namespace and not allows_other_namespaces(self._ports):
             return None
-        return checked(await self._ports.kube.get_shared(COMPONENT.plural, *name, self._deadline))
+        return checked(await self._ports.kube.get_shared(COMPONENT.plural, *name))
 
 
 def _describe_wait(peer: Raw) -> str:

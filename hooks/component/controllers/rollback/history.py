@@ -3,7 +3,6 @@
 from collections.abc import Callable
 from contextlib import suppress
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import RequestFailed, or_failure
 from hooks.common.text import one_line
 from hooks.component.controllers.desired.rendering import Desired
@@ -26,12 +25,7 @@ _MAX_CHANGES_LENGTH = 500
 
 
 async def record_revision(
-    component: Component,
-    desired: Desired,
-    find_origin: Callable[[], Origin],
-    outcome: Outcome,
-    ports: Ports,
-    deadline: Deadline,
+    component: Component, desired: Desired, find_origin: Callable[[], Origin], outcome: Outcome, ports: Ports
 ) -> Outcome:
     """Adds the revision to the history as soon as its objects are ready, because pruning starts then.
 
@@ -47,9 +41,9 @@ async def record_revision(
     # A lookup can change the objects within one revision.
     if existing and existing.manifests == manifests_digest:
         with suppress(FaultError):  # a revision whose Secret is lost is stored again
-            await or_failure(ports.history.read_packed(component, existing, deadline))
+            await or_failure(ports.history.read_packed(component, existing))
             return outcome
-    content = await desired.prepare_stored(deadline)
+    content = await desired.prepare_stored()
     artifact, chart, values = find_origin()
     source_revision = artifact.revision if artifact else None
     entry = existing or Revision(
@@ -57,14 +51,14 @@ async def record_revision(
         readyAt=ports.clock.now().replace(microsecond=0),
         sourceRevision=source_revision and one_line(source_revision, MAX_TEXT_LENGTH),
         chart=chart,
-        changes=await _compare_with_previous(component, desired, content, values, ports, deadline),
+        changes=await _compare_with_previous(component, desired, content, values, ports),
     )
     content_digest = digest_manifests(content.objects, content.crds, content.namespace).objects
     contents = {"objects": len(digests), "manifests": manifests_digest, "content": content_digest}
     unstored = {"secret": None, "digest": None, "message": None, "encrypted": content.has_foreign_secrets or None}
     entry = entry.model_copy(update=contents | unstored)
     try:
-        secret, digest = await ports.steps.store_revision(component, content, values, entry, deadline)
+        secret, digest = await ports.steps.store_revision(component, content, values, entry)
     except (FaultError, RequestFailed) as error:
         entry = entry.model_copy(update={"message": one_line(str(error), MAX_TEXT_LENGTH)})
         outcome = outcome.with_sentences(after=f"This revision cannot be stored for a rollback: {entry.message}")
@@ -82,16 +76,11 @@ def _is_due(operation: Operation, last: Operation | None, outcome: Outcome) -> b
 
 
 async def _compare_with_previous(
-    component: Component,
-    desired: Desired,
-    content: StoredManifests,
-    values: dict[str, str],
-    ports: Ports,
-    deadline: Deadline,
+    component: Component, desired: Desired, content: StoredManifests, values: dict[str, str], ports: Ports
 ) -> str | None:
     """Describes what has changed since the revision that was in use. Returns None if that revision cannot be read."""
     history = component.status.history
-    previous = history and await ports.history.read_with_values(component, history[-1], deadline)
+    previous = history and await ports.history.read_with_values(component, history[-1])
     if not previous:
         return None
     cluster_scoped = {key[:2] for key in desired.objects if not key.namespace}
@@ -100,7 +89,7 @@ async def _compare_with_previous(
     return one_line(f"since revision {history[-1].revision}: " * follows_rollback + text, _MAX_CHANGES_LENGTH)
 
 
-async def trim_history(component: Component, result: Outcome, ports: Ports, deadline: Deadline) -> Outcome:
+async def trim_history(component: Component, result: Outcome, ports: Ports) -> Outcome:
     """Deletes the surplus revisions of the stored history. If that fails, the next pass tries again."""
     if component.spec is None:
         return result
@@ -109,7 +98,7 @@ async def trim_history(component: Component, result: Outcome, ports: Ports, dead
     surplus = (entry for entry in surplus_revisions(component) if entry is not rollback_target)
     deleted = set()
     for entry in surplus:
-        failure = await or_failure(ports.history.remove(component, entry.secret, deadline)) if entry.secret else None
+        failure = await or_failure(ports.history.remove(component, entry.secret)) if entry.secret else None
         if failure is None:
             deleted.add((entry.revision, entry.secret))
     history = component.status.history if result.changes.history is None else result.changes.history

@@ -6,7 +6,6 @@ names those whose live Secret has the older value, which leaves out the password
 
 from collections import defaultdict
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.common.kube_types.secrets import unwrap_base64
 from hooks.component.clusters.target import TargetCluster
@@ -24,22 +23,17 @@ MAX_KEYS = 50
 
 
 async def with_older_keys(
-    operation: Operation,
-    component: Component,
-    revision: StoredManifests,
-    release: Release,
-    ports: Ports,
-    deadline: Deadline,
+    operation: Operation, component: Component, revision: StoredManifests, release: Release, ports: Ports
 ) -> Operation:
     """Records the keys in a rollback that begins. `revision` already has the current passwords."""
     rollback = operation.rollback
     if rollback is None or rollback.olderKeys is not None or operation.stage is not OperationStage.PRE_HOOKS:
         return operation
     target = component.status.release.target if component.status.release else None
-    applied = await ports.releases.read_manifests(component, release, target, deadline)
+    applied = await ports.releases.read_manifests(component, release, target)
     if applied is None:
         return operation
-    newer = await keep_passwords(component, applied, release, ports, deadline)
+    newer = await keep_passwords(component, applied, release, ports)
     keys = tuple(find_older_keys(revision, newer)[: MAX_KEYS + 1])
     return operation.model_copy(update={"rollback": rollback.model_copy(update={"olderKeys": keys})})
 
@@ -58,9 +52,7 @@ def find_older_keys(revision: StoredManifests, newer: StoredManifests) -> list[s
     return found
 
 
-async def describe_older_keys(
-    operation: Operation, revision: StoredManifests, target: TargetCluster, deadline: Deadline
-) -> str:
+async def describe_older_keys(operation: Operation, revision: StoredManifests, target: TargetCluster) -> str:
     recorded = (operation.rollback and operation.rollback.olderKeys) or ()
     names_by_secret = defaultdict(list)
     for entry in recorded[:MAX_KEYS]:
@@ -69,7 +61,7 @@ async def describe_older_keys(
     wanted = _read_secrets(revision) if recorded else {}
     parts = []
     for key, names in names_by_secret.items():
-        live = await target.client.get(SECRET, key.namespace, key.name, deadline)
+        live = await target.client.get(SECRET, key.namespace, key.name)
         data = _read_data(live) if isinstance(live, dict) else {}
         if older := [name for name in names if name in data and data[name] == wanted.get(key, {}).get(name)]:
             parts.append(f"{', '.join(older)} in {key}")

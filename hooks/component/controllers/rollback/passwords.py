@@ -3,7 +3,6 @@
 import asyncio
 from functools import reduce
 
-from hooks.common.deadline import Deadline
 from hooks.common.text import list_first
 from hooks.component.controllers.desired.inputs import Inputs, load_secrets
 from hooks.component.controllers.desired.secret_inputs import read_secret_values
@@ -17,17 +16,17 @@ from hooks.component.stored.manifests import StoredManifests
 
 
 async def keep_passwords(
-    component: Component, stored: StoredManifests, release: Release, ports: Ports, deadline: Deadline
+    component: Component, stored: StoredManifests, release: Release, ports: Ports
 ) -> StoredManifests:
     """Returns the revision with the current passwords. While their Secret is missing, the applied ones count."""
     try:
-        values = await read_secret_values(component, await load_secrets(component, ports, deadline))
+        values = await read_secret_values(component, await load_secrets(component, ports))
     except FaultError:
         values = None
     if values == {}:
         return stored
     target = component.status.release.target if component.status.release else None
-    applied = await ports.releases.read_manifests(component, release, target, deadline) or stored
+    applied = await ports.releases.read_manifests(component, release, target) or stored
 
     def update() -> StoredManifests:
         current = dict(applied.passwords or {}) if values is None else select_passwords(values, applied.objects)
@@ -39,12 +38,10 @@ async def keep_passwords(
     return await asyncio.to_thread(update)
 
 
-async def with_applied_passwords(
-    component: Component, inputs: Inputs, release: Release, ports: Ports, deadline: Deadline
-) -> Inputs | None:
+async def with_applied_passwords(component: Component, inputs: Inputs, release: Release, ports: Ports) -> Inputs | None:
     """Returns the inputs as they were before their passwords were changed, or None if none was changed."""
     target = component.status.release.target if component.status.release else None
-    applied = await ports.releases.read_manifests(component, release, target, deadline)
+    applied = await ports.releases.read_manifests(component, release, target)
     secrets = inputs.secrets
     changed = Passwords(applied.passwords if applied else None, await read_secret_values(component, secrets)).changed
     if not changed:

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import RequestFailed
 from hooks.component.controllers.ports import Ports
@@ -33,7 +32,7 @@ _RETRY_FOLLOWS = "If the error persists, a retry follows"
 _NO_HISTORY = "No rollback is possible, because no earlier revision is stored: deploy or commit the previous files"
 
 
-async def remediate(component: Component, outcome: Outcome, ports: Ports, deadline: Deadline) -> Outcome:
+async def remediate(component: Component, outcome: Outcome, ports: Ports) -> Outcome:
     """Turns the outcome of a failed release into a retry or a rollback. Any other outcome is returned unchanged."""
     policy, now = component.spec.rollback if component.spec else None, ports.clock.now()
     operation, since = outcome.changes.operation or component.status.operation, component.status.processingSince
@@ -46,7 +45,7 @@ async def remediate(component: Component, outcome: Outcome, ports: Ports, deadli
         if not _has_upgrade_failed(outcome, operation, timed_out) or has_nothing_to_undo(component, operation):
             return outcome
         is_older_outage = outcome.progress.waits_for_objects and were_unready_before(outcome.inventory_of(component))
-        if is_older_outage and await _would_keep_policy(component, outcome, ports, deadline):
+        if is_older_outage and await _would_keep_policy(component, outcome, ports):
             return outcome
     elif not (has_retry(component, operation) and _has_failed_run(outcome)):
         return outcome
@@ -55,7 +54,7 @@ async def remediate(component: Component, outcome: Outcome, ports: Ports, deadli
         return _announce(outcome, remaining, is_retry) if is_retry or component.status.history else outcome
     if is_retry:
         return _retry(component, outcome, operation)
-    return await _roll_back(component, outcome, operation, ports, deadline)
+    return await _roll_back(component, outcome, operation, ports)
 
 
 def _has_upgrade_failed(outcome: Outcome, operation: Operation, timed_out: bool) -> bool:
@@ -85,21 +84,19 @@ def _retry(component: Component, outcome: Outcome, operation: Operation) -> Outc
     )
 
 
-async def _roll_back(
-    component: Component, outcome: Outcome, operation: Operation, ports: Ports, deadline: Deadline
-) -> Outcome:
+async def _roll_back(component: Component, outcome: Outcome, operation: Operation, ports: Ports) -> Outcome:
     history = component.status.history
     if not history:
         return outcome.with_sentences(after=_NO_HISTORY)
     try:
-        await ports.history.read_packed(component, history[-1], deadline)
+        await ports.history.read_packed(component, history[-1])
     except (FaultError, RequestFailed) as error:
         return outcome.with_sentences(after=f"No rollback is possible: {error}")
     # The advice for the upgrade is omitted, because the rollback ends the situation that it is for.
     target = history[-1]
     progress = describe_rolling_back(target.revision, is_requested=False)
     message = sentences(f"The upgrade failed: {outcome.message.cause}", progress)
-    keeps_policy = await _would_keep_policy(component, outcome, ports, deadline)
+    keeps_policy = await _would_keep_policy(component, outcome, ports)
     failure = _quote_failure(component, outcome)
     rollback = rollback_operation(target, operation, component, failure, keeps_policy=keeps_policy)
     return (
@@ -109,13 +106,13 @@ async def _roll_back(
     )
 
 
-async def _would_keep_policy(component: Component, outcome: Outcome, ports: Ports, deadline: Deadline) -> bool:
+async def _would_keep_policy(component: Component, outcome: Outcome, ports: Ports) -> bool:
     """Says whether the target of a rollback has a network policy that the upgrade has yet to prune."""
     history, dropped = component.status.history, find_dropped_policies(outcome.inventory_of(component))
     if not (history and dropped):
         return False
     try:
-        stored = await ports.history.read(component, history[-1], deadline)
+        stored = await ports.history.read(component, history[-1])
     except (FaultError, RequestFailed):
         return False
     return any((obj.get("kind"), dig(obj, "metadata", "name")) in dropped for obj in stored.objects)

@@ -7,7 +7,6 @@ The current source is rendered only to see whether a change ends the rollback.
 from contextlib import suppress
 
 from hooks.common.advice import Message
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure, checked, or_failure
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.ciphertext import check_ciphertext
@@ -59,16 +58,16 @@ def wants_rollback(component: Component) -> bool:
 
 
 async def continue_rollback(
-    component: Component, inputs: FetchResult, release: Release, target: TargetCluster, ports: Ports, deadline: Deadline
+    component: Component, inputs: FetchResult, release: Release, target: TargetCluster, ports: Ports
 ) -> Outcome | None:
     """Begins or continues a rollback. Returns None if a change that can be rendered has ended it."""
     operation, request = component.status.operation, pending_rollback(component)
     assert operation is not None, "`wants_rollback` has checked that"
-    source = await _render_source(component, operation, inputs, release, target, ports, deadline)
+    source = await _render_source(component, operation, inputs, release, target, ports)
     rendered = source if isinstance(source, Desired) else None
     if request:
         rejected = None if _has_waiting_release(component) else rendered  # a waiting release may be the fix
-        started = await _start_rollback(component, operation, request, rejected, release, ports, deadline)
+        started = await _start_rollback(component, operation, request, rejected, release, ports)
         if (
             isinstance(inputs, Inputs)
             and started.changes.operation
@@ -80,10 +79,10 @@ async def continue_rollback(
     if rendered:
         digests = _digest_render(rendered)
         is_changed = is_superseded(operation, component, rendered.rendered.inputs, digests)
-        if is_changed and not await _is_only_rotated(component, operation, inputs, release, target, ports, deadline):
+        if is_changed and not await _is_only_rotated(component, operation, inputs, release, target, ports):
             return None
         operation = with_rejected(_with_inputs(operation, rendered, component), digests)
-    outcome = await apply_rollback(component, operation, rendered, release, target, ports, deadline)
+    outcome = await apply_rollback(component, operation, rendered, release, target, ports)
     if component.status.gate and _has_waiting_release(component):
         outcome = outcome.merge(StatusChanges(gate=without_waiting(component.status.gate)))
     is_finished = outcome.reason is Reason.ROLLED_BACK
@@ -104,11 +103,10 @@ async def apply_rollback(
     release: Release,
     target: TargetCluster,
     ports: Ports,
-    deadline: Deadline,
 ) -> Outcome:
     """Applies the revision of a rollback. `rendered` is the source, if this pass has rendered it."""
     try:
-        outcome = await _apply_revision(component, operation, rendered, release, target, ports, deadline)
+        outcome = await _apply_revision(component, operation, rendered, release, target, ports)
     except FaultError as error:
         outcome = fault_result(error.fault)
     return with_rollback_status(outcome, outcome.changes.operation or operation, component)
@@ -125,7 +123,6 @@ async def _is_only_rotated(
     release: Release,
     target: TargetCluster,
     ports: Ports,
-    deadline: Deadline,
 ) -> bool:
     """Says whether a requested rollback would hold without the new passwords, which a tool may have rotated.
 
@@ -133,12 +130,12 @@ async def _is_only_rotated(
     """
     if operation.rollback is None or operation.rollback.is_automatic or not isinstance(inputs, Inputs):
         return False
-    earlier = await with_applied_passwords(component, inputs, release, ports, deadline)
+    earlier = await with_applied_passwords(component, inputs, release, ports)
     if earlier is None:
         return False
     compared_as = comparison_operation(operation) if _compares_manifests(operation) else None
     try:
-        result = await render_desired(component, earlier, release, target, ports, deadline, compared_as)
+        result = await render_desired(component, earlier, release, target, ports, compared_as)
     except FaultError:
         return False
     return not is_superseded(operation, component, result.rendered.inputs, _digest_render(result))
@@ -155,7 +152,6 @@ async def _render_source(
     release: Release,
     target: TargetCluster,
     ports: Ports,
-    deadline: Deadline,
 ) -> Desired | Fault | KubeFailure | None:
     """Renders the source to see whether the rollback still holds. Returns None if there is nothing new to know.
 
@@ -169,9 +165,7 @@ async def _render_source(
     if not (has_changed or (compares and operation.stage is OperationStage.DONE)):
         return None
     compared_as = comparison_operation(operation) if compares else None
-    result = await or_failure(
-        or_fault(render_desired(component, inputs, release, target, ports, deadline, compared_as))
-    )
+    result = await or_failure(or_fault(render_desired(component, inputs, release, target, ports, compared_as)))
     return result if has_changed or isinstance(result, Desired) else None
 
 
@@ -190,13 +184,7 @@ def _with_inputs(operation: Operation, rendered: Desired, component: Component) 
 
 
 async def _start_rollback(
-    component: Component,
-    last: Operation,
-    request: str,
-    rendered: Desired | None,
-    release: Release,
-    ports: Ports,
-    deadline: Deadline,
+    component: Component, last: Operation, request: str, rendered: Desired | None, release: Release, ports: Ports
 ) -> Outcome:
     """Starts a requested rollback. It rejects what the source renders, or else what the last operation has applied."""
     history = component.status.history
@@ -205,7 +193,7 @@ async def _start_rollback(
     if isinstance(entry, str):
         return failed(explain(entry, cancel))
     try:
-        stored = await ports.history.read(component, entry, deadline)
+        stored = await ports.history.read(component, entry)
     except FaultError as error:
         return failed(explain(error.fault.text, cancel))
     operation = rollback_operation(entry, last, component)
@@ -214,7 +202,7 @@ async def _start_rollback(
         operation = _with_inputs(operation, rendered, component)
         rejected = _digest_render(rendered)
     else:
-        rejected = await _digest_last_operation(component, last, release, ports, deadline)
+        rejected = await _digest_last_operation(component, last, release, ports)
     if rejected == _digest_stored(stored):  # the source is already reverted, so there is nothing to keep away
         operation = without_rejected(operation)
         if not rendered:  # the last inputs that worked will be a change when they return
@@ -229,16 +217,16 @@ async def _start_rollback(
 
 
 async def _digest_last_operation(
-    component: Component, last: Operation, release: Release, ports: Ports, deadline: Deadline
+    component: Component, last: Operation, release: Release, ports: Ports
 ) -> ManifestDigests | None:
     """Identifies the rejected manifests without the source. Only the history has the Helm hooks of a revision."""
     if last.rollback:
         return ManifestDigests(last.rollback.rejected, last.rollback.rejectedHooks) if last.rollback.rejected else None
     if entry := find_revision(component.status.history, last.revision):
         with suppress(FaultError):
-            return _digest_stored(await ports.history.read(component, entry, deadline))
+            return _digest_stored(await ports.history.read(component, entry))
     target_digest = component.status.release.target if component.status.release else None
-    applied = await ports.releases.read_manifests(component, release, target_digest, deadline)
+    applied = await ports.releases.read_manifests(component, release, target_digest)
     return _digest_stored(applied)._replace(hooks=None) if applied else None
 
 
@@ -249,7 +237,6 @@ async def _apply_revision(
     release: Release,
     target: TargetCluster,
     ports: Ports,
-    deadline: Deadline,
 ) -> Outcome:
     rollback = operation.rollback
     assert rollback is not None, "without a request, `wants_rollback` has checked that"
@@ -260,14 +247,14 @@ async def _apply_revision(
             "is not applied, because it was rolled back: revert or correct it"
         )
         raise FaultError(refused(text))
-    stored = await ports.history.read(component, entry, deadline)
-    updated = await keep_passwords(component, stored, release, ports, deadline)
-    desired = await validate_stored(component, operation, updated, release.private, target, deadline)
-    require(await check_ciphertext(component, desired, target.client, deadline))
+    stored = await ports.history.read(component, entry)
+    updated = await keep_passwords(component, stored, release, ports)
+    desired = await validate_stored(component, operation, updated, release.private, target)
+    require(await check_ciphertext(component, desired, target.client))
     in_source = rendered.objects if rendered else None
     operation = with_removed(operation, desired.objects.values(), in_source, component.status.inventory)
-    operation = await with_older_keys(operation, component, updated, release, ports, deadline)
-    outcome = await roll_out(component, desired._replace(operation=operation), release, target, ports, deadline)
-    older = await describe_older_keys(operation, updated, target, deadline)
+    operation = await with_older_keys(operation, component, updated, release, ports)
+    outcome = await roll_out(component, desired._replace(operation=operation), release, target, ports)
+    older = await describe_older_keys(operation, updated, target)
     kept = sentences(describe_kept_passwords(stored, updated), older)
     return outcome._replace(kept_data=sentences(kept, outcome.kept_data)).with_sentences(after=kept)

@@ -12,7 +12,6 @@ when that finalizer is removed, so an entry that is still there proves an ordina
 from datetime import timedelta
 from enum import Enum, auto
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import parse_time
@@ -40,35 +39,33 @@ class CascadeDetector:
     def __init__(self, client: ClusterClient) -> None:
         self._client = client
 
-    async def ensure_orphan_markers(self, component: Component, leases: LeaseStore, deadline: Deadline) -> str | None:
+    async def ensure_orphan_markers(self, component: Component, leases: LeaseStore) -> str | None:
         """Creates the Lease and the `managedFields` entry if missing. Returns a warning if the Lease is refused."""
         if component.deleting:
             return None
         if can_lose_data(component) and not _has_marker_entry(component):
-            await self._add_marker_entry(component, deadline)
+            await self._add_marker_entry(component)
         if component.status.state is State.PROCESSING:  # these passes are frequent, and another one follows
             return None
-        result = await leases.ensure(
-            _lease_manifest(component), deadline, is_new=component.status.observedGeneration <= 0
-        )
+        result = await leases.ensure(_lease_manifest(component), is_new=component.status.observedGeneration <= 0)
         if isinstance(result, KubeFailure) and result.permanent:
             effect = "Objects that hold no data may be deleted despite --cascade=orphan"
             return describe_refusal(effect, component.namespace, result)
         return None
 
-    async def _add_marker_entry(self, component: Component, deadline: Deadline) -> None:
+    async def _add_marker_entry(self, component: Component) -> None:
         """Adds the `managedFields` entry. A failure is ignored, because the next pass tries again."""
         meta = component.raw["metadata"]
         entry: Raw = {"manager": _MANAGER, "operation": "Apply", "apiVersion": COMPONENT.api_version}
         entry |= {"fieldsType": "FieldsV1", "fieldsV1": {"f:metadata": {"f:finalizers": {'v:"orphan"': {}}}}}
         entries = [*(meta.get("managedFields") or ()), entry]
         change = {"metadata": {"managedFields": entries, "resourceVersion": meta["resourceVersion"]}}
-        await self._client.patch(COMPONENT, component.raw, change, deadline)
+        await self._client.patch(COMPONENT, component.raw, change)
 
-    async def read_propagation(self, component: Component, deadline: Deadline) -> Propagation | KubeFailure:
+    async def read_propagation(self, component: Component) -> Propagation | KubeFailure:
         if "orphan" in component.foreign_finalizers:
             return Propagation.ORPHAN
-        lease = await self._client.get(LEASES, component.namespace, _lease_name(component), deadline)
+        lease = await self._client.get(LEASES, component.namespace, _lease_name(component))
         if isinstance(lease, KubeFailure):
             return lease._replace(text=f"cannot check for --cascade=orphan: {lease.text}")
         if lease is not None and not lease["metadata"].get("ownerReferences"):
@@ -76,11 +73,11 @@ class CascadeDetector:
         is_proven = _has_marker_entry(component) or (lease is not None and _predates_deletion(lease, component))
         return Propagation.DELETE if is_proven else Propagation.UNKNOWN
 
-    async def delete_lease(self, component: Component, deadline: Deadline) -> None:
+    async def delete_lease(self, component: Component) -> None:
         """Deletes the Lease if it has no owner, because the garbage collector would then leave it behind."""
-        lease = await self._client.get(LEASES, component.namespace, _lease_name(component), deadline)
+        lease = await self._client.get(LEASES, component.namespace, _lease_name(component))
         if isinstance(lease, dict) and not lease["metadata"].get("ownerReferences"):
-            await self._client.delete(LEASES, lease, deadline)
+            await self._client.delete(LEASES, lease)
 
 
 def can_lose_data(component: Component) -> bool:

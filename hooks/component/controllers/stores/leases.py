@@ -3,7 +3,6 @@
 All have the label `stored-for`. So the one request with which a pass checks its own Lease also shows the others.
 """
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.component.engine.observe.concurrency import run_concurrently
@@ -31,37 +30,37 @@ class LeaseStore:
         self._namespaces = {item.namespace for item in workloads if not item.is_unwritten}
         self._listed: dict[str, dict[str, Raw] | KubeFailure] = {}
 
-    async def list_near_workloads(self, deadline: Deadline) -> list[Raw]:
+    async def list_near_workloads(self) -> list[Raw]:
         """Returns the labelled Leases in the Namespaces of the applied workloads, as far as they can be listed."""
-        listings = await run_concurrently(self._list(namespace, deadline) for namespace in sorted(self._namespaces))
+        listings = await run_concurrently(self._list(namespace) for namespace in sorted(self._namespaces))
         return [lease for listing in listings for lease in listing.values()]
 
-    async def ensure(self, manifest: Raw, deadline: Deadline, *, is_new: bool = False) -> Raw | KubeFailure:
+    async def ensure(self, manifest: Raw, *, is_new: bool = False) -> Raw | KubeFailure:
         """Returns the Lease, which is created if it is missing. `is_new` saves the read if it is unlikely to exist."""
         label = {STORED_FOR: _label_value(self.component)}
         meta = manifest["metadata"] | {"labels": manifest["metadata"].get("labels", {}) | label}
-        found = None if is_new else await self._find(meta["namespace"], meta["name"], deadline)
-        result = found or await self.client.create(LEASES, manifest | {"metadata": meta}, deadline)
+        found = None if is_new else await self._find(meta["namespace"], meta["name"])
+        result = found or await self.client.create(LEASES, manifest | {"metadata": meta})
         if is_new and isinstance(result, Stale):  # an earlier pass has created it, but its status was not stored
-            return await self.ensure(manifest, deadline)
+            return await self.ensure(manifest)
         if isinstance(result, dict) and STORED_FOR not in (result["metadata"].get("labels") or {}):
-            await self.client.patch(LEASES, result, {"metadata": {"labels": label}}, deadline)
+            await self.client.patch(LEASES, result, {"metadata": {"labels": label}})
         return KubeFailure(result.text) if isinstance(result, Stale) else result
 
-    async def _find(self, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
+    async def _find(self, namespace: str, name: str) -> Raw | KubeFailure | None:
         """A listing proves no absence: it can be refused or outdated, and a Lease can lack the label."""
-        listed = await self._list(namespace, deadline) if namespace in self._namespaces else {}
-        return listed.get(name) or await self.client.get(LEASES, namespace, name, deadline)
+        listed = await self._list(namespace) if namespace in self._namespaces else {}
+        return listed.get(name) or await self.client.get(LEASES, namespace, name)
 
-    async def _list(self, namespace: str, deadline: Deadline) -> dict[str, Raw]:
-        found = await self.search(namespace, deadline)
+    async def _list(self, namespace: str) -> dict[str, Raw]:
+        found = await self.search(namespace)
         return {} if isinstance(found, KubeFailure) else found
 
-    async def search(self, namespace: str, deadline: Deadline) -> dict[str, Raw] | KubeFailure:
+    async def search(self, namespace: str) -> dict[str, Raw] | KubeFailure:
         """Returns the labelled Leases of a Namespace by name."""
         if namespace not in self._listed:
             selector = f"{STORED_FOR}={_label_value(self.component)}"
-            found = await self.client.search(LEASES, deadline, namespace=namespace, selector=selector)
+            found = await self.client.search(LEASES, namespace=namespace, selector=selector)
             by_name = found if isinstance(found, KubeFailure) else {lease["metadata"]["name"]: lease for lease in found}
             self._listed[namespace] = by_name
         return self._listed[namespace]

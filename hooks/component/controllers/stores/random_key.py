@@ -4,7 +4,6 @@ from base64 import b64decode, b64encode
 from secrets import token_bytes
 from typing import NamedTuple
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked
@@ -23,32 +22,32 @@ class RandomKey(NamedTuple):
     def __str__(self) -> str:
         return f"{self.namespace}/{KEY_SECRET}"
 
-    async def read(self, deadline: Deadline) -> bytes | None:
+    async def read(self) -> bytes | None:
         """Returns None if the Secret does not exist. The key of a damaged Secret may be too short."""
-        secret = checked(await self.client.get(SECRET, self.namespace, KEY_SECRET, deadline))
+        secret = checked(await self.client.get(SECRET, self.namespace, KEY_SECRET))
         return None if secret is None else _key_of(secret)
 
-    async def read_or_create(self, deadline: Deadline) -> bytes:
-        key = await self.read(deadline)
-        return await self.create(deadline) if key is None else key
+    async def read_or_create(self) -> bytes:
+        key = await self.read()
+        return await self.create() if key is None else key
 
-    async def require(self, deadline: Deadline) -> bytes:
+    async def require(self) -> bytes:
         """Returns a key that can seal data. Raises `RequestFailed` if its Secret is damaged."""
-        key = await self.read_or_create(deadline)
+        key = await self.read_or_create()
         if len(key) < KEY_BYTES:
             text = f"the Secret {self} needs {KEY_BYTES} random bytes in its key `key`"
             raise RequestFailed(KubeFailure(text, permanent=True))
         return key
 
-    async def create(self, deadline: Deadline) -> bytes:
+    async def create(self) -> bytes:
         """Creates the key. The first replica that needs it wins."""
         content = {"immutable": True, "data": {"key": b64encode(token_bytes(KEY_BYTES)).decode()}}
         secret = _manifest(SECRET, name=KEY_SECRET, namespace=self.namespace) | content
-        result = await self.client.create(SECRET, secret, deadline)
+        result = await self.client.create(SECRET, secret)
         if isinstance(result, KubeFailure):  # webhooks outside the cluster have no Namespace yet
-            await self.client.create(NAMESPACES, _manifest(NAMESPACES, name=self.namespace), deadline)
-            result = await self.client.create(SECRET, secret, deadline)
-        if isinstance(result, Stale) and (key := await self.read(deadline)) is not None:
+            await self.client.create(NAMESPACES, _manifest(NAMESPACES, name=self.namespace))
+            result = await self.client.create(SECRET, secret)
+        if isinstance(result, Stale) and (key := await self.read()) is not None:
             return key
         return _key_of(checked(KubeFailure(result.text) if isinstance(result, Stale) else result))
 

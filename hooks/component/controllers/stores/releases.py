@@ -14,7 +14,6 @@ from base64 import b64encode
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import (
     KubeFailure,
@@ -69,9 +68,9 @@ class ReleaseStore(NamedTuple):
     client: ClusterClient
     key: RandomKey
 
-    async def load(self, component: Component, deadline: Deadline) -> Release:
+    async def load(self, component: Component) -> Release:
         """A Secret that the operator may not read counts as missing. The attempt to write it then reports the cause."""
-        secret = none_if_refused(await or_failure(self.get_secret(component, deadline)))
+        secret = none_if_refused(await or_failure(self.get_secret(component)))
         if (record := read_record(secret)) is None:
             return Release(secret)
         if secret and _is_outdated(record, component):
@@ -80,100 +79,92 @@ class ReleaseStore(NamedTuple):
         trusted = plain and _without_foreign_content(plain, component.namespace)
         if trusted and trusted == plain:
             return Release(secret, record, trusted, is_verified=False)
-        verified = await self.verify(component, Release(secret, record), deadline)
+        verified = await self.verify(component, Release(secret, record))
         is_sealed_copy_lost = verified.private == PrivateState()
         return Release(secret, record, trusted, is_verified=False) if trusted and is_sealed_copy_lost else verified
 
-    async def get_secret(self, component: Component, deadline: Deadline) -> Raw | None:
-        return checked(
-            await self.client.get(SECRET, component.namespace, release_secret_name(component.name), deadline)
-        )
+    async def get_secret(self, component: Component) -> Raw | None:
+        return checked(await self.client.get(SECRET, component.namespace, release_secret_name(component.name)))
 
-    async def verify(self, component: Component, release: Release, deadline: Deadline) -> Release:
+    async def verify(self, component: Component, release: Release) -> Release:
         """Returns the release with the values of the sealed copy, or without values if that cannot be opened."""
         sealed = read_part(release.secret, SEALED_KEY)
-        private = read_private(await self._unseal(component, sealed, deadline)) if sealed else None
+        private = read_private(await self._unseal(component, sealed)) if sealed else None
         return release._replace(private=private or PrivateState(), is_verified=True)
 
     async def read_manifests(
-        self, component: Component, release: Release, digest: str | None, deadline: Deadline
+        self, component: Component, release: Release, digest: str | None
     ) -> StoredManifests | None:
         """Returns the manifests with a digest from the status, or None if they are missing or were changed."""
         packed = read_by_digest(release.secret, digest)
         if packed and packed.startswith(SEALED_PREFIX):
-            packed = await self._unseal(component, packed.removeprefix(SEALED_PREFIX), deadline)
+            packed = await self._unseal(component, packed.removeprefix(SEALED_PREFIX))
         return await asyncio.to_thread(unpack_manifests, packed, component.redactor) if packed else None
 
-    async def read_hooks(
-        self, component: Component, release: Release, digest: str | None, deadline: Deadline
-    ) -> list[Raw] | None:
+    async def read_hooks(self, component: Component, release: Release, digest: str | None) -> list[Raw] | None:
         """Returns the Helm hooks with a digest from the status, or None if they are missing or were changed."""
         packed = read_by_digest(release.secret, digest)
         if sealed := read_part(release.secret, f"{SEALED_HOOKS_PREFIX}{digest}"):
-            opened = await self._unseal(component, sealed, deadline)
+            opened = await self._unseal(component, sealed)
             packed = opened if opened and digest_of(opened) == digest else packed
-        packed = packed or (await self.find_missing_hooks(component, digest or "", deadline)).get(digest or "")
+        packed = packed or (await self.find_missing_hooks(component, digest or "")).get(digest or "")
         hooks = unpack_hooks(packed) if packed else None
         component.redactor.learn(hooks)
         return hooks
 
-    async def find_missing_hooks(self, component: Component, digest: str, deadline: Deadline) -> dict[str, bytes]:
+    async def find_missing_hooks(self, component: Component, digest: str) -> dict[str, bytes]:
         """Returns packed hooks that the release lacks by their digest, if they are still to be converted."""
-        packed = read_by_digest(await HooksSecret(self.client, component).read(deadline), digest)
+        packed = read_by_digest(await HooksSecret(self.client, component).read(), digest)
         return {digest: packed} if packed else {}
 
-    async def seal(self, component: Component, content: bytes, deadline: Deadline) -> bytes:
-        return seal(await self.key.require(deadline), _owner(component), content)
+    async def seal(self, component: Component, content: bytes) -> bytes:
+        return seal(await self.key.require(), _owner(component), content)
 
-    async def write(
-        self, component: Component, release: Release, parts: Mapping[str, bytes], deadline: Deadline
-    ) -> Raw:
+    async def write(self, component: Component, release: Release, parts: Mapping[str, bytes]) -> Raw:
         """Replaces the content of the Secret, unless it has changed since `release` was read. Returns the Secret."""
-        secret = await self._write_parts(component, release, parts, deadline)
+        secret = await self._write_parts(component, release, parts)
         is_first_write = release.record is None or component.status.release is None
         operation = component.status.operation
         if is_first_write and operation and operation.storedHooks:
-            await HooksSecret(self.client, component).delete(deadline)
+            await HooksSecret(self.client, component).delete()
         return secret
 
-    async def _write_parts(
-        self, component: Component, release: Release, parts: Mapping[str, bytes], deadline: Deadline
-    ) -> Raw:
+    async def _write_parts(self, component: Component, release: Release, parts: Mapping[str, bytes]) -> Raw:
         name, data = release_secret_name(component.name), {key: b64encode(part).decode() for key, part in parts.items()}
         if release.secret is None:
             metadata = {"name": name, "namespace": component.namespace}
             secret = {"apiVersion": SECRET.api_version, "kind": SECRET.kind, "metadata": metadata, "type": SECRET_TYPE}
-            result = await self.client.create(SECRET, secret | {"data": data}, deadline)
+            result = await self.client.create(SECRET, secret | {"data": data})
         elif release.secret.get("type") != SECRET_TYPE:
             result = KubeFailure("a Secret of another type has this name", permanent=True)
         elif release.secret.get("data") == data:
             return release.secret
         else:
-            result = await self.client.replace(SECRET, release.secret | {"data": data}, deadline)
+            result = await self.client.replace(SECRET, release.secret | {"data": data})
         if isinstance(result, Stale):
             raise RequestFailed(KubeFailure(f"the Secret {name} was changed during this reconciliation"))
         return checked(result)
 
-    async def delete(self, component: Component, deadline: Deadline, *, keeps_values: bool) -> None:
+    async def delete(self, component: Component, *, keeps_values: bool) -> None:
         """With `keeps_values`, the generated values stay for the next Component of this name."""
-        await self._delete_release(component, deadline, keeps_values=keeps_values)
+        await self._delete_release(component, keeps_values=keeps_values)
         if find_hooks_secret(component):
-            await HooksSecret(self.client, component).delete(deadline)
+            await HooksSecret(self.client, component).delete()
 
-    async def _delete_release(self, component: Component, deadline: Deadline, *, keeps_values: bool) -> None:
-        secret = await self.get_secret(component, deadline)
+    async def _delete_release(self, component: Component, *, keeps_values: bool) -> None:
+        secret = await self.get_secret(component)
         if secret is None or secret.get("type") != SECRET_TYPE:
             return
         record, values = read_record(secret), {key: read_part(secret, key) for key in (VALUES_KEY, SEALED_KEY)}
         if keeps_values and record and any(values.values()):
             ended = record.model_copy(update={"operation": NO_OPERATION})
             parts = {RECORD_KEY: ended.pack()} | {key: part for key, part in values.items() if part}
-            await self._write_parts(component, Release(secret), parts, deadline)
+            await self._write_parts(component, Release(secret), parts)
         else:
-            checked(failure_of(await self.client.delete(SECRET, secret, deadline)))
+            checked(failure_of(await self.client.delete(SECRET, secret)))
 
-    async def _unseal(self, component: Component, sealed: bytes, deadline: Deadline) -> bytes | None:
-        key = await self.key.read(deadline)
+    async def _unseal(self, component: Component, sealed: bytes) -> bytes | None:
+        key = await self.key.read()
         return unseal(key, _owner(component), sealed) if key else None
 
 

@@ -20,7 +20,6 @@ from collections.abc import Iterable, Sequence
 from hashlib import sha256
 from itertools import count, islice
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import RequestFailed, checked, failure_of, none_if_refused, or_failure
 from hooks.component.controllers.stores.random_key import KEY_BYTES, RandomKey
@@ -57,64 +56,59 @@ class HistoryStore:
         self._client = client
         self._key = key
 
-    async def read(self, component: Component, entry: Revision, deadline: Deadline) -> StoredManifests:
-        packed = await self.read_packed(component, entry, deadline)
+    async def read(self, component: Component, entry: Revision) -> StoredManifests:
+        packed = await self.read_packed(component, entry)
         return unpack_manifests(packed, component.redactor)
 
     async def read_with_values(
-        self, component: Component, entry: Revision, deadline: Deadline
+        self, component: Component, entry: Revision
     ) -> tuple[StoredManifests, dict[str, str] | None] | None:
         """Returns the manifests and the digests of the values, as far as they can be read."""
-        found = await self._client.get(SECRET, component.namespace, entry.secret, deadline) if entry.secret else None
+        found = await self._client.get(SECRET, component.namespace, entry.secret) if entry.secret else None
         if not isinstance(found, dict):
             return None
         try:
-            packed = await self._open(component, found, entry, deadline)
+            packed = await self._open(component, found, entry)
         except (FaultError, RequestFailed):
             return None
         return await asyncio.to_thread(unpack_manifests, packed, component.redactor), read_value_digests(found)
 
-    async def read_packed(self, component: Component, entry: Revision, deadline: Deadline) -> bytes:
+    async def read_packed(self, component: Component, entry: Revision) -> bytes:
         """Returns the compressed manifests, if the Secret still matches the digest in the status."""
         if not entry.secret:
             raise FaultError(refused(f"revision {entry.revision} was not stored: {entry.message}"))
-        found = checked(await self._client.get(SECRET, component.namespace, entry.secret, deadline))
-        return await self._open(component, found, entry, deadline)
+        found = checked(await self._client.get(SECRET, component.namespace, entry.secret))
+        return await self._open(component, found, entry)
 
-    async def _open(self, component: Component, secret: Raw | None, entry: Revision, deadline: Deadline) -> bytes:
-        key = await self._key.read(deadline) if is_sealed(secret) else None
+    async def _open(self, component: Component, secret: Raw | None, entry: Revision) -> bytes:
+        key = await self._key.read() if is_sealed(secret) else None
         return require(open_revision(secret, entry, revision_owner(component.namespace, component.name), key))
 
     async def write(
-        self,
-        component: Component,
-        manifests: StoredManifests,
-        values: dict[str, str],
-        entry: Revision,
-        deadline: Deadline,
+        self, component: Component, manifests: StoredManifests, values: dict[str, str], entry: Revision
     ) -> tuple[str, str]:
         """Stores the manifests of a new entry. Returns the name of the Secret and the digest of its content."""
         name = next_secret_name(component)
-        data, digest = await self._pack(component, manifests, values, deadline)
+        data, digest = await self._pack(component, manifests, values)
         entries = (*component.status.history, entry.model_copy(update={"secret": name, "digest": digest}))
-        if index := await self._seal_index(component, entries, deadline):
+        if index := await self._seal_index(component, entries):
             data[_INDEX_KEY] = b64encode(index).decode()
-        await self._write_secret(component, name, data, deadline)
+        await self._write_secret(component, name, data)
         return name, digest
 
     async def write_gated(
-        self, component: Component, manifests: StoredManifests, values: dict[str, str], deadline: Deadline
+        self, component: Component, manifests: StoredManifests, values: dict[str, str]
     ) -> tuple[str, str]:
         """Stores a release that has reached the gate, beside the running one. Returns the same as `write`."""
         gate = component.status.gate
         in_use = gate.running.secret if gate and gate.running else None
         name = next(name for name in gate_secret_names(component.name) if name != in_use)
-        data, digest = await self._pack(component, manifests, values, deadline)
-        await self._write_secret(component, name, data, deadline)
+        data, digest = await self._pack(component, manifests, values)
+        await self._write_secret(component, name, data)
         return name, digest
 
     async def _pack(
-        self, component: Component, manifests: StoredManifests, values: dict[str, str], deadline: Deadline
+        self, component: Component, manifests: StoredManifests, values: dict[str, str]
     ) -> tuple[dict[str, str], str]:
         """Returns the data of a Secret, and the digest of the manifests in it."""
         packed = await asyncio.to_thread(pack_manifests, manifests, component.redactor)
@@ -125,47 +119,43 @@ class HistoryStore:
             )
             raise FaultError(refused(text))
         if manifests.has_foreign_secrets:
-            packed = seal(
-                await self._key.require(deadline), revision_owner(component.namespace, component.name), packed
-            )
+            packed = seal(await self._key.require(), revision_owner(component.namespace, component.name), packed)
         data = {SEALED_DATA_KEY if manifests.has_foreign_secrets else DATA_KEY: b64encode(packed).decode()}
         packed_values = pack_value_digests(values)
         if len(packed) + len(packed_values) <= MAX_PACKED_BYTES:
             data[VALUE_DIGESTS_KEY] = b64encode(packed_values).decode()
         return data, sha256(packed).hexdigest()
 
-    async def _write_secret(self, component: Component, name: str, data: dict[str, str], deadline: Deadline) -> None:
+    async def _write_secret(self, component: Component, name: str, data: dict[str, str]) -> None:
         meta = {"name": name, "namespace": component.namespace}
         secret: Raw = {"apiVersion": SECRET.api_version, "kind": SECRET.kind, "metadata": meta}
         secret |= {"type": SECRET_TYPE, "data": data}
-        found = checked(await self._client.get(SECRET, component.namespace, name, deadline))
+        found = checked(await self._client.get(SECRET, component.namespace, name))
         if found and found.get("type") != SECRET_TYPE:
             raise FaultError(refused(f"a Secret of another type has the name {name}: rename that Secret"))
         if found:
-            result = await self._client.replace(SECRET, found | {"data": data}, deadline)
+            result = await self._client.replace(SECRET, found | {"data": data})
         else:
-            result = await self._client.create(SECRET, secret, deadline)
+            result = await self._client.create(SECRET, secret)
         checked(failure_of(result))
 
-    async def _seal_index(self, component: Component, entries: Sequence[Revision], deadline: Deadline) -> bytes | None:
+    async def _seal_index(self, component: Component, entries: Sequence[Revision]) -> bytes | None:
         """Returns None without a usable key. A rollback needs no index, so the revision is stored all the same."""
-        key = none_if_refused(await or_failure(self._key.read_or_create(deadline)))
+        key = none_if_refused(await or_failure(self._key.read_or_create()))
         if key is None or len(key) < KEY_BYTES:
             return None
         packed = pack_json([entry.model_dump(mode="json", exclude_defaults=True) for entry in entries])
         return seal(key, _index_owner(component), packed)
 
-    async def find_secrets(
-        self, component: Component, uid: str, names: Iterable[str], deadline: Deadline
-    ) -> dict[str, Raw]:
+    async def find_secrets(self, component: Component, uid: str, names: Iterable[str]) -> dict[str, Raw]:
         """Returns the history's Secrets of an earlier Component by name: those named after its UID, and `names`."""
         candidates = sorted({*_possible_names(uid), *islice(names, len(_NUMBERS))})
-        found = await gather_or_fail(self._get_secret(component, name, deadline) for name in candidates)
+        found = await gather_or_fail(self._get_secret(component, name) for name in candidates)
         return {name: secret for name, secret in zip(candidates, found, strict=True) if secret}
 
-    async def read_index(self, component: Component, secrets: Iterable[Raw], deadline: Deadline) -> list[Revision]:
+    async def read_index(self, component: Component, secrets: Iterable[Raw]) -> list[Revision]:
         """Returns the newest index that the operator has sealed for a Component with this name. It may be empty."""
-        key = await self._key.read(deadline)
+        key = await self._key.read()
         if not key:
             return []
         opened = (unseal(key, _index_owner(component), read_part(secret, _INDEX_KEY)) for secret in secrets)
@@ -173,27 +163,27 @@ class HistoryStore:
         newest: list[Raw] = max(indexes, key=lambda index: index[-1]["revision"], default=[])
         return [Revision.model_validate(entry) for entry in newest]
 
-    async def _get_secret(self, component: Component, name: str, deadline: Deadline) -> Raw | None:
-        found = checked(await self._client.get(SECRET, component.namespace, name, deadline))
+    async def _get_secret(self, component: Component, name: str) -> Raw | None:
+        found = checked(await self._client.get(SECRET, component.namespace, name))
         return found if found and found.get("type") == SECRET_TYPE else None
 
-    async def remove(self, component: Component, name: str, deadline: Deadline) -> None:
+    async def remove(self, component: Component, name: str) -> None:
         """Deletes a revision's Secret. A Secret of another type is kept, even if the status names it."""
-        if found := await self._get_secret(component, name, deadline):
-            checked(failure_of(await self._client.delete(SECRET, found, deadline)))
+        if found := await self._get_secret(component, name):
+            checked(failure_of(await self._client.delete(SECRET, found)))
 
-    async def clear(self, component: Component, deadline: Deadline) -> None:
+    async def clear(self, component: Component) -> None:
         """Deletes all Secrets, including those that a lost status would have named."""
         if component.has_gate:
-            await self.clear_gate(component, deadline)
+            await self.clear_gate(component)
         history = component.status.history
         if not history and not (component.spec and component.spec.rollback):
             return
         names = sorted({*(entry.secret for entry in history if entry.secret), *_possible_names(component.uid)})
-        await gather_or_fail(self.remove(component, name, deadline) for name in names)
+        await gather_or_fail(self.remove(component, name) for name in names)
 
-    async def clear_gate(self, component: Component, deadline: Deadline) -> None:
-        await gather_or_fail(self.remove(component, name, deadline) for name in gate_secret_names(component.name))
+    async def clear_gate(self, component: Component) -> None:
+        await gather_or_fail(self.remove(component, name) for name in gate_secret_names(component.name))
 
 
 def _index_owner(component: Component) -> str:

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked
 from hooks.common.kube_types.tool_keys import APP_INSTANCE, ARGO_INSTALLATION, MANAGED_BY, TOOL_KEYS
@@ -107,12 +106,10 @@ async def _diff_update(dependent: Dependent, live: Raw, existing: NewDependents,
     must_skip = dependent.create_only or is_paused(live) or is_deleting(live) or uses_shared_crd(dependent, live, owner)
     if must_skip or refuses_adoption(live, owner, dependent.adoption):  # the plan reports a conflict with another owner
         return ""
-    return await describe_update(dependent, live, existing, rollout.client, rollout.deadline)
+    return await describe_update(dependent, live, existing, rollout.client)
 
 
-async def describe_update(
-    dependent: Dependent, live: Raw, existing: NewDependents, client: ClusterClient, deadline: Deadline
-) -> str:
+async def describe_update(dependent: Dependent, live: Raw, existing: NewDependents, client: ClusterClient) -> str:
     """Describes how the update would change the object, without field values. Returns an empty text for no change.
 
     The values are left out, because the live object can contain passwords that the operator does not know, and so
@@ -122,14 +119,14 @@ async def describe_update(
     resource = existing.resources.find(key.group, key.kind, dependent.version)
     if resource is None or live["apiVersion"] != resource.api_version:
         return f"move {key} to the API version {dependent.version}"
-    kinds = await find_kinds({key: dependent}, {key: live}, existing.resources, client, deadline)
+    kinds = await find_kinds({key: dependent}, {key: live}, existing.resources, client)
     dependent = dependent._replace(instructions=kinds.instructions)
     update = without_fields_of_controllers(with_live_values(dependent, live), live)
     # As in the real update: a Job that has no label at all would get those of its template.
     meta = update.body["metadata"]
     labels = meta["labels"] | {OWNER_ID: owner.label}
     update = update._replace(body=update.body | {"metadata": meta | {"labels": labels}})
-    after = await try_update(update, live, resource, client, deadline)
+    after = await try_update(update, live, resource, client)
     if isinstance(after, Stale):
         raise RequestFailed(KubeFailure(f"{key} changed during a dry run of its update"))
     if isinstance(after, KubeFailure) and after.permanent:

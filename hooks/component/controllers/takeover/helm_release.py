@@ -17,7 +17,6 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import NamedTuple
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import checked, none_if_refused, or_failure
 from hooks.common.parsing.documents import find_objects
@@ -72,10 +71,10 @@ class _LastRecord(NamedTuple):
 
 
 async def find_release(
-    name: str, namespaces: Sequence[str], files: Mapping[str, str | bytes], client: ClusterClient, deadline: Deadline
+    name: str, namespaces: Sequence[str], files: Mapping[str, str | bytes], client: ClusterClient
 ) -> HelmRelease | None:
     """Reads the release's last record. `namespaces` are the release's, and then those where Flux may store it."""
-    found = await _read_last_record(name, namespaces, client, deadline)
+    found = await _read_last_record(name, namespaces, client)
     if found is None:
         return None
     (states, record), revision = found, max(found.states)
@@ -90,11 +89,9 @@ async def find_release(
     return release._replace(values=values_digest(record.get("config") or {}), deployed=deployed)
 
 
-async def read_release_objects(
-    name: str, namespaces: Sequence[str], client: ClusterClient, deadline: Deadline
-) -> list[Key]:
+async def read_release_objects(name: str, namespaces: Sequence[str], client: ClusterClient) -> list[Key]:
     """Returns the objects in the release's last record. Those that name no Namespace get that of the release."""
-    found = await _read_last_record(name, namespaces, client, deadline)
+    found = await _read_last_record(name, namespaces, client)
     if found is None:
         return []
     objects = await asyncio.to_thread(_read_manifest, name, found.content)
@@ -112,16 +109,14 @@ def _has_trailing_blanks(name: str, record: Raw) -> bool:
     return bool(_ENDS_WITH_BLANKS.search(json.dumps(_read_manifest(name, record), default=str)))
 
 
-async def _read_last_record(
-    name: str, namespaces: Sequence[str], client: ClusterClient, deadline: Deadline
-) -> _LastRecord | None:
+async def _read_last_record(name: str, namespaces: Sequence[str], client: ClusterClient) -> _LastRecord | None:
     for namespace in dict.fromkeys(namespaces):
         selector = f"owner=helm,name={name}"
-        found = await client.list(SECRET, deadline, selector=selector, namespace=namespace, metadata_only=True)
+        found = await client.list(SECRET, selector=selector, namespace=namespace, metadata_only=True)
         records = by_revision(none_if_refused(found) or [])
         if not records:
             continue
-        secret = none_if_refused(await client.get(SECRET, namespace, records[max(records)]["name"], deadline))
+        secret = none_if_refused(await client.get(SECRET, namespace, records[max(records)]["name"]))
         record = await asyncio.to_thread(unpack_record, secret) if secret else {}
         if record.get("namespace", namespace) == namespaces[0]:
             return _LastRecord({number: meta["labels"].get("status") for number, meta in records.items()}, record)
@@ -164,9 +159,7 @@ def takeover_operation(release: HelmRelease | None, revision: int, unchanged: bo
     )
 
 
-async def is_installed(
-    dependents: Iterable[Dependent], name: str, owner: OwnerId, client: ClusterClient, deadline: Deadline
-) -> bool:
+async def is_installed(dependents: Iterable[Dependent], name: str, owner: OwnerId, client: ClusterClient) -> bool:
     """Says whether an object of this release exists, other than those that a deletion leaves behind.
 
     A restore may bring back only Secrets and cloud objects. So it counts only with a workload, if the chart has one.
@@ -176,7 +169,7 @@ async def is_installed(
     candidates = [obj for obj in applied if own_delete_policy(obj.body) is None]
     running = {obj.key for obj in candidates if obj.key[:2] in workloads and not obj.tracks_result}
     samples = sorted(candidates, key=lambda obj: obj.key not in running)[:SAMPLE_SIZE]
-    found = none_if_refused(await or_failure(_read_live(samples, client, deadline)))
+    found = none_if_refused(await or_failure(_read_live(samples, client)))
     if found is None:
         return False
     present = [live for live in found.values() if not is_deleting(live) and HOOK not in annotations_of(live)]
@@ -187,8 +180,8 @@ async def is_installed(
     )
 
 
-async def _read_live(dependents: Iterable[Dependent], client: ClusterClient, deadline: Deadline) -> dict[Key, Raw]:
-    resources = checked(await client.resources(deadline))
+async def _read_live(dependents: Iterable[Dependent], client: ClusterClient) -> dict[Key, Raw]:
+    resources = checked(await client.resources())
     served = ((resources.find_any_version(*obj.key[:2], obj.version), obj.key) for obj in dependents)
-    found = await gather_or_fail(client.get(kind, key.namespace, key.name, deadline) for kind, key in served if kind)
+    found = await gather_or_fail(client.get(kind, key.namespace, key.name) for kind, key in served if kind)
     return {Key.of(live): live for live in found if live}

@@ -10,7 +10,6 @@ import posixpath
 from collections.abc import Collection, Iterator, Mapping
 from typing import NamedTuple
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import RequestFailed, checked, none_if_refused
 from hooks.common.text import list_first, one_line
@@ -35,10 +34,10 @@ class Loss(NamedTuple):
 class ReplacedReader:
     """Reads in the Component's Namespace as the operator, and in others only what the Component may read."""
 
-    def __init__(self, component: Component, target: TargetCluster, ports: Ports, deadline: Deadline) -> None:
+    def __init__(self, component: Component, target: TargetCluster, ports: Ports) -> None:
         assert component.spec is not None, "the caller has checked the spec"
         self._component, self._spec = component, component.spec
-        self._target, self._ports, self._deadline = target, ports, deadline
+        self._target, self._ports = target, ports
 
     async def find_losses(self, rendered: Collection[Key], live: Mapping[Key, Raw], is_chart: bool) -> list[Loss]:
         """`live` are those of the rendered objects that exist."""
@@ -76,13 +75,13 @@ class ReplacedReader:
         stored = (
             flux.storage_namespace for flux in found if (flux.release_name, flux.target_namespace) == (name, target)
         )
-        return await find_release(name, (target, *stored, own), files, self._target.client, self._deadline)
+        return await find_release(name, (target, *stored, own), files, self._target.client)
 
     async def _get(self, key: Key) -> Raw | None:
         client = self._ports.client if key.namespace == self._component.namespace else self._target.local_client
-        resources = checked(await client.resources(self._deadline))
+        resources = checked(await client.resources())
         resource = resources.find(key.group, key.kind)
-        return resource and checked(await client.get(resource, key.namespace, key.name, self._deadline))
+        return resource and checked(await client.get(resource, key.namespace, key.name))
 
     async def _find_similar(self, kind: AppliedKind) -> list[FluxObject]:
         """Finds the replaced object if no label names it, as when all objects are rendered into another Namespace."""
@@ -92,9 +91,9 @@ class ReplacedReader:
 
     async def _list_installed(self, kind: AppliedKind) -> list[FluxObject]:
         client = self._ports.client
-        resources = checked(await client.resources(self._deadline))
+        resources = checked(await client.resources())
         resource = resources.find(kind.group, kind.kind)
-        listed = await client.list(resource, self._deadline, namespace=self._component.namespace) if resource else []
+        listed = await client.list(resource, namespace=self._component.namespace) if resource else []
         found = map(FluxObject, none_if_refused(listed) or [])
         return [flux for flux in found if flux.inventory or flux.get("history", "status")]
 
@@ -108,7 +107,7 @@ class ReplacedReader:
         if (inventory := flux.inventory) is not None or flux.kind is KUSTOMIZATION:
             return inventory or ()
         namespaces = flux.target_namespace, flux.storage_namespace
-        return await read_release_objects(flux.release_name, namespaces, self._target.client, self._deadline)
+        return await read_release_objects(flux.release_name, namespaces, self._target.client)
 
 
 def _lost_settings(

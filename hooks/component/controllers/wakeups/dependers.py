@@ -11,7 +11,6 @@ deletion also polls.
 
 from collections.abc import Collection
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, checked, or_failure
 from hooks.component.controllers.dependencies import LiveDependencies
@@ -31,20 +30,19 @@ from hooks.component.engine.read.digest import short_digest
 from hooks.component.model.names import DEPENDS_ON_PREFIX, HAS_DEPENDERS
 
 
-async def wake_dependers(dependency: Raw, ports: Ports, deadline: Deadline) -> None:
+async def wake_dependers(dependency: Raw, ports: Ports) -> None:
     label, state = depends_on_label(ComponentName.of(dependency)), _state_of(dependency)
-    outdated = await ports.search.find_dependers(dependency, deadline, unseen=state)
+    outdated = await ports.search.find_dependers(dependency, unseen=state)
     remaining = (raw for raw in outdated if not is_deleting(raw))
-    checked(await ports.labels.set_labels(remaining, {label: state}, deadline))
+    checked(await ports.labels.set_labels(remaining, {label: state}))
 
 
 class DependencyWatch:
     """Keeps the labels of one Component and its dependencies up to date during one pass."""
 
-    def __init__(self, component: Component, ports: Ports, deadline: Deadline) -> None:
+    def __init__(self, component: Component, ports: Ports) -> None:
         self._raw = component.raw
         self._ports = ports
-        self._deadline = deadline
         self.must_poll = False
         """A change of some dependency may wake nobody, because a label could not be written."""
 
@@ -55,7 +53,7 @@ class DependencyWatch:
         failures = await run_concurrently(self._label_dependency(raw) for raw in found.values() if raw)
         if stored != wanted:
             changes = dict.fromkeys(stored) | wanted
-            failures.append(await self._ports.labels.set_labels([self._raw], changes, self._deadline))
+            failures.append(await self._ports.labels.set_labels([self._raw], changes))
         self.must_poll = any(failures)
         await self._wake_deleting({label.removeprefix(DEPENDS_ON_PREFIX) for label in stored.keys() - wanted.keys()})
 
@@ -70,7 +68,7 @@ class DependencyWatch:
         if _is_labelled(after) or not (is_new or (lets_others_start and _state_of(after) != _state_of(self._raw))):
             return
         # Also after a failure, because a needless label does no harm.
-        if await or_failure(self._ports.search.find_dependers(after, self._deadline)):
+        if await or_failure(self._ports.search.find_dependers(after)):
             await self._label_dependency(after)
 
     async def unsubscribe(self) -> None:
@@ -79,16 +77,16 @@ class DependencyWatch:
 
     async def _label_dependency(self, raw: Raw) -> KubeFailure | None:
         labels = {HAS_DEPENDERS: ComponentName.of(raw).short_id}
-        return None if _is_labelled(raw) else await self._ports.labels.set_labels([raw], labels, self._deadline)
+        return None if _is_labelled(raw) else await self._ports.labels.set_labels([raw], labels)
 
     async def _wake_deleting(self, short_ids: Collection[str]) -> None:
         """Wakes those of these Components that are being deleted. A failure is ignored, because they also poll."""
         if not short_ids:
             return
         ports, meta = self._ports, self._raw["metadata"]
-        found = await or_failure(ports.search.find_dependencies(self._raw, short_ids, self._deadline))
+        found = await or_failure(ports.search.find_dependencies(self._raw, short_ids))
         if not isinstance(found, KubeFailure):
-            await ports.labels.wake(filter(is_deleting, found), (meta["uid"], meta.get("generation")), self._deadline)
+            await ports.labels.wake(filter(is_deleting, found), (meta["uid"], meta.get("generation")))
 
 
 def _is_labelled(component: Raw) -> bool:

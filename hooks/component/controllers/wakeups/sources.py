@@ -11,7 +11,6 @@ would need a label on the source, or a watch of Components in each replica.
 from collections.abc import Iterable, Iterator
 from math import inf
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import checked
@@ -29,7 +28,7 @@ RECHECK_DELAY = 30.0
 """Seconds after which the users of a changed source are searched again, because the first search may miss a new one."""
 
 
-async def wake_flux_users(source: Raw, kind: flux.FluxKind, ports: Ports, deadline: Deadline) -> float | None:
+async def wake_flux_users(source: Raw, kind: flux.FluxKind, ports: Ports) -> float | None:
     """Wakes the users of a source that has a new version or has failed, or that has had neither for some time.
 
     Returns a number of seconds if it must be called again.
@@ -41,12 +40,12 @@ async def wake_flux_users(source: Raw, kind: flux.FluxKind, ports: Ports, deadli
     unchanged_for = min((abs((now - time).total_seconds()) for time in times), default=inf)
     if not (isinstance(version, SourceStatus) or has_failed or is_deleting(source)) and unchanged_for < FETCH_TIME:
         return FETCH_TIME
-    users = await ports.search.find_source_users(SourceName(kind.field, meta["namespace"], meta["name"]), deadline)
+    users = await ports.search.find_source_users(SourceName(kind.field, meta["namespace"], meta["name"]))
     if isinstance(version, SourceStatus) and not is_deleting(source):
         outdated = outdated_users(users, ("digest",), version.digest or "", just_changed=unchanged_for < FETCH_TIME)
-        checked(await ports.labels.wake(outdated, version.digest, deadline))
+        checked(await ports.labels.wake(outdated, version.digest))
     else:
-        checked(await ports.labels.wake(users, (meta["uid"], meta.get("generation"), has_failed), deadline))
+        checked(await ports.labels.wake(users, (meta["uid"], meta.get("generation"), has_failed)))
     return RECHECK_DELAY if unchanged_for < RECHECK_DELAY else None
 
 

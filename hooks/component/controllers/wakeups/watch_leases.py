@@ -12,7 +12,7 @@ deleted removes its Leases first, which is cheaper.
 from collections.abc import Container, Iterable, Mapping
 from typing import NamedTuple
 
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import time_limit
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.controllers.ports import Ports
@@ -55,7 +55,7 @@ def has_both_owners(lease: Raw) -> bool:
     return len(lease["metadata"].get("ownerReferences") or ()) > 1
 
 
-async def ensure_watch_leases(outcome: Outcome, leases: LeaseStore, ports: Ports, deadline: Deadline) -> bool:
+async def ensure_watch_leases(outcome: Outcome, leases: LeaseStore, ports: Ports) -> bool:
     """Gives the workloads that the pass has found their Leases. Returns False if the deletion of one may go unnoticed.
 
     The frequent passes of a rollout do that only when the objects have changed, because another pass follows soon.
@@ -70,31 +70,29 @@ async def ensure_watch_leases(outcome: Outcome, leases: LeaseStore, ports: Ports
         return True
     if outcome.state is State.PROCESSING and outcome.changes.existing in (None, component.status.existingObjects):
         return True
-    deadline = deadline.within(ports.clock.monotonic(), TIME_LIMIT)
     needed = {item.key for item in outcome.changes.inventory or () if item.is_needed}
-    await _delete_unneeded(leases, needed, deadline)
     by_namespace: dict[str, dict[Key, Raw]] = {}
     for key, uid in outcome.next_pass.workloads.items():
         by_namespace.setdefault(key.namespace, {})[key] = _lease_manifest(component, key, uid, location.cluster_id)
     new = _unwritten_keys(component.status.inventory) - _unwritten_keys(outcome.changes.inventory or ())
     groups = by_namespace.values()
-    return all(await run_concurrently(_ensure_all(group, new, leases, ports, deadline) for group in groups))
+    with time_limit(ports.clock, TIME_LIMIT):
+        await _delete_unneeded(leases, needed)
+        return all(await run_concurrently(_ensure_all(group, new, leases, ports) for group in groups))
 
 
 def _unwritten_keys(inventory: Iterable[Item]) -> set[Key]:
     return {item.key for item in inventory if item.is_unwritten}
 
 
-async def _ensure_all(
-    manifests: Mapping[Key, Raw], new: Container[Key], leases: LeaseStore, ports: Ports, deadline: Deadline
-) -> bool:
+async def _ensure_all(manifests: Mapping[Key, Raw], new: Container[Key], leases: LeaseStore, ports: Ports) -> bool:
     """Ensures the Leases of one Namespace. `new` are the workloads that this pass has written for the first time.
 
     It stops at a failure, because the other requests would fail too.
     """
     is_complete = True
     for key, manifest in manifests.items():
-        lease = await leases.ensure(manifest, deadline, is_new=key in new)
+        lease = await leases.ensure(manifest, is_new=key in new)
         if isinstance(lease, KubeFailure):
             if lease.permanent:
                 effect = f"The operator needs up to {MISSING_LEASE_POLL:.0f} s to notice a deletion of {key}"
@@ -105,16 +103,16 @@ async def _ensure_all(
     return is_complete
 
 
-async def delete_watch_leases(leases: LeaseStore, deadline: Deadline) -> None:
+async def delete_watch_leases(leases: LeaseStore) -> None:
     """Deletes the Leases of a Component whose deletion begins, because it repairs no workload from now on.
 
     The garbage collector and the webhook `wake` would need several requests for each. They handle any that is missed.
     """
     if leases.component.is_newly_deleted:
-        await _delete_unneeded(leases, (), deadline)
+        await _delete_unneeded(leases, ())
 
 
-async def _delete_unneeded(leases: LeaseStore, needed: Container[Key], deadline: Deadline) -> None:
+async def _delete_unneeded(leases: LeaseStore, needed: Container[Key]) -> None:
     """Deletes the Component's watch Leases for all other workloads. One that is orphaned would keep its Lease."""
     name = ComponentName.of(leases.component.raw)
 
@@ -122,8 +120,8 @@ async def _delete_unneeded(leases: LeaseStore, needed: Container[Key], deadline:
         watched = read_watched(lease)
         return watched is not None and watched.component == name and watched.workload not in needed
 
-    unneeded = filter(is_unneeded, await leases.list_near_workloads(deadline))
-    await run_concurrently(leases.client.delete(LEASES, lease, deadline) for lease in unneeded)
+    unneeded = filter(is_unneeded, await leases.list_near_workloads())
+    await run_concurrently(leases.client.delete(LEASES, lease) for lease in unneeded)
 
 
 def _lease_manifest(component: Component, key: Key, uid: str, cluster_id: str) -> Raw:

@@ -2,7 +2,6 @@
 
 from math import ceil
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import RequestFailed
 from hooks.common.reconcile.requeue import MAX_RETRY_AFTER
@@ -24,24 +23,24 @@ class WakeWebhook:
     def __init__(self, ports: Ports) -> None:
         self._ports = ports
 
-    async def handle(self, call: DecoratorCall, deadline: Deadline) -> DecoratorReply | RetryLater:
+    async def handle(self, call: DecoratorCall) -> DecoratorReply | RetryLater:
         """Returns a 429 after any failure. After other errors, Metacontroller writes an Event on the user's object."""
         if self._ports.options().mode == "observe":
             return DecoratorReply(resyncAfterSeconds=MAX_RETRY_AFTER)
         try:
-            delay = await self._dispatch(call.object, deadline)
+            delay = await self._dispatch(call.object)
         except RequestFailed as error:
             return RetryLater(ceil(retry_delay(error.failure)), error.failure.text)
         return DecoratorReply(resyncAfterSeconds=delay or 0)
 
-    async def _dispatch(self, live: Raw, deadline: Deadline) -> float | None:
+    async def _dispatch(self, live: Raw) -> float | None:
         ports, kind = self._ports, Key.of(live)[:2]
         if kind in WORKLOAD_KINDS:
-            return await on_workload(live, ports, deadline)
+            return await on_workload(live, ports)
         if kind == (LEASES.group, LEASES.kind):
-            await on_lease(live, ports, deadline)
+            await on_lease(live, ports)
         elif kind == (COMPONENT.group, COMPONENT.kind):
-            await wake_dependers(live, ports, deadline)
+            await wake_dependers(live, ports)
         elif kind in _FLUX_KINDS:
-            return await wake_flux_users(live, _FLUX_KINDS[kind], ports, deadline)
+            return await wake_flux_users(live, _FLUX_KINDS[kind], ports)
         return None

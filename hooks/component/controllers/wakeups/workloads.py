@@ -5,7 +5,6 @@ expression, with the annotation `drift`, and for a running Helm hook, every chan
 is also checked again later, because a running pass may still store an older result.
 """
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import checked, none_if_refused
 from hooks.component.controllers.ports import Ports
@@ -18,31 +17,31 @@ from hooks.component.model.resources import LEASES
 from hooks.component.model.status import Key
 
 
-async def on_workload(live: Raw, ports: Ports, deadline: Deadline) -> float | None:
+async def on_workload(live: Raw, ports: Ports) -> float | None:
     """Returns the seconds after which to look at the workload again; None to wait for its next change.
 
     The status of its Component can be outdated. That can delay a wake-up by one poll, but not prevent it.
     """
-    cluster_id = checked(await ports.kube.cluster_id(deadline))
+    cluster_id = checked(await ports.kube.cluster_id())
     namespace, _, name = owner_of(live).partition("/")[2].partition("/")
     if not is_owned_by(live, owner_id(cluster_id, namespace, name)):  # its Component is in another cluster
         return None
-    component = await ports.search.find_owner(Key.of(live), ComponentName(namespace, name), deadline)
+    component = await ports.search.find_owner(Key.of(live), ComponentName(namespace, name))
     if component is None:
         return None
     reaction = react_to_workload(component, live, ports.clock.now())
     if reaction is Reaction.WAKE:
         cause = live["metadata"]["uid"], live["metadata"]["resourceVersion"]
-        checked(await ports.labels.wake([component.raw], cause, deadline))
+        checked(await ports.labels.wake([component.raw], cause))
     return MAX_POLL_DELAY if reaction is Reaction.LOOK_AGAIN else None
 
 
-async def on_lease(lease: Raw, ports: Ports, deadline: Deadline) -> None:
+async def on_lease(lease: Raw, ports: Ports) -> None:
     """Deletes a Lease that has lost an owner, after it has woken the Component if that still needs the workload."""
     watched = read_watched(lease)
     if watched is None or has_both_owners(lease):
         return
-    component = await ports.search.find_owner(watched.workload, watched.component, deadline)
+    component = await ports.search.find_owner(watched.workload, watched.component)
     woken = [component.raw] if component and not component.deleting else []
-    checked(await ports.labels.wake(woken, lease["metadata"]["uid"], deadline))
-    none_if_refused(await ports.client.delete(LEASES, lease, deadline))
+    checked(await ports.labels.wake(woken, lease["metadata"]["uid"]))
+    none_if_refused(await ports.client.delete(LEASES, lease))

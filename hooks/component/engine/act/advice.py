@@ -8,7 +8,6 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from hooks.common.advice import Message
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
@@ -76,7 +75,6 @@ class RefusalExplainer(NamedTuple):
     owner: OwnerId
     kinds: Kinds
     client: ClusterClient
-    deadline: Deadline
 
     async def explain(self, failure: KubeFailure, step: Step, resource: ApiResource) -> RefusedWrite | KubeFailure:
         """Returns the failure of a creation or an update, with an explanation if there is one."""
@@ -113,9 +111,7 @@ class RefusalExplainer(NamedTuple):
             if failure.code != 422 or not await self._is_valid(dependent, resource):
                 return Message()
             # Only a dry run tells a field that is left over from a rule that compares the old and the new value.
-            replaced = await try_update(
-                dependent._replace(update=UpdatePolicy.REPLACE), live, resource, self.client, self.deadline
-            )
+            replaced = await try_update(dependent._replace(update=UpdatePolicy.REPLACE), live, resource, self.client)
             if isinstance(replaced, dict):
                 cause = "the manifest is valid, but conflicts with a field that only the live object has: remove that"
                 return explain(cause, self._replace_policy(dependent, "remove all such fields"))
@@ -147,7 +143,7 @@ class RefusalExplainer(NamedTuple):
             return Message()
         created = await self._try_create(dependent, resource)
         can_create = not isinstance(created, KubeFailure) or created.code != 422  # a quota counts the live one too
-        resizer = VolumeResizer(self.client, self.owner, self.deadline)
+        resizer = VolumeResizer(self.client, self.owner)
         return await explain_replacement(dependent, live, can_create, resizer, self.advisor)
 
     async def _is_valid(self, dependent: Dependent, resource: ApiResource) -> bool:
@@ -155,7 +151,7 @@ class RefusalExplainer(NamedTuple):
         return isinstance(await self._try_create(dependent, resource), Stale)
 
     async def _try_create(self, dependent: Dependent, resource: ApiResource) -> WriteResult:
-        return await self.client.try_create(resource, dependent.body, self.deadline)
+        return await self.client.try_create(resource, dependent.body)
 
     def _recreation(self, step: Step, live: Raw) -> Message:
         """Returns how to get a new object, unless it is known to hold data, or is protected.
@@ -190,9 +186,9 @@ class RefusalExplainer(NamedTuple):
     async def _explain_allocation(self, body: Raw, services: ApiResource) -> Message:
         """Names the Service that has a node port or an address which the manifest asks for."""
         key, wanted = Key.of(body), set(_allocations(body))
-        found = await self.client.list(services, self.deadline)
+        found = await self.client.list(services)
         if isinstance(found, KubeFailure):  # a ServiceAccount may see only its Namespace
-            found = await self.client.list(services, self.deadline, namespace=key.namespace)
+            found = await self.client.list(services, namespace=key.namespace)
         for other in found if isinstance(found, list) else ():
             if Key.of(other) != key and (shared := sorted(wanted.intersection(_allocations(other)))):
                 text = f"{Key.of(other)} already uses {' and '.join(shared)}"

@@ -6,7 +6,7 @@ from itertools import groupby
 from typing import NamedTuple, Protocol
 
 from hooks.common.advice import Message
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import time_left
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale, checked, or_failure
@@ -87,7 +87,6 @@ class DependentWriter:
     owner: OwnerId
     create_namespaces: bool
     clock: PassClock
-    deadline: Deadline
     advisor: Advisor
     kinds: Kinds
     throttled: KubeFailure | None = None
@@ -110,20 +109,20 @@ class DependentWriter:
                 break
         return applied
 
-    async def try_step(self, step: Step, deadline: Deadline) -> KubeFailure | None:
+    async def try_step(self, step: Step) -> KubeFailure | None:
         """Sends the manifest of a step as a dry run, and returns the failure. After the deadline, it sends nothing."""
         resource = _find_resource(step, self.resources)
-        is_late = not deadline.remaining(self.clock.monotonic())
+        is_late = not time_left(self.clock)
         if step.dependent is None or resource is None or self.throttled or is_late:
             return None
         owned = step.dependent._replace(body=self._with_ownership(step.dependent))
         if step.action is WriteAction.UPDATE and step.live:
             update = owned._replace(body=without_displaced(owned.body, step.live))
-            result = await try_update(update, step.live, resource, self.client, deadline)
+            result = await try_update(update, step.live, resource, self.client)
         elif step.live or owned.update in (UpdatePolicy.REPLACE, UpdatePolicy.RECREATE):
-            result = await self.client.try_create(resource, owned.body, deadline)
+            result = await self.client.try_create(resource, owned.body)
         else:
-            result = await apply_with_null_retry(self.client.try_apply, resource, owned.body, deadline)
+            result = await apply_with_null_retry(self.client.try_apply, resource, owned.body)
         if not isinstance(result, KubeFailure):
             return None
         if result.throttled:
@@ -141,7 +140,7 @@ class DependentWriter:
         self.throttled = max(self.throttled or throttle, throttle, key=lambda failure: failure.retry_after or 0)
 
     async def _execute(self, step: Step) -> StepResult:
-        if self.deadline.remaining(self.clock.monotonic()) < RESERVED_SECONDS:
+        if time_left(self.clock) < RESERVED_SECONDS:
             return OUT_OF_TIME
         key = step.item.key
         resource = _find_resource(step, self.resources) or await self._rediscover(step)
@@ -149,15 +148,15 @@ class DependentWriter:
             return resource
         result = await self._write(step, resource)
         if isinstance(result, KubeFailure) and step.action in (WriteAction.CREATE, WriteAction.UPDATE):
-            explainer = RefusalExplainer(self.advisor, self.owner, self.kinds, self.client, self.deadline)
+            explainer = RefusalExplainer(self.advisor, self.owner, self.kinds, self.client)
             return await explainer.explain(result, step, resource)
         if not isinstance(result, Stale):
             return result
-        return StaleObject(checked(await self.client.get(resource, key.namespace, key.name, self.deadline)))
+        return StaleObject(checked(await self.client.get(resource, key.namespace, key.name)))
 
     async def _rediscover(self, step: Step) -> ApiResource | Blocked:
         """Asks the API server again for a kind that it did not serve a moment ago."""
-        resources = checked(await self.client.resources(self.deadline, fresh=True))
+        resources = checked(await self.client.resources(fresh=True))
         self.resources = resources
         found, item = _find_resource(step, resources), step.item
         return found or Blocked(f"{item.key}: the API server does not serve {item.kind} in {item.api_version} yet")
@@ -170,7 +169,7 @@ class DependentWriter:
         if step.action is WriteAction.KEEP:
             return await self._keep(step, step.live, resource)
         if step.growth:
-            return await VolumeResizer(self.client, self.owner, self.deadline).replace(step.growth, step.live, resource)
+            return await VolumeResizer(self.client, self.owner).replace(step.growth, step.live, resource)
         if step.action is WriteAction.UPDATE:
             assert step.dependent is not None
             return await self._update_or_adapt(step.dependent, step.item, step.live, resource)
@@ -182,7 +181,7 @@ class DependentWriter:
         if not isinstance(result, KubeFailure):
             return result
         if is_refused_for_stored_version(result):
-            changed = await forget_stored_versions(dependent.body, resource, self.client, self.deadline)
+            changed = await forget_stored_versions(dependent.body, resource, self.client)
             return await self._update(dependent, changed, resource) if changed else result
         if item.updatePolicy is UpdatePolicy.REPLACE and DUPLICATE_KEY_ERROR in result.server_message:
             # Drift is corrected with server-side apply, which rejects such a manifest.
@@ -194,7 +193,7 @@ class DependentWriter:
     async def _reapply_as_admitted(self, dependent: Dependent, live: Raw, resource: ApiResource) -> WriteResult:
         """Reads the object first, because the plan has only the metadata of some kinds."""
         key = dependent.key
-        complete = checked(await self.client.get(resource, key.namespace, key.name, self.deadline))
+        complete = checked(await self.client.get(resource, key.namespace, key.name))
         if complete and (admitted := with_admitted_values(dependent, live, complete)):
             return await self._update(admitted, complete, resource)
         return Stale(f"{key} has changed")
@@ -207,34 +206,34 @@ class DependentWriter:
         result, namespace = await self._send_create(dependent, resource), dependent.key.namespace
         if not isinstance(result, KubeFailure) or result.throttled or not namespace:
             return result
-        if await self.client.get(NAMESPACES, "", namespace, self.deadline) is not None:
+        if await self.client.get(NAMESPACES, "", namespace) is not None:
             return result
         if not self.create_namespaces:
             text = f"Namespace {namespace} does not exist, and spec.missingNamespacesPolicy is DoNotCreate"
             advice = self.advisor.for_dependent(remedies.CREATE_NAMESPACE, Key(*NAMESPACE, "", namespace))
             return RefusedWrite(KubeFailure(text), advice)
         body = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}}  # no owner, so it is kept
-        created = await self.client.create(NAMESPACES, body, self.deadline)
+        created = await self.client.create(NAMESPACES, body)
         return created if isinstance(created, KubeFailure) else await self._send_create(dependent, resource)
 
     async def _send_create(self, dependent: Dependent, resource: ApiResource) -> WriteResult:
         body = self._with_ownership(dependent)
         if dependent.update in (UpdatePolicy.REPLACE, UpdatePolicy.RECREATE):
-            return await self.client.create(resource, body, self.deadline)
+            return await self.client.create(resource, body)
         fenced = _with_metadata(body, resourceVersion=ABSENT_VERSION)
-        result = await apply_with_null_retry(self.client.apply, resource, fenced, self.deadline)
+        result = await apply_with_null_retry(self.client.apply, resource, fenced)
         # Only an existing object causes this error, and the API server merges before it checks the fence.
         return Stale(f"{dependent.key} exists") if has_removed_version(result) else result
 
     async def _update(self, dependent: Dependent, live: Raw, resource: ApiResource) -> WriteResult:
         owned = dependent._replace(body=self._with_ownership(dependent))
         if dependent.update is UpdatePolicy.REPLACE:
-            return await self.client.replace(resource, build_replacement(owned, live), self.deadline)
+            return await self.client.replace(resource, build_replacement(owned, live))
         if not await self._would_lose_managers(owned, live, resource):
             result = await self._apply(owned, live, resource)
             if not has_removed_version(result):
                 return result
-        served = await self.client.resources(self.deadline, fresh=True)
+        served = await self.client.resources(fresh=True)
         if isinstance(served, KubeFailure):
             return served
         return await self._apply(owned, live, resource, served)
@@ -247,7 +246,7 @@ class DependentWriter:
         entries = prepare_managed_fields(live, dependent) or ()
         if all(entry.get("apiVersion") == resource.api_version for entry in entries):
             return False
-        return has_removed_version(await self.client.try_apply(resource, dependent.body, self.deadline))
+        return has_removed_version(await self.client.try_apply(resource, dependent.body))
 
     async def _apply(
         self, dependent: Dependent, live: Raw, resource: ApiResource, served: ApiResources | None = None
@@ -259,14 +258,14 @@ class DependentWriter:
                 {"op": "replace", "path": "/metadata/managedFields", "value": entries},
                 {"op": "replace", "path": "/metadata/resourceVersion", "value": version},
             ]
-            changed = await self.client.patch(resource, live, change, self.deadline)
+            changed = await self.client.patch(resource, live, change)
             if not isinstance(changed, dict):
                 return changed
             version = changed["metadata"]["resourceVersion"]
         # Without the UID, an apply that arrives after the deletion of the object would create it again.
         body = without_displaced(dependent.body, live)
         body = _with_metadata(body, resourceVersion=version, uid=live["metadata"]["uid"])
-        return await apply_with_null_retry(self.client.apply, resource, body, self.deadline)
+        return await apply_with_null_retry(self.client.apply, resource, body)
 
     async def _delete_or_patch(self, step: Step, live: Raw, resource: ApiResource) -> StepResult | Stale:
         """Deletes the object, removes the operator's finalizer, or patches its ownership metadata."""
@@ -276,12 +275,12 @@ class DependentWriter:
         if deletes and (obstacle := await self._check_deletion(step, live, resource)):
             return obstacle
         if step.action is WriteAction.DELETE:
-            return await self.client.delete(resource, live, self.deadline)
+            return await self.client.delete(resource, live)
         change = dict(step.metadata_patch or {})
         if step.action is WriteAction.RELEASE:
             change = {"finalizers": [name for name in meta["finalizers"] if name not in FINALIZERS] or None}
         change["resourceVersion"] = meta["resourceVersion"]
-        return await self.client.patch(resource, live, {"metadata": change}, self.deadline)
+        return await self.client.patch(resource, live, {"metadata": change})
 
     async def _check_deletion(
         self, step: Step, live: Raw, resource: ApiResource
@@ -289,20 +288,20 @@ class DependentWriter:
         """Checks that the replacement can be created, and that no needed object is deleted along with this one."""
         item = step.item
         if step.dependent is not None:
-            dry_run = await self.client.try_create(resource, self._with_ownership(step.dependent), self.deadline)
+            dry_run = await self.client.try_create(resource, self._with_ownership(step.dependent))
             refusal = dry_run.server_message if isinstance(dry_run, KubeFailure) else ""
             if isinstance(dry_run, KubeFailure) and not any(phrase in refusal for phrase in HELD_BY_PREDECESSOR):
                 text = f"it is kept, because its new manifest failed a dry run: {dry_run.text}"
                 return dry_run._replace(text=text)
         if item.managedTypes:
-            blocked = await check_crd(item, live, self.resources, self.advisor, self.client, self.deadline)
+            blocked = await check_crd(item, live, self.resources, self.advisor, self.client)
             return Kept(blocked.text, needed_by="the objects of its kind") if blocked and step.may_keep else blocked
         if item.key[:2] in APPLIED_KINDS:
             flux = FluxObject(live)
-            return await check_flux_object(flux, self.resources, self.advisor, self.client, self.deadline)
+            return await check_flux_object(flux, self.resources, self.advisor, self.client)
         if item.key[:2] != NAMESPACE:
             return None
-        found = await check_namespace(live, self.owner, self.kinds, self.advisor, self.client, self.deadline)
+        found = await check_namespace(live, self.owner, self.kinds, self.advisor, self.client)
         if isinstance(found, Kept) and step.dependent is not None:
             annotate, goal = self.advisor.annotate_manifests, "update it in place"
             advice = annotate(remedies.SET_UPDATE_POLICY, [item.key], UPDATE_POLICY, "ssa-override", goal=goal)

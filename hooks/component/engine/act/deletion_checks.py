@@ -6,7 +6,6 @@ from collections.abc import Iterable
 from enum import Enum, auto
 
 from hooks.common.advice import Message
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.component.engine.act.contents import find_data_at_risk
 from hooks.component.engine.act.deletion_preview import PreviewAccess, preview_snapshot
@@ -41,15 +40,13 @@ def has_tenants(component: Component) -> bool:
     return {COMPONENT_KIND, NAMESPACE} <= {item.key[:2] for item in component.status.inventory}
 
 
-async def find_data(
-    component: Component, consent: Consent, client: ClusterClient, kube: OwnCluster, deadline: Deadline
-) -> list[Key]:
+async def find_data(component: Component, consent: Consent, client: ClusterClient, kube: OwnCluster) -> list[Key]:
     """Returns the objects at any depth whose data the deletion of the Component would destroy without a consent.
 
     Once the operator has asked, an empty container counts too, so that only a person ends the question.
     """
-    snapshot, resources = await observe_deletion(component, client, kube, deadline)
-    access = PreviewAccess(resources, client, deadline)
+    snapshot, resources = await observe_deletion(component, client, kube)
+    access = PreviewAccess(resources, client)
     preview = await preview_snapshot(component.status.inventory, snapshot, access)
     found = []
     if consent is not Consent.APPLIED:
@@ -61,25 +58,18 @@ async def find_data(
     return list(dict.fromkeys(found))
 
 
-async def find_foreign_instance(
-    component: Component, client: ClusterClient, kube: OwnCluster, deadline: Deadline
-) -> Message | None:
+async def find_foreign_instance(component: Component, client: ClusterClient, kube: OwnCluster) -> Message | None:
     """Describes an object of another owner whose kind would be deleted with the Component, if there is one."""
-    owner, resources = await read_owner_and_kinds(component, client, kube, deadline)
-    return await describe_foreign_instance(component, component.status.inventory, owner, resources, client, deadline)
+    owner, resources = await read_owner_and_kinds(component, client, kube)
+    return await describe_foreign_instance(component, component.status.inventory, owner, resources, client)
 
 
 async def describe_foreign_instance(
-    component: Component,
-    items: Iterable[Item],
-    owner: OwnerId,
-    resources: ApiResources,
-    client: ClusterClient,
-    deadline: Deadline,
+    component: Component, items: Iterable[Item], owner: OwnerId, resources: ApiResources, client: ClusterClient
 ) -> Message | None:
     """Describes the first foreign object of the kinds that `items` define, or of `spec.additionalManagedTypes`."""
     crds = [item for item in items if item.managedTypes]
-    live = await read_live_objects(crds, {}, owner, resources, client, deadline)
+    live = await read_live_objects(crds, {}, owner, resources, client)
     owned = (item for item in crds if item.key in live and is_owned_by(live[item.key], owner))
     policies = delete_policies(component)
     decided = ((item, decide_deletion(DeleteReason.DELETE, item, live[item.key], policies)) for item in owned)
@@ -89,21 +79,16 @@ async def describe_foreign_instance(
         if api_unavailable and not live[item.key]["metadata"].get("deletionTimestamp"):
             cause = f"the server behind {item.key} cannot list its objects"
             return about(item.key, f"{cause}: repair the server, or delete {item.key}")
-    return await _search_instances(component, deleted, f"{OWNER_ID}!={owner.label}", resources, client, deadline)
+    return await _search_instances(component, deleted, f"{OWNER_ID}!={owner.label}", resources, client)
 
 
 async def _search_instances(
-    component: Component,
-    deleted: list[Item],
-    selector: str,
-    resources: ApiResources,
-    client: ClusterClient,
-    deadline: Deadline,
+    component: Component, deleted: list[Item], selector: str, resources: ApiResources, client: ClusterClient
 ) -> Message | None:
     """Searches the kinds that the `deleted` objects define, and then those of `spec.additionalManagedTypes`."""
     advisor = component.advisor
     types = [managed for item in deleted for managed in item.managedTypes]
-    found = await find_instance(types, resources, client, deadline, selector)
+    found = await find_instance(types, resources, client, selector)
     if isinstance(found, Key):
         kinds = {(found.group, found.kind), (found.group, "*")}
         defining = (item for item in deleted if kinds & {(entry.group, entry.kind) for entry in item.managedTypes})
@@ -112,7 +97,7 @@ async def _search_instances(
     else:
         # A wildcard does not mean the Component itself.
         other_kinds = ApiResources(resource for resource in resources if resource.group != GROUP)
-        found = await find_instance(component.additional_types, other_kinds, client, deadline, selector)
+        found = await find_instance(component.additional_types, other_kinds, client, selector)
         keep = advisor.for_component(remedies.IGNORE_TYPES, {"spec": {"additionalManagedTypes": None}})
         cause = "spec.additionalManagedTypes selects it"
     if found is None:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from hooks.common.advice import Message
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
@@ -47,7 +46,7 @@ class Kept(NamedTuple):
 
 
 async def check_namespace(
-    namespace: Raw, owner: OwnerId, kinds: Kinds, advisor: Advisor, client: ClusterClient, deadline: Deadline
+    namespace: Raw, owner: OwnerId, kinds: Kinds, advisor: Advisor, client: ClusterClient
 ) -> Kept | Blocked | KubeFailure | None:
     """Reads all objects in the Namespace. Returns None if the Namespace may be deleted."""
     key = Key.of(namespace)
@@ -59,7 +58,7 @@ async def check_namespace(
             advisor.for_dependent(remedies.ORPHAN, key),
         )
 
-    resources = await client.resources(deadline, fresh=True)
+    resources = await client.resources(fresh=True)
     if isinstance(resources, KubeFailure):
         return resources if resources.throttled else cannot_check(resources.text)
     if resources.unavailable:
@@ -68,7 +67,7 @@ async def check_namespace(
     async def list_kind(resource: ApiResource) -> list[Raw] | KubeFailure:
         protections = kinds[resource.group, resource.kind].protectedBy
         needs_fields = any(switch.field for switch in protections)
-        return await client.list(resource, deadline, namespace=key.name, metadata_only=not needs_fields)
+        return await client.list(resource, namespace=key.name, metadata_only=not needs_fields)
 
     # A kind that cannot be deleted is only a view of something else, such as metrics.
     served = (kind for kind in resources if kind.namespaced and {"list", "delete"} <= kind.verbs)
@@ -108,7 +107,7 @@ def _reason_to_keep(live: Raw, namespace: Raw, owner: OwnerId, kinds: Kinds) -> 
 
 
 async def check_crd(
-    item: Item, live: Raw, resources: ApiResources, advisor: Advisor, client: ClusterClient, deadline: Deadline
+    item: Item, live: Raw, resources: ApiResources, advisor: Advisor, client: ClusterClient
 ) -> Blocked | None:
     """Returns None if this CRD or APIService may be deleted, because no object of its kinds exists."""
     orphan = advisor.for_dependent(remedies.ORPHAN, item.key)
@@ -117,7 +116,7 @@ async def check_crd(
         if resources.find(managed.group, managed.kind) is None:
             text = "is kept, because the API server does not serve its kind and objects of that kind may still exist"
             return Blocked(f"{item.key} {text}: set served to true for one of its versions", orphan)
-    instance = await find_instance(item.managedTypes, resources, client, deadline)
+    instance = await find_instance(item.managedTypes, resources, client)
     if isinstance(instance, Key):
         advice = Message.join((orphan, advisor.for_dependent(remedies.DELETE_OBJECT, instance)))
         return Blocked(f"{item.key} is kept, because deleting it would also delete {instance}", advice)
@@ -131,7 +130,7 @@ def _may_have_objects(crd: Raw) -> bool:
 
 
 async def check_flux_object(
-    flux: FluxObject, resources: ApiResources, advisor: Advisor, client: ClusterClient, deadline: Deadline
+    flux: FluxObject, resources: ApiResources, advisor: Advisor, client: ClusterClient
 ) -> Blocked | None:
     """Returns None unless Flux would delete the objects of a Component together with this Kustomization or HelmRelease.
 
@@ -139,7 +138,7 @@ async def check_flux_object(
     """
     if flux.get("suspend") or not flux.deletes or resources.find(COMPONENT.group, COMPONENT.kind) is None:
         return None
-    components = checked(await client.as_itself().list(COMPONENT, deadline, namespace=flux.key.namespace))
+    components = checked(await client.as_itself().list(COMPONENT, namespace=flux.key.namespace))
     successor = next(filter(flux.shares_objects_with, components), None)
     if successor is None:
         return None

@@ -7,7 +7,6 @@ from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 from typing import NamedTuple
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
@@ -42,13 +41,12 @@ class PreviewAccess(NamedTuple):
 
     resources: ApiResources
     client: ClusterClient
-    deadline: Deadline
 
     async def read(self, item: Item) -> Raw | KubeFailure | None:
         resource = self.resources.find(item.group, item.kind)
         if resource is None and any(name.partition("/")[0] == item.group for name in self.resources.unavailable):
             return KubeFailure("its API group is down")
-        return await self.client.get(resource, item.namespace, item.name, self.deadline) if resource else None
+        return await self.client.get(resource, item.namespace, item.name) if resource else None
 
 
 class DeletionRequest(NamedTuple):

@@ -3,7 +3,6 @@
 from collections.abc import Awaitable, Callable, Sequence
 from typing import Any
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
@@ -23,30 +22,21 @@ _NULL_ERROR = 'Invalid value: "null"'
 """Part of the API server's error for a null that the schema of a custom object does not allow."""
 
 
-async def try_update(
-    dependent: Dependent, live: Raw, resource: ApiResource, client: ClusterClient, deadline: Deadline
-) -> WriteResult:
+async def try_update(dependent: Dependent, live: Raw, resource: ApiResource, client: ClusterClient) -> WriteResult:
     """Returns the object as the operator's update would leave it, apart from its owner ID and digest."""
     if dependent.update is UpdatePolicy.REPLACE:
-        return await client.try_replace(resource, build_replacement(dependent, live), deadline)
-    applied = await apply_with_null_retry(client.try_apply, resource, dependent.body, deadline)
+        return await client.try_replace(resource, build_replacement(dependent, live))
+    applied = await apply_with_null_retry(client.try_apply, resource, dependent.body)
     entries = prepare_managed_fields(live, dependent)
     if has_removed_version(applied):
-        return await _try_merging(
-            dependent, live, entries or live["metadata"]["managedFields"], resource, client, deadline
-        )
+        return await _try_merging(dependent, live, entries or live["metadata"]["managedFields"], resource, client)
     if entries is None or not isinstance(applied, dict):
         return applied
-    return await try_removing_reclaimed(applied, entries, resource, client, deadline)
+    return await try_removing_reclaimed(applied, entries, resource, client)
 
 
 async def _try_merging(
-    dependent: Dependent,
-    live: Raw,
-    entries: Sequence[Raw],
-    resource: ApiResource,
-    client: ClusterClient,
-    deadline: Deadline,
+    dependent: Dependent, live: Raw, entries: Sequence[Raw], resource: ApiResource, client: ClusterClient
 ) -> WriteResult:
     """Predicts an apply that the API server refuses until a write has corrected the versions in `managedFields`.
 
@@ -55,7 +45,7 @@ async def _try_merging(
     """
     of_others = without_reclaimed(live, [entry for entry in entries if not is_own_entry(entry)])
     merged = merge_values(of_others, _without_nulls(dependent.body))
-    return await client.try_set(resource, dict.fromkeys(live) | merged, deadline)
+    return await client.try_set(resource, dict.fromkeys(live) | merged)
 
 
 def has_removed_version(result: WriteResult) -> bool:
@@ -69,14 +59,14 @@ def is_invalid(result: WriteResult) -> bool:
 
 
 async def try_removing_reclaimed(
-    applied: Raw, entries: Sequence[Raw], resource: ApiResource, client: ClusterClient, deadline: Deadline
+    applied: Raw, entries: Sequence[Raw], resource: ApiResource, client: ClusterClient
 ) -> WriteResult:
     """Returns the result of an apply as it would be if the object had had these `managedFields` before."""
     pruned = without_reclaimed(applied, entries)
     if pruned == applied:
         return applied
     # The API server sets its defaults again, and checks what is left.
-    checked = await client.try_set(resource, {name: pruned.get(name) for name in applied}, deadline)
+    checked = await client.try_set(resource, {name: pruned.get(name) for name in applied})
     return {name: checked[name] for name in applied if name in checked} if isinstance(checked, dict) else checked
 
 
@@ -96,19 +86,16 @@ def build_replacement(dependent: Dependent, live: Raw) -> Raw:
 
 
 async def apply_with_null_retry(
-    apply: Callable[[ApiResource, Raw, Deadline], Awaitable[WriteResult]],
-    resource: ApiResource,
-    body: Raw,
-    deadline: Deadline,
+    apply: Callable[[ApiResource, Raw], Awaitable[WriteResult]], resource: ApiResource, body: Raw
 ) -> WriteResult:
     """Applies the manifest, and if the API server refuses a null in it, applies it again without null fields.
 
     A create drops such nulls, but server-side apply does not. Many charts render them for empty values.
     """
-    result = await apply(resource, body, deadline)
+    result = await apply(resource, body)
     refuses_null = isinstance(result, KubeFailure) and _NULL_ERROR in result.server_message
     if refuses_null and (cleaned := _without_nulls(body)) != body:
-        return await apply(resource, cleaned, deadline)
+        return await apply(resource, cleaned)
     return result
 
 

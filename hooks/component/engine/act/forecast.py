@@ -4,7 +4,6 @@ from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
 from hooks.common.advice import Message
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import RequestFailed, checked, or_failure
@@ -44,22 +43,22 @@ _IN_SYNC = "in sync"
 
 
 async def forecast_writes(
-    component: Component, wanted: Mapping[Key, Dependent], owner: OwnerId, client: ClusterClient, deadline: Deadline
+    component: Component, wanted: Mapping[Key, Dependent], owner: OwnerId, client: ClusterClient
 ) -> dict[Key, str]:
     """Returns a verb for each object that would be written. `wanted` is empty in a deletion."""
     unmanaged = frozenset(key for key, obj in wanted.items() if obj.unmanaged)
     wanted = {key: obj for key, obj in wanted.items() if not obj.unmanaged}
-    resources = checked(await client.resources(deadline))
-    live = await read_live_objects(component.status.inventory, wanted, owner, resources, client, deadline)
-    kinds = await find_kinds(wanted, live, resources, client, deadline)
+    resources = checked(await client.resources())
+    live = await read_live_objects(component.status.inventory, wanted, owner, resources, client)
+    kinds = await find_kinds(wanted, live, resources, client)
     items, policies = {item.key: item for item in component.status.inventory}, delete_policies(component, kinds)
     verbs = {key: _predict_verb(obj, items.get(key), live.get(key), owner, policies) for key, obj in wanted.items()}
     in_sync = [key for key, verb in verbs.items() if verb == _IN_SYNC]
-    reapplied = await run_concurrently(_try_reapply(wanted[key], resources, client, deadline) for key in in_sync)
+    reapplied = await run_concurrently(_try_reapply(wanted[key], resources, client) for key in in_sync)
     verbs.update(zip(in_sync, reapplied, strict=True))
     now = client.transport.time.now()
     snapshot = Snapshot(wanted, live, owner, component.deleting, (), now, policies=policies, unmanaged=unmanaged)
-    removal = await forecast_removal(component.status.inventory, snapshot, resources, client, deadline)
+    removal = await forecast_removal(component.status.inventory, snapshot, resources, client)
     for key in removal.deleted:
         verbs[key] = "delete, with all data," if removal.deletions.objects[key].loss.objects else "delete"
     return {key: verb for key, verb in sorted(verbs.items()) if verb}
@@ -92,20 +91,18 @@ class RemovalForecast(NamedTuple):
         return describe_obstacles(removal, self.snapshot) if removal.obstacles else Message()
 
 
-async def forecast_deletion(
-    component: Component, client: ClusterClient, kube: OwnCluster, deadline: Deadline
-) -> Deletions:
+async def forecast_deletion(component: Component, client: ClusterClient, kube: OwnCluster) -> Deletions:
     """Returns what the deletion of the Component would do to its objects."""
-    snapshot, resources = await observe_deletion(component, client, kube, deadline)
-    return (await forecast_removal(component.status.inventory, snapshot, resources, client, deadline)).deletions
+    snapshot, resources = await observe_deletion(component, client, kube)
+    return (await forecast_removal(component.status.inventory, snapshot, resources, client)).deletions
 
 
 async def observe_deletion(
-    component: Component, client: ClusterClient, kube: OwnCluster, deadline: Deadline
+    component: Component, client: ClusterClient, kube: OwnCluster
 ) -> tuple[Snapshot, ApiResources]:
-    owner, resources = await read_owner_and_kinds(component, client, kube, deadline)
-    live = await read_live_objects(component.status.inventory, {}, owner, resources, client, deadline)
-    policies = delete_policies(component, await find_kinds({}, live, resources, client, deadline))
+    owner, resources = await read_owner_and_kinds(component, client, kube)
+    live = await read_live_objects(component.status.inventory, {}, owner, resources, client)
+    policies = delete_policies(component, await find_kinds({}, live, resources, client))
     return Snapshot({}, live, owner, True, (), kube.now(), policies=policies), resources
 
 
@@ -114,7 +111,6 @@ async def forecast_removal(
     snapshot: Snapshot,
     resources: ApiResources,
     client: ClusterClient,
-    deadline: Deadline,
     *,
     as_preview: bool = False,
 ) -> RemovalForecast:
@@ -123,8 +119,8 @@ async def forecast_removal(
     snapshot = snapshot.with_live(snapshot.live)
     verdicts = find_verdicts((item for item in _mark_dropped(inventory, snapshot).values() if item.since), snapshot)
     candidates = {key: snapshot.live[key] for key, verdict in verdicts.items() if verdict is not Verdict.NO}
-    pvcs = await read_pvcs(candidates, snapshot, resources, client, deadline)
-    relatives = await read_relatives(candidates, snapshot.policies.kinds, resources, client, deadline)
+    pvcs = await read_pvcs(candidates, snapshot, resources, client)
+    relatives = await read_relatives(candidates, snapshot.policies.kinds, resources, client)
     if as_preview:
         relatives = relatives._replace(is_preview=True)
     snapshot = snapshot._replace(owned_pvcs=pvcs, related=snapshot.related._replace(relatives=relatives))
@@ -147,10 +143,10 @@ def _mark_dropped(inventory: Iterable[Item], snapshot: Snapshot) -> dict[Key, It
 
 
 async def read_pvcs(
-    owners: Mapping[Key, Raw], snapshot: Snapshot, resources: ApiResources, client: ClusterClient, deadline: Deadline
+    owners: Mapping[Key, Raw], snapshot: Snapshot, resources: ApiResources, client: ClusterClient
 ) -> dict[Key, OwnedPvcs]:
     """Adds to the PVCs that the snapshot knows. A preview reports a failed read as unknown, and a pass ends with it."""
-    finder = PvcFinder(snapshot.owner, snapshot.dependents, resources, client, deadline, snapshot.policies.kinds)
+    finder = PvcFinder(snapshot.owner, snapshot.dependents, resources, client, snapshot.policies.kinds)
     found = dict(snapshot.owned_pvcs)
     for key, live in owners.items():
         is_checked = key[:2] == NAMESPACE or needs_pvc_check(key, snapshot.policies.kinds, snapshot.deleting)
@@ -191,12 +187,12 @@ def _predict_verb(
     return "" if dependent.digest == ONCE_DIGEST or dependent.tracks_result else _IN_SYNC
 
 
-async def _try_reapply(dependent: Dependent, resources: ApiResources, client: ClusterClient, deadline: Deadline) -> str:
+async def _try_reapply(dependent: Dependent, resources: ApiResources, client: ClusterClient) -> str:
     """Finds drift and differences from SAP's render with a dry run: only the API server knows the defaults."""
     group, kind, namespace, name = dependent.key
     resource = resources.find(group, kind, dependent.version)
-    before = resource and await client.get(resource, namespace, name, deadline)
-    after = resource and await client.try_apply(resource, dependent.body, deadline)
+    before = resource and await client.get(resource, namespace, name)
+    after = resource and await client.try_apply(resource, dependent.body)
     if not isinstance(before, dict) or not isinstance(after, dict):
         return "possibly fail to reapply"
     ignored = {"metadata": None, "status": None}

@@ -3,7 +3,6 @@
 import re
 from typing import NamedTuple
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
@@ -24,7 +23,6 @@ class PodCauseReader(NamedTuple):
     """Reads with the Component's permissions. The cause only adds detail, so a failed request is ignored."""
 
     client: ClusterClient
-    deadline: Deadline
 
     async def read(self, workload: Raw) -> str:
         """Describes the newest Pod that has a problem. Returns an empty text if there is none."""
@@ -44,7 +42,6 @@ class PodCauseReader(NamedTuple):
             return []
         pods = await self.client.list(
             _PODS,
-            self.deadline,
             namespace=Key.of(workload).namespace,
             selector=",".join(f"{name}={value}" for name, value in labels.items()),
             summary=without_output,
@@ -54,7 +51,7 @@ class PodCauseReader(NamedTuple):
 
     async def _last_warning(self, pod: Raw, pattern: str) -> str:
         uid, namespace = pod["metadata"]["uid"], pod["metadata"]["namespace"]
-        events = await self.client.list(_EVENTS, self.deadline, namespace=namespace, fields={"involvedObject.uid": uid})
+        events = await self.client.list(_EVENTS, namespace=namespace, fields={"involvedObject.uid": uid})
         if isinstance(events, KubeFailure):
             return ""
         for event in sorted(events, key=event_time, reverse=True):

@@ -3,7 +3,6 @@
 from collections.abc import Collection, Container, Iterable, Mapping
 from datetime import timedelta
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.confirmed_data import ConfirmedData
 from hooks.common.kube_types.objects import Raw, dig
@@ -52,13 +51,11 @@ class RelatedReader:
         custom_kinds: Container[tuple[str, str]],
         resources: ApiResources,
         client: ClusterClient,
-        deadline: Deadline,
     ) -> None:
         self._dependents = dependents
         self._items = {item.key: item for item in inventory if item.key[:2] == STATEFUL_SET}
         self._resources = resources
         self._client = client
-        self._deadline = deadline
         self._objects: dict[Key, Raw | KubeFailure | None] = {}
         self._lists: dict[tuple[tuple[str, str], str, str, bool], list[Raw] | None] = {}
         self._growth: dict[tuple[Key, str], VolumeGrowth | None] = {}
@@ -107,7 +104,7 @@ class RelatedReader:
             late = sorted(item.key for item in plan.inventory if _is_late_workload(item, snapshot))
             for key in late[:MAX_LISTED]:
                 if key not in self._pod_causes:
-                    self._pod_causes[key] = await PodCauseReader(self._client, self._deadline).read(snapshot.live[key])
+                    self._pod_causes[key] = await PodCauseReader(self._client).read(snapshot.live[key])
         return {key: cause for key, cause in self._pod_causes.items() if cause}
 
     async def _find_relatives(self, plan: Plan | None, snapshot: Snapshot) -> Relatives | None:
@@ -122,7 +119,7 @@ class RelatedReader:
         new = {key: snapshot.live[key] for key in keys if has_related or key[:2] == COMPONENT_KIND}
         if new.keys() - self._candidates.keys():
             self._candidates |= new
-            access = self._resources, self._client, self._deadline
+            access = self._resources, self._client
             found = await read_relatives(self._candidates, kinds, *access)
             if snapshot.deleting:
                 found = await add_peers(found, self._candidates, snapshot.owner, kinds, *access)
@@ -133,7 +130,7 @@ class RelatedReader:
     async def _find_cleared(self, plan: Plan | None, snapshot: Snapshot) -> Mapping[Key, ConfirmedData]:
         """Looks into the dropped children and Namespaces once in a pass, when its pruning would ask about them."""
         if self._cleared is None and plan and plan.unconfirmed and not snapshot.deleting:
-            access = PreviewAccess(self._resources, self._client, self._deadline)
+            access = PreviewAccess(self._resources, self._client)
             self._cleared = await find_cleared(plan.inventory, snapshot, access)
         return self._cleared or {}
 
@@ -204,7 +201,7 @@ class RelatedReader:
         return frozenset(stuck)
 
     async def _check_growth(self, growing: Iterable[Dependent], snapshot: Snapshot) -> dict[Key, VolumeGrowth]:
-        resizer = VolumeResizer(self._client, snapshot.owner, self._deadline)
+        resizer = VolumeResizer(self._client, snapshot.owner)
         growths = {}
         for manifest in growing:
             live, resource = snapshot.live[manifest.key], self._resources.find(*STATEFUL_SET, manifest.version)
@@ -219,7 +216,7 @@ class RelatedReader:
     async def _get(self, key: Key) -> Raw | KubeFailure | None:
         if key not in self._objects:
             resource = self._resources.find(key.group, key.kind)
-            self._objects[key] = resource and await self._client.get(resource, key.namespace, key.name, self._deadline)
+            self._objects[key] = resource and await self._client.get(resource, key.namespace, key.name)
         return self._objects[key]
 
     async def _list(
@@ -229,14 +226,14 @@ class RelatedReader:
         query = kind, namespace, selector, metadata_only
         if query not in self._lists and (resource := self._resources.find(*kind)):
             found = await self._client.list(
-                resource, self._deadline, namespace=namespace, selector=selector, metadata_only=metadata_only
+                resource, namespace=namespace, selector=selector, metadata_only=metadata_only
             )
             self._lists[query] = none_if_refused(found)
         return self._lists.get(query)
 
 
 async def prepare_rollback(
-    snapshot: Snapshot, inventory: Collection[Item], resources: ApiResources, client: ClusterClient, deadline: Deadline
+    snapshot: Snapshot, inventory: Collection[Item], resources: ApiResources, client: ClusterClient
 ) -> RollbackManifests:
     """Returns the manifests that a rollback applies.
 
@@ -245,7 +242,7 @@ async def prepare_rollback(
     missing, secrets = find_missing(snapshot), [key for key in snapshot.live if key[:2] == SECRET]
     namespaces = sorted({key.namespace for key in (*missing, *secrets)} - {""})
     wanted = {key[:2] for key in missing} | (snapshot.policies.kinds.followers if secrets else frozenset())
-    others = await list_kinds(wanted, namespaces, resources, client, deadline)
+    others = await list_kinds(wanted, namespaces, resources, client)
     return adapt_to_rollback(snapshot, inventory, others.objects)
 
 

@@ -3,7 +3,6 @@
 from collections.abc import Callable, Container
 from typing import Any
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked
@@ -30,10 +29,9 @@ _NO_EXPANSION_ERROR = "must support resize"
 
 
 class VolumeResizer:
-    def __init__(self, client: ClusterClient, owner: OwnerId, deadline: Deadline) -> None:
+    def __init__(self, client: ClusterClient, owner: OwnerId) -> None:
         self._client = client
         self._owner = owner
-        self._deadline = deadline
 
     async def check(
         self, manifest: Dependent, update: Dependent, live: Raw, resource: ApiResource, wanted: Container[Key]
@@ -46,7 +44,7 @@ class VolumeResizer:
         if refusal := describe_shrinking(key, changes):
             return VolumeGrowth(refusal)
         same_sizes = with_live_values(update._replace(ignored=(CLAIM_SIZES,)), live)
-        updated = await try_update(same_sizes, live, resource, self._client, self._deadline)
+        updated = await try_update(same_sizes, live, resource, self._client)
         if isinstance(updated, Stale):
             raise RequestFailed(KubeFailure(updated.text))
         if isinstance(updated, KubeFailure) and updated.permanent:
@@ -66,8 +64,8 @@ class VolumeResizer:
         if not isinstance(claims, list):
             return claims
         for result in (
-            await self._client.try_create(resource, update.body, self._deadline),
-            await self._client.try_delete(resource, live, self._deadline),
+            await self._client.try_create(resource, update.body),
+            await self._client.try_delete(resource, live),
         ):
             if isinstance(result, KubeFailure) and result.permanent:
                 return _refusal(key, f"it cannot be replaced: {result.text}")
@@ -79,14 +77,14 @@ class VolumeResizer:
     ) -> list[tuple[Key, Any]] | VolumeGrowth:
         """Returns the PVCs to expand. A PVC that has a manifest of its own gets its size from that manifest."""
         key = update.key
-        pvcs = await self._client.list(PVCS, self._deadline, namespace=key.namespace)
+        pvcs = await self._client.list(PVCS, namespace=key.namespace)
         if isinstance(pvcs, KubeFailure) and pvcs.permanent:
             return _refusal(key, f"its PersistentVolumeClaims cannot be listed: {pvcs.text}")
         pvcs = checked(pvcs)
         own = [pvc for pvc in pvcs if not (has_manifest(pvc) or is_foreign(pvc, self._owner) or is_deleting(pvc))]
         claims = []
         for pvc, size in claims_to_expand(live, size_changes(update.body, live), own):
-            result = await self._client.try_patch(PVCS, pvc, size_patch(size), self._deadline)
+            result = await self._client.try_patch(PVCS, pvc, size_patch(size))
             if isinstance(result, KubeFailure) and result.permanent:
                 return _refusal(key, _describe_claim_error(pvc, result))
             checked(result)
@@ -105,17 +103,17 @@ class VolumeResizer:
                 "kind": PVCS.kind,
                 "metadata": {"namespace": key.namespace, "name": key.name},
             }
-            result = await self._client.patch(PVCS, pvc, size_patch(size), self._deadline)
+            result = await self._client.patch(PVCS, pvc, size_patch(size))
             if isinstance(result, KubeFailure):
                 return result._replace(text=f"cannot expand {key}: {result.text}")
         meta = live["metadata"]
         if deletes_pvcs(live, "whenDeleted"):
             policy = {"persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Retain"}}
             change = {"metadata": {"resourceVersion": meta["resourceVersion"]}, "spec": policy}
-            return await self._client.patch(resource, live, change, self._deadline)
+            return await self._client.patch(resource, live, change)
         if (dig(live, "status", "observedGeneration") or meta["generation"]) < meta["generation"]:
             return Blocked(f"{Key.of(live)} is replaced as soon as its controller has seen the latest change")
-        return await self._client.delete(resource, live, self._deadline, orphan=True)
+        return await self._client.delete(resource, live, orphan=True)
 
 
 def size_patch(size: Any) -> Raw:

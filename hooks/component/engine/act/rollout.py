@@ -8,7 +8,6 @@ from functools import partial
 from typing import NamedTuple
 
 from hooks.common.advice import Message
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
 from hooks.common.kube_types.objects import Raw
@@ -81,7 +80,6 @@ class Rollout(NamedTuple):
 
     client: ClusterClient
     kube: OwnCluster
-    deadline: Deadline
     attempt_id: str
     listener: ApplyListener | None = None
     readiness: ReadinessCheck = assess_readiness
@@ -156,15 +154,15 @@ class Rollout(NamedTuple):
         for_hooks: bool = False,
     ) -> Plan:
         build_check = None if for_hooks else self.build_readiness
-        client, kube, deadline, existing = self.client, self.kube, self.deadline, component.status.existingObjects
+        client, kube, existing = self.client, self.kube, component.status.existingObjects
         snapshot, resources, adapted = await self._observe(component, inventory, dependents, for_hooks)
         owner, kinds, spec = snapshot.owner, snapshot.policies.kinds, component.spec
         snapshot = snapshot._replace(dependents=(dependents := adapted.dependents)).with_live(snapshot.live)
         adds_namespaces = spec is not None and spec.missingNamespacesPolicy is not MissingNamespacesPolicy.DO_NOT_CREATE
-        writer = DependentWriter(client, resources, owner, adds_namespaces, kube, deadline, component.advisor, kinds)
-        pvc_finder = PvcFinder(owner, dependents, resources, client, deadline, kinds)
+        writer = DependentWriter(client, resources, owner, adds_namespaces, kube, component.advisor, kinds)
+        pvc_finder = PvcFinder(owner, dependents, resources, client, kinds)
         checked = snapshot.checked_kinds
-        related = RelatedReader({} if for_hooks else dependents, inventory, checked, resources, client, deadline)
+        related = RelatedReader({} if for_hooks else dependents, inventory, checked, resources, client)
         checker = WaveChecker(writer)
         write_counts: Counter[tuple[Key, WriteAction]] = Counter()
         while True:
@@ -207,8 +205,8 @@ class Rollout(NamedTuple):
     async def _observe(
         self, component: Component, inventory: Sequence[Item], dependents: Mapping[Key, Dependent], for_hooks: bool
     ) -> tuple[Snapshot, ApiResources, RollbackManifests]:
-        client, deadline, policies = self.client, self.deadline, delete_policies(component)
-        owner, resources = await read_owner_and_kinds(component, client, self.kube, deadline)
+        client, policies = self.client, delete_policies(component)
+        owner, resources = await read_owner_and_kinds(component, client, self.kube)
         now = self.kube.now()  # before the objects are read: one that is missing may exist when they have been read
         absent = frozenset(self.absent_cache or ())
         if self.absent_cache:
@@ -217,12 +215,12 @@ class Rollout(NamedTuple):
         keeps_fields = Guard.IRREVERSIBLE in policies.rules.guard
         whole = [*checked_kinds, *(READ_WHOLE if keeps_fields else ())]
         live = await read_live_objects(
-            inventory, dependents, owner, resources, client, deadline, custom_kinds=whole, absent=absent
+            inventory, dependents, owner, resources, client, custom_kinds=whole, absent=absent
         )
         if self.listener:
             self.listener.on_read(len(live))
         fresh = keeps_fields and not policies.finished
-        kinds = await find_kinds(dependents, live, resources, client, deadline, fresh)
+        kinds = await find_kinds(dependents, live, resources, client, fresh)
         operation = component.status.operation
         snapshot = Snapshot(
             {key: obj._replace(instructions=kinds.instructions) for key, obj in dependents.items()},
@@ -247,7 +245,7 @@ class Rollout(NamedTuple):
         )
         if for_hooks or not keeps_fields:
             return snapshot, resources, RollbackManifests(with_reverted_renames(snapshot, inventory), {})
-        adapted = await prepare_rollback(snapshot, inventory, resources, client, deadline)
+        adapted = await prepare_rollback(snapshot, inventory, resources, client)
         return (snapshot, resources, adapted)
 
     async def _next_plan(
@@ -286,8 +284,8 @@ class Rollout(NamedTuple):
 
     async def find_existing(self, component: Component, new: Mapping[Key, Dependent]) -> NewDependents:
         """Reads the dependents that are new to the inventory. The next plan does not look again for missing ones."""
-        owner, resources = await read_owner_and_kinds(component, self.client, self.kube, self.deadline)
-        live = await read_live_objects((), new, owner, resources, self.client, self.deadline)
+        owner, resources = await read_owner_and_kinds(component, self.client, self.kube)
+        live = await read_live_objects((), new, owner, resources, self.client)
         if self.absent_cache is not None:
             self.absent_cache.difference_update(live)
             self.absent_cache.update(new.keys() - live.keys())
@@ -353,7 +351,7 @@ async def _note_deleted_owner(plan: Plan, snapshot: Snapshot, rollout: Rollout) 
         return plan
     if parts[1] != owner.namespace and not rollout.sees_other_namespaces:
         return plan
-    if await rollout.kube.get_shared(COMPONENT.plural, parts[1], parts[2], rollout.deadline) is not None:
+    if await rollout.kube.get_shared(COMPONENT.plural, parts[1], parts[2]) is not None:
         return plan
     remark = Message(f"Component {parts[1]}/{parts[2]} no longer exists, but has left objects behind")
     return plan._replace(faults=(remark, *(without_advice(fault, remedies.MOVE) for fault in plan.faults)))

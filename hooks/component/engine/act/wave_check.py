@@ -10,7 +10,7 @@ write is really sent, so its refusal has the usual explanation, and a false alar
 from collections.abc import Sequence
 
 from hooks.common.advice import Message
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import half_of_time_left
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.component.engine.act.advice import is_denied_by_admission
@@ -80,16 +80,15 @@ class WaveChecker:
         if len(plan.changes) < 2 and not plan.prunes_ahead:  # a single write is its own check
             return
         untried = [step for step in plan.changes if step.item.key not in self._refusals]
-        now, deadline = self._writer.clock.monotonic(), self._writer.deadline
-        halfway = deadline.within(now, deadline.remaining(now) / 2)
-        results = await run_concurrently(self._try_step(step, halfway) for step in untried)
+        with half_of_time_left(self._writer.clock):
+            results = await run_concurrently(self._try_step(step) for step in untried)
         self._refusals.update(zip((step.item.key for step in untried), results, strict=True))
 
-    async def _try_step(self, step: Step, deadline: Deadline) -> KubeFailure | None:
+    async def _try_step(self, step: Step) -> KubeFailure | None:
         """Repeats a dry run that has no verdict. If that lasts, the wave continues, because it may repair the cause."""
         failure = None
         for _ in range(_ATTEMPTS):
-            failure = await self._writer.try_step(step, deadline)
+            failure = await self._writer.try_step(step)
             if failure is None or failure.code not in _NO_VERDICT:
                 break
         return failure

@@ -5,7 +5,6 @@ The store reads it for the hooks that the stored release lacks, and deletes it w
 
 from typing import NamedTuple
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import checked, failure_of
@@ -32,12 +31,12 @@ class HooksSecret(NamedTuple):
     client: ClusterClient
     component: Component
 
-    async def read(self, deadline: Deadline) -> Raw | None:
+    async def read(self) -> Raw | None:
         """Returns the Secret, which has the packed hooks under their digest, as the stored release does."""
         name = hooks_secret_name(self.component.uid)
-        found = checked(await self.client.get(_SECRET, self.component.namespace, name, deadline))
+        found = checked(await self.client.get(_SECRET, self.component.namespace, name))
         return found if found and found.get("type") == HOOKS_SECRET_TYPE else None
 
-    async def delete(self, deadline: Deadline) -> None:
-        if found := await self.read(deadline):
-            checked(failure_of(await self.client.delete(_SECRET, found, deadline)))
+    async def delete(self) -> None:
+        if found := await self.read():
+            checked(failure_of(await self.client.delete(_SECRET, found)))

@@ -7,7 +7,6 @@ with it.
 
 from collections.abc import Mapping
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
 from hooks.common.kube_types.objects import Raw
@@ -25,9 +24,9 @@ from hooks.kube.dynamic import ClusterClient
 _COMMON_DOMAINS = (SAP_OPERATOR_NAME, "kubernetes.io", "k8s.io", "helm.sh")
 
 
-async def read_kinds(resources: ApiResources, client: ClusterClient, deadline: Deadline, fresh: bool = False) -> Kinds:
+async def read_kinds(resources: ApiResources, client: ClusterClient, fresh: bool = False) -> Kinds:
     """Without the permission to list CRDs, only the default descriptions apply."""
-    found = none_if_refused(await client.crd_annotations(KIND_DESCRIPTION, deadline, fresh))
+    found = none_if_refused(await client.crd_annotations(KIND_DESCRIPTION, fresh))
     if not found:
         return default_kinds()
     names = {f"{resource.plural}.{resource.group}": (resource.group, resource.kind) for resource in resources}
@@ -39,14 +38,13 @@ async def find_kinds(
     live: Mapping[Key, Raw],
     resources: ApiResources,
     client: ClusterClient,
-    deadline: Deadline,
     fresh: bool = False,
 ) -> Kinds:
     """Returns the descriptions for these objects. The deletion of a custom object does not rely on cached ones."""
     if not _needs_descriptions(dependents, live):
         return default_kinds()
     fresh = fresh or any(is_custom(key) and not is_deleting(live[key]) for key in live.keys() - dependents.keys())
-    return await read_kinds(resources, client, deadline, fresh)
+    return await read_kinds(resources, client, fresh)
 
 
 def _needs_descriptions(dependents: Mapping[Key, Dependent], live: Mapping[Key, Raw]) -> bool:
@@ -68,9 +66,9 @@ def _has_added_metadata(live: Raw, manifest: Raw) -> bool:
     return False
 
 
-async def read_owner(component: Component, kube: OwnCluster, deadline: Deadline) -> OwnerId:
+async def read_owner(component: Component, kube: OwnCluster) -> OwnerId:
     """Returns the Component's owner ID, which includes the cluster's ID."""
-    cluster_id = checked(await kube.cluster_id(deadline))
+    cluster_id = checked(await kube.cluster_id())
     owner = owner_id(cluster_id, component.namespace, component.name)
     if not component.former_cluster:
         return owner
@@ -78,22 +76,22 @@ async def read_owner(component: Component, kube: OwnCluster, deadline: Deadline)
 
 
 async def read_owner_and_kinds(
-    component: Component, client: ClusterClient, kube: OwnCluster, deadline: Deadline
+    component: Component, client: ClusterClient, kube: OwnCluster
 ) -> tuple[OwnerId, ApiResources]:
     """Returns the Component's owner ID and the served kinds."""
-    owner = await read_owner(component, kube, deadline)
-    resources = await _served_kinds(component, client, deadline)
+    owner = await read_owner(component, kube)
+    resources = await _served_kinds(component, client)
     return owner, resources
 
 
-async def _served_kinds(component: Component, client: ClusterClient, deadline: Deadline) -> ApiResources:
+async def _served_kinds(component: Component, client: ClusterClient) -> ApiResources:
     """Returns the served kinds. Only fresh discovery proves that a kind has no objects.
 
     If the Component defines kinds, they can appear and disappear at any time, so discovery is never cached.
     """
     inventory = (*component.status.inventory, *component.hooks)
     defines_kinds = bool(component.additional_types) or any(item.managedTypes for item in inventory)
-    resources = checked(await client.resources(deadline, fresh=defines_kinds))
+    resources = checked(await client.resources(fresh=defines_kinds))
     if defines_kinds or all(resources.find(*item.key[:2]) for item in inventory):
         return resources
-    return checked(await client.resources(deadline, fresh=True))
+    return checked(await client.resources(fresh=True))

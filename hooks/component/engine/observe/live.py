@@ -9,7 +9,6 @@ The lists are optional, so that an account that may only get its objects works.
 from collections.abc import Container, Iterable, Mapping, Sequence
 from typing import NamedTuple
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, none_if_refused
@@ -45,7 +44,6 @@ async def read_live_objects(
     owner: OwnerId,
     resources: ApiResources,
     client: ClusterClient,
-    deadline: Deadline,
     *,
     custom_kinds: Iterable[tuple[str, str]] = (),
     absent: Container[Key] = (),
@@ -62,7 +60,7 @@ async def read_live_objects(
     full_kinds = {key[:2] for key, obj in dependents.items() if obj.corrects_drift or obj.ignored} | {*custom_kinds}
     if any(item.key[:2] == COMPONENT_KIND and item.key not in dependents for item in inventory):
         full_kinds |= BINDING_KINDS  # a removed child keeps its permissions
-    reader = _LiveReader(client, owner, full_kinds, deadline)
+    reader = _LiveReader(client, owner, full_kinds)
     to_list = _keys_to_list(inventory, dependents, absent).items()
     lists = await gather_or_fail(reader.list_owned(served[kind], keys) for kind, keys in to_list if kind in served)
     live = {Key.of(found): found for listing in lists for found in listing}
@@ -127,7 +125,6 @@ class _LiveReader(NamedTuple):
     owner: OwnerId
     full_kinds: Container[tuple[str, str]]
     """The kinds whose content is needed."""
-    deadline: Deadline
 
     async def list_owned(self, resource: ApiResource, keys: Sequence[Key]) -> list[Raw]:
         """Returns at least those of these objects that have the owner label."""
@@ -159,28 +156,28 @@ class _LiveReader(NamedTuple):
     ) -> Sequence[Raw]:
         kind = resource.group, resource.kind
         if kind == CRD and selector and kind not in self.full_kinds:  # the schemas of a chart can have many megabytes
-            found = await self.client.list_with_status(resource, self.deadline, selector)
+            found = await self.client.list_with_status(resource, selector)
         else:
             meta_only = kind in _METADATA_ONLY and kind not in self.full_kinds
             by_name = {"metadata.name": name} if name else None
             found = await self.client.list(
-                resource, self.deadline, selector=selector, namespace=namespace, fields=by_name, metadata_only=meta_only
+                resource, selector=selector, namespace=namespace, fields=by_name, metadata_only=meta_only
             )
         listed = none_if_refused(found)
         return await self._get(resource, keys) if listed is None else listed
 
     async def _get(self, resource: ApiResource, keys: Sequence[Key]) -> list[Raw]:
-        found = await gather_or_fail(self.client.get(resource, key.namespace, key.name, self.deadline) for key in keys)
+        found = await gather_or_fail(self.client.get(resource, key.namespace, key.name) for key in keys)
         return [obj for obj in found if obj is not None]
 
 
 async def find_instance(
-    types: Sequence[ManagedType], resources: ApiResources, client: ClusterClient, deadline: Deadline, selector: str = ""
+    types: Sequence[ManagedType], resources: ApiResources, client: ClusterClient, selector: str = ""
 ) -> Key | None:
     """Returns an object of one of these types that matches the label selector, or None if there is none."""
     for resource in resources:
         if "list" in resource.verbs and covers_kind(types, resource.group, resource.version, resource.kind):
-            found = checked(await client.list(resource, deadline, selector=selector, metadata_only=True, limit=1))
+            found = checked(await client.list(resource, selector=selector, metadata_only=True, limit=1))
             if found:
                 return Key.of(found[0])
     return None

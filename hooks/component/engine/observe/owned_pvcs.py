@@ -3,7 +3,6 @@
 from collections.abc import Container, Iterable
 from dataclasses import dataclass, field
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, checked, none_if_refused, or_failure
@@ -38,7 +37,6 @@ class PvcFinder:
     wanted: Container[Key]
     resources: ApiResources
     client: ClusterClient
-    deadline: Deadline
     kinds: Kinds = field(default_factory=default_kinds)
     found: dict[Key, OwnedPvcs] = field(default_factory=dict)
     _pvcs: dict[str, list[Raw] | KubeFailure] = field(default_factory=dict)
@@ -55,7 +53,7 @@ class PvcFinder:
         """A kind that may not be listed is left out. The operator deletes no Namespace that it cannot check."""
         served = (self.resources.find(*kind) for kind in self.kinds if self.kinds[kind].data and kind != COMPONENT_KIND)
         namespaced = [resource for resource in served if resource and resource.namespaced]
-        requests = (self.client.list(resource, self.deadline, namespace=namespace) for resource in namespaced)
+        requests = (self.client.list(resource, namespace=namespace) for resource in namespaced)
         lists = await run_concurrently(requests)
         found = (obj for listing in lists for obj in none_if_refused(listing) or ())
         contents = tuple(obj for obj in found if not (has_owner(obj) or is_deleting(obj)))
@@ -66,7 +64,7 @@ class PvcFinder:
         if resource is None:
             return NO_PVCS
         if key.namespace not in self._pvcs:
-            listed = await self.client.list(resource, self.deadline, namespace=key.namespace, metadata_only=True)
+            listed = await self.client.list(resource, namespace=key.namespace, metadata_only=True)
             self._pvcs[key.namespace] = listed
         pvcs = none_if_refused(self._pvcs[key.namespace])
         is_usual_owner = may_own_pvcs(key, self.kinds)
@@ -100,5 +98,5 @@ class PvcFinder:
         resource = None if kind == POD else self.resources.find(*kind)
         if resource and reference["uid"] not in self._owners:
             scope = namespace if resource.namespaced else ""
-            self._owners[reference["uid"]] = await self.client.get(resource, scope, reference["name"], self.deadline)
+            self._owners[reference["uid"]] = await self.client.get(resource, scope, reference["name"])
         return self._owners.get(reference["uid"])

@@ -6,7 +6,6 @@ The operator reads them in its own name, because the safety of data must not dep
 from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, Sequence
 from typing import TypeVar
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, none_if_refused
@@ -27,11 +26,11 @@ _DELETING_POLICIES = (DeletePolicy.DELETE, DeletePolicy.ORPHAN_ON_APPLY)
 
 
 async def read_relatives(
-    candidates: Mapping[Key, Raw], kinds: Kinds, resources: ApiResources, client: ClusterClient, deadline: Deadline
+    candidates: Mapping[Key, Raw], kinds: Kinds, resources: ApiResources, client: ClusterClient
 ) -> Relatives:
     """Reads the related kinds, the Namespaces with their settings, and the inventories of child Components."""
     components = {key: obj for key, obj in candidates.items() if key[:2] == COMPONENT_KIND}
-    records = await _read_members(components, kinds, client, deadline)
+    records = await _read_members(components, kinds, client)
     recorded = dict(records)
     keys = [key for key in (*candidates, *recorded) if key[:2] in kinds.related]
     deleted = {key[:2] for key in keys}
@@ -41,9 +40,9 @@ async def read_relatives(
     namespaces = sorted({key.namespace for key in keys} - {""})
 
     async def get_namespace(name: str) -> Raw | None:
-        return none_if_refused(await client.as_itself().get(NAMESPACES, "", name, deadline))
+        return none_if_refused(await client.as_itself().get(NAMESPACES, "", name))
 
-    listed = await list_kinds(wanted, namespaces, resources, client, deadline)
+    listed = await list_kinds(wanted, namespaces, resources, client)
     found = await gather_or_fail(map(get_namespace, namespaces))
     objects = {**listed.objects, **{Key.of(obj): obj for obj in found if obj}}
     members = {key: child for key, child in records if not _has_left(objects.get(key), child)}
@@ -57,18 +56,14 @@ def _has_left(obj: Raw | None, child: Key) -> bool:
 
 
 async def list_kinds(
-    wanted: Collection[GroupKind],
-    namespaces: Sequence[str],
-    resources: ApiResources,
-    client: ClusterClient,
-    deadline: Deadline,
+    wanted: Collection[GroupKind], namespaces: Sequence[str], resources: ApiResources, client: ClusterClient
 ) -> Relatives:
     """Lists the kinds in all Namespaces, or without that permission in as many of the `namespaces` as possible."""
     unread: dict[GroupKind, frozenset[str]] = {}
 
     async def list_in(resource: ApiResource, namespace: str) -> list[Raw] | None:
         return await _try_identities(
-            client, lambda reader: reader.list(resource, deadline, namespace=namespace, summary=_without_bulk)
+            client, lambda reader: reader.list(resource, namespace=namespace, summary=_without_bulk)
         )
 
     async def list_kind(kind: GroupKind) -> list[Raw]:
@@ -107,10 +102,9 @@ async def add_peers(
     kinds: Kinds,
     resources: ApiResources,
     client: ClusterClient,
-    deadline: Deadline,
 ) -> Relatives:
     """Adds the objects of the Components that are being deleted too, and would delete a user of the `candidates`."""
-    access = resources, client, deadline
+    access = resources, client
     objects = {**relatives.objects, **candidates}
     relations = Relations(objects, (), kinds)
     users = [key for key in relatives.objects if key not in candidates and relations.needed_by(key) & candidates.keys()]
@@ -128,22 +122,18 @@ async def add_peers(
     return more._replace(members=relatives.members, peers=frozenset(more.members.keys() - relatives.members.keys()))
 
 
-async def _read_all(
-    keys: Iterable[Key], resources: ApiResources, client: ClusterClient, deadline: Deadline
-) -> list[Raw]:
+async def _read_all(keys: Iterable[Key], resources: ApiResources, client: ClusterClient) -> list[Raw]:
     served = ((resources.find(*key[:2]), key) for key in sorted(keys))
-    found = await gather_or_fail(_get(resource, key, client, deadline) for resource, key in served if resource)
+    found = await gather_or_fail(_get(resource, key, client) for resource, key in served if resource)
     return [obj for obj in found if obj]
 
 
-async def _get(resource: ApiResource, key: Key, client: ClusterClient, deadline: Deadline) -> Raw | None:
+async def _get(resource: ApiResource, key: Key, client: ClusterClient) -> Raw | None:
     """Returns None if the object does not exist, or may not be read."""
-    return await _try_identities(client, lambda reader: reader.get(resource, key.namespace, key.name, deadline))
+    return await _try_identities(client, lambda reader: reader.get(resource, key.namespace, key.name))
 
 
-async def _read_members(
-    components: Mapping[Key, Raw], kinds: Kinds, client: ClusterClient, deadline: Deadline
-) -> list[tuple[Key, Key]]:
+async def _read_members(components: Mapping[Key, Raw], kinds: Kinds, client: ClusterClient) -> list[tuple[Key, Key]]:
     """Follows the inventories of child Components downwards. One that cannot be read checks its objects itself.
 
     Returns each object with the child that records it. After a move, two children may record the same object.
@@ -156,7 +146,7 @@ async def _read_members(
         for key in _deleted_with(obj):
             if key in visited or not (key[:2] == COMPONENT_KIND or key[:2] in kinds.related):
                 continue
-            child = await _get(COMPONENT, key, client, deadline) if key[:2] == COMPONENT_KIND else None
+            child = await _get(COMPONENT, key, client) if key[:2] == COMPONENT_KIND else None
             if _has_left(child, component):
                 continue
             members.append((key, component))

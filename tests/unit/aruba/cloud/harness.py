@@ -18,10 +18,9 @@ from hooks.aruba.credentials.credential import Credential, StaticCredentials
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.wire import Call
 from hooks.common.clock import seeded_random
-from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
 from hooks.fakes.loopback import Loopback
-from tests.support.time import LoopClock
+from tests.support.time import LoopClock, within
 
 PROJECT_PATH = "/projects/p1"
 VPCS = f"{PROJECT_PATH}/providers/Aruba.Network/vpcs"
@@ -173,30 +172,27 @@ class CloudHarness:
             observe=lambda sent: observed.append((sent.method, sent.label, sent.status, sent.seconds)),
         )
 
-    def deadline(self, seconds: float = 8.0) -> Deadline:
-        return Deadline(self.clock.monotonic() + seconds)
-
     def ago(self, seconds: float = 0.0) -> datetime:
         """Returns an earlier time. As `since`, it is the oldest read that a caller accepts from the cache."""
         return self.clock.now() - timedelta(seconds=seconds)
 
     async def fetch_token(self) -> None:
         """Fetches the access token in advance. This also reserves one slot of the rate limit."""
-        await self.cloud.reserve(tenant="t", deadline=self.deadline())
+        await self.cloud.reserve(tenant="t")
 
     async def send(self, call: Call = CREATE, seconds: float = 8.0, leave_within: float | None = None) -> Any:
         """Sends a write. `seconds` is its deadline, and it must not be sent later than `leave_within` seconds."""
         leave_by = None if leave_within is None else self.clock.monotonic() + leave_within
-        return await self.cloud.write("t", call, self.deadline(seconds), leave_by)  # "t" is the tenant
+        return await within(seconds, self.cloud.write("t", call, leave_by))  # "t" is the tenant
 
     async def list(self, since: datetime, *, proof: bool = False, path: str = VPCS, seconds: float = 8.0) -> Any:
         """Lists a collection. With `proof`, the listing must be good enough to prove that a resource is absent."""
-        found = await self.cloud.list_resources("t", path, since, self.deadline(seconds), proof=proof)
+        found = await within(seconds, self.cloud.list_resources("t", path, since, proof=proof))
         return found if isinstance(found, Failure) else found._replace(account="")
 
     async def get(self, name: str, since: datetime, *, proof: bool = False, path: str = VPCS) -> Any:
         """Reads one resource. With `proof`, it is read by its ID, since a listing may miss it."""
-        found = await self.cloud.get_resource("t", path, name, since, self.deadline(), proof=proof)
+        found = await self.cloud.get_resource("t", path, name, since, proof=proof)
         return found if isinstance(found, Failure) else found._replace(account="")
 
 

@@ -11,7 +11,6 @@ from hooks.aruba.credentials.credential import StaticCredentials
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call
 from hooks.common.clock import SystemClock, seeded_random
-from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
 from hooks.common.http import Limits as PoolLimits
 
@@ -53,7 +52,7 @@ async def test_the_pool_still_works_after_many_cancelled_calls():
         cloud = CloudClient(lambda: urls, credentials, http, clock, seeded_random(1), ClientLimits(rate=100_000.0))
 
         def call():
-            return cloud.write("t", Call("PUT", "/projects/p1", {}), Deadline(clock.monotonic() + 8))  # tenant "t"
+            return cloud.write("t", Call("PUT", "/projects/p1", {}))  # tenant "t"
 
         for attempt in range(300):
             task = asyncio.create_task(call())

@@ -13,6 +13,7 @@ import pytest
 
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.wire import Call, ProjectVisibility
+from tests.support.time import within
 from tests.unit.aruba.cloud.harness import (
     CREATE,  # the POST that creates a VPC in the project p1
     EMPTY_LIST,
@@ -54,7 +55,7 @@ def harness_with(project: Reply = NOT_FOUND_REPLY, projects: Reply = EMPTY_LIST,
 
 async def visibility(harness: CloudHarness, path: str = VPCS, name: str = "v1", age: float = 0.0) -> Any:
     """Checks the project after a 404 for the resource `name`. A cached result may be `age` seconds old."""
-    return await harness.cloud.project_visibility("t", path, name, harness.ago(age), harness.deadline())
+    return await harness.cloud.project_visibility("t", path, name, harness.ago(age))
 
 
 def requested_paths(harness: CloudHarness) -> list[str]:
@@ -287,7 +288,7 @@ async def test_parallel_checks_share_their_requests() -> None:
     harness = harness_with()
     harness.net.latency = 0.2
     since = harness.ago(seconds=0)
-    checks = (harness.cloud.project_visibility("t", VPCS, f"v{n}", since, harness.deadline()) for n in range(20))
+    checks = (harness.cloud.project_visibility("t", VPCS, f"v{n}", since) for n in range(20))
     assert set(await asyncio.gather(*checks)) == {ProjectVisibility.NOTHING_VISIBLE}
     assert requested_paths(harness) == [PROJECT_PATH, PROJECTS]
 
@@ -344,13 +345,13 @@ async def test_a_tenant_that_is_visible_again_is_detected_by_the_next_check() ->
 async def test_failures_are_not_cached() -> None:
     harness = harness_with(Reply(500))
     since = harness.ago(seconds=0)
-    assert isinstance(await harness.cloud.project_visibility("t", VPCS, "v1", since, harness.deadline()), Failure)
+    assert isinstance(await harness.cloud.project_visibility("t", VPCS, "v1", since), Failure)
     harness.api.handler = lambda request: PROJECT_FOUND if request.path == PROJECT_PATH else NOT_FOUND_REPLY
-    result = await harness.cloud.project_visibility("t", VPCS, "v1", since, harness.deadline())
+    result = await harness.cloud.project_visibility("t", VPCS, "v1", since)
     assert result is ProjectVisibility.PROJECT_EXISTS
 
 
 async def test_the_check_fails_if_the_api_does_not_answer_before_the_deadline() -> None:
     harness = harness_with(Reply(200, resource_json("p1"), delay=5.0))
-    result = await harness.cloud.project_visibility("t", VPCS, "v1", harness.ago(0), harness.deadline(seconds=2))
+    result = await within(2, harness.cloud.project_visibility("t", VPCS, "v1", harness.ago(0)))
     assert comparable(result) == (Cause.TECHNICAL, f"the Aruba API did not answer GET {PROJECT_PATH} within 2 s")

@@ -9,7 +9,7 @@ from hooks.aruba.cloud.rate_limit import RateLimiter
 from hooks.aruba.model.asker import Activity, Requester
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
-from tests.support.time import EPOCH, LoopClock
+from tests.support.time import EPOCH, LoopClock, within
 from tests.unit.aruba.cloud.harness import CREATE, EMPTY_LIST, CloudHarness, CredentialsByTenant, Reply
 
 
@@ -58,11 +58,11 @@ async def test_no_request_waits_for_the_rate_beyond_its_deadline():
 
 async def test_a_call_with_a_reserved_slot_is_sent_at_once():
     harness = CloudHarness(rate=1.0)
-    assert await harness.cloud.reserve(tenant="t", deadline=harness.deadline()) is None  # None: no failure
+    assert await harness.cloud.reserve(tenant="t") is None  # None: no failure
     assert (await harness.send(seconds=0.9)) == Live({})  # uses the reserved slot
     assert (await harness.send(seconds=0.9)).cause is Cause.BUSY  # the next slot comes after the deadline
     before = harness.clock.monotonic()
-    assert await harness.cloud.reserve(tenant="t", deadline=harness.deadline()) is None
+    assert await harness.cloud.reserve(tenant="t") is None
     assert harness.clock.monotonic() - before == pytest.approx(1.0)
     before = harness.clock.monotonic()
     assert await harness.send() == Live({})
@@ -72,7 +72,7 @@ async def test_a_call_with_a_reserved_slot_is_sent_at_once():
 
 async def test_a_reserved_slot_expires():
     harness = CloudHarness(rate=1.0)
-    await harness.cloud.reserve(tenant="t", deadline=harness.deadline())
+    await harness.cloud.reserve(tenant="t")
     await asyncio.sleep(16)  # a reservation lasts 15 s
     await harness.send()
     assert (await harness.send(seconds=0.9)).cause is Cause.BUSY
@@ -81,11 +81,11 @@ async def test_a_reserved_slot_expires():
 async def test_reserve_returns_the_reason_of_a_failure():
     harness = CloudHarness(rate=1.0)
     harness.credentials = ("", "")  # the client ID and secret
-    assert (await harness.cloud.reserve(tenant="t", deadline=harness.deadline())).cause is Cause.CREDENTIALS
+    assert (await harness.cloud.reserve(tenant="t")).cause is Cause.CREDENTIALS
     harness.credentials = ("id-1", "secret-1")
-    await harness.cloud.reserve(tenant="t", deadline=harness.deadline())
-    await harness.cloud.reserve(tenant="t", deadline=harness.deadline())
-    assert (await harness.cloud.reserve(tenant="t", deadline=harness.deadline(seconds=1.0))).cause is Cause.BUSY
+    await harness.cloud.reserve(tenant="t")
+    await harness.cloud.reserve(tenant="t")
+    assert (await within(1.0, harness.cloud.reserve(tenant="t"))).cause is Cause.BUSY
 
 
 @pytest.mark.parametrize(
@@ -106,7 +106,7 @@ async def test_the_pause_after_a_429_applies_to_all_calls_to_the_collection(valu
         await harness.send(),
         await harness.list(since=harness.ago(seconds=0)),
         await harness.get("v1", since=harness.ago(seconds=0), proof=True),  # by ID, not from a listing
-        await harness.cloud.reserve(tenant="t", deadline=harness.deadline()),
+        await harness.cloud.reserve(tenant="t"),
     ):
         assert (paused.cause, paused.sent) == (Cause.THROTTLED, False)
         assert paused.retry_after == pytest.approx(pause - 2)
@@ -120,9 +120,9 @@ async def test_a_pause_does_not_apply_to_other_credentials():
     harness = CloudHarness(lambda request: Reply(429 if request.bearer_token == "token-1" else 200, {}))
     harness.keycloak.clients = {"a": "sa", "b": "sb"}  # the login server's client IDs and secrets
     cloud = harness.new_client(CredentialsByTenant({"t-100": ("a", "sa"), "t-200": ("b", "sb"), "t-300": ("a", "sa")}))
-    assert (await cloud.write("t-100", CREATE, harness.deadline())).cause is Cause.THROTTLED
-    assert await cloud.write("t-200", CREATE, harness.deadline()) == Live({})
-    assert (await cloud.write("t-300", CREATE, harness.deadline())).cause is Cause.THROTTLED
+    assert (await cloud.write("t-100", CREATE)).cause is Cause.THROTTLED
+    assert await cloud.write("t-200", CREATE) == Live({})
+    assert (await cloud.write("t-300", CREATE)).cause is Cause.THROTTLED
     assert harness.api.count() == 2
 
 

@@ -27,7 +27,7 @@ async def run_pass(harness, namespace, project, activity=Activity.WORKING):
     """Sends one create as a pass of this Namespace does, unless `admit_write` fails because its share is used up."""
     call = post_call(project)
     harness.cloud.begin_pass(Requester(namespace, call.path, activity))
-    return await harness.cloud.admit_write(tenant="t", deadline=harness.deadline()) or await harness.send(call)
+    return await harness.cloud.admit_write(tenant="t") or await harness.send(call)
 
 
 async def start_passes(harness, projects):

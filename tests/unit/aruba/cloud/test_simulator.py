@@ -12,7 +12,6 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call, Reading
 from hooks.common.clock import seeded_random
-from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
 from hooks.fakes.aruba_cloud import ADMIN_PATH, Simulator, token_path
 from hooks.fakes.loopback import Loopback
@@ -38,26 +37,23 @@ class SimulatedProject:
     def vpcs(self):
         return f"/projects/{self.id}/providers/Aruba.Network/vpcs"
 
-    def deadline(self):
-        return Deadline(self.clock.monotonic() + 8)
-
     async def admin(self, method, path, body=None):
         response = await self.http.request(method, f"http://cloud{ADMIN_PATH}/{path}", json=body)
         assert response.status_code == 200, response.text
         return response.json()
 
     async def send(self, method, path, body=None):
-        return await self.cloud.write("t", Call(method, path, body), self.deadline())  # "t" is the tenant
+        return await self.cloud.write("t", Call(method, path, body))  # "t" is the tenant
 
     async def create_vpc(self, name):
         body = {"metadata": {"name": name, "tags": ["demo-tag"], **LOCATION}, "properties": {"default": False}}
         return await self.send("POST", self.vpcs, body)
 
     async def list(self, *, proof=True):
-        return await self.cloud.list_resources("t", self.vpcs, self.clock.now(), self.deadline(), proof=proof)
+        return await self.cloud.list_resources("t", self.vpcs, self.clock.now(), proof=proof)
 
     async def get_with_proof(self, path, resource_id):
-        return await self.cloud.get_resource("t", path, resource_id, self.clock.now(), self.deadline(), proof=True)
+        return await self.cloud.get_resource("t", path, resource_id, self.clock.now(), proof=True)
 
 
 async def create_project(page_size=100):
@@ -182,7 +178,7 @@ async def test_reads_of_ten_resources_share_one_listing_while_it_is_recent_enoug
     before = len(await project.admin("GET", "calls?since=0"))
     for live in created:
         since = project.clock.now() - timedelta(seconds=60)
-        reading = await project.cloud.get_resource("t", project.vpcs, live.id, since, project.deadline(), proof=False)
+        reading = await project.cloud.get_resource("t", project.vpcs, live.id, since, proof=False)
         assert reading.live.state == "Active"
         await asyncio.sleep(3)
     assert len(await project.admin("GET", "calls?since=0")) == before + 1

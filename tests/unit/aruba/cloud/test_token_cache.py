@@ -267,7 +267,7 @@ async def test_no_tenant_ever_uses_the_token_of_another():
         tenant, owner = ("t-100", "a") if number % 2 else ("t-200", "b")
         await asyncio.sleep(number * 0.3)
         call = Call("POST", f"/projects/{owner}/providers/Aruba.Network/vpcs", {})
-        assert await cloud.write(tenant, call, harness.deadline()) == Live({})
+        assert await cloud.write(tenant, call) == Live({})
 
     await asyncio.gather(*(write_as_tenant(number) for number in range(50)))
     for request in harness.api.requests:
@@ -276,8 +276,8 @@ async def test_no_tenant_ever_uses_the_token_of_another():
 
 async def test_tenants_with_the_same_credential_share_a_token(harness):
     cloud = harness.new_client(CredentialsByTenant({"t-100": ("id-1", "secret-1"), "t-200": ("id-1", "secret-1")}))
-    await cloud.write("t-100", CREATE, harness.deadline())
-    await cloud.write("t-200", CREATE, harness.deadline())
+    await cloud.write("t-100", CREATE)
+    await cloud.write("t-200", CREATE)
     assert harness.login.count() == 1
 
 

@@ -49,11 +49,11 @@ async def test_after_a_401_one_lookup_and_one_token_request_suffice() -> None:
     harness, vault = CloudHarness(), FakeVault(Credential("id-1", "secret-1"))
     cloud = harness.new_client(TenantCredentialCache(vault.look_up, CacheAges, harness.clock, look_up_without_thread))
     # `CacheAges` has the default cache lifetimes, t-100 is a tenant, and `CREATE` is the POST of a VPC.
-    assert await cloud.write("t-100", CREATE, harness.deadline()) == Live({})  # success, with an empty body
+    assert await cloud.write("t-100", CREATE) == Live({})  # success, with an empty body
     await asyncio.sleep(REJECTED_BACKOFF)  # the shortest time between Vault lookups that a 401 causes
     vault.credentials, harness.keycloak.clients = Credential("id-2", "secret-2"), {"id-2": "secret-2"}
     harness.api.handler = lambda request: Reply(401 if request.bearer_token == "token-1" else 200, {}, delay=0.02)
-    responses = await asyncio.gather(*(cloud.write("t-100", CREATE, harness.deadline()) for _ in range(100)))
+    responses = await asyncio.gather(*(cloud.write("t-100", CREATE) for _ in range(100)))
     assert responses == [Live({})] * 100
     assert vault.reads == 2
     assert list(harness.keycloak.client_by_token.values()) == ["id-1", "id-2"]
@@ -64,7 +64,7 @@ async def test_a_rejected_credential_is_not_looked_up_with_every_call() -> None:
     harness, vault = CloudHarness(), FakeVault(Credential("id-1", "wrong"))
     cloud = harness.new_client(TenantCredentialCache(vault.look_up, CacheAges, harness.clock, look_up_without_thread))
     for _ in range(60):
-        failure = await cloud.write("t-100", CREATE, harness.deadline())
+        failure = await cloud.write("t-100", CREATE)
         assert isinstance(failure, Failure)
         assert failure.cause is Cause.CREDENTIALS
         await asyncio.sleep(1)
@@ -79,5 +79,5 @@ async def test_a_refused_key_names_the_tenant_and_its_own_secret_even_if_tenants
     harness = CloudHarness()
     cloud = harness.new_client(TenantCredentialCache(look_up, CacheAges, harness.clock, look_up_without_thread))
     for tenant in ("t-100", "t-200"):
-        failure = await cloud.write(tenant, CREATE, harness.deadline())
+        failure = await cloud.write(tenant, CREATE)
         assert failure.text.endswith(f"The key of tenant {tenant} is the Vault secret kv/{tenant}")

@@ -26,7 +26,6 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.wire import Listing, ProjectVisibility, Reading
-from hooks.common.deadline import Deadline
 from hooks.common.times import format_time
 from hooks.common.webhook_api.requests import Parent, SyncCall
 from tests.support.time import EPOCH
@@ -35,7 +34,6 @@ from tests.support.types import Object
 CATALOG = discover()
 UID = "0b6f6d0e-2f0a-4a58-9f27-3e3f1b1f0001"
 NOW = EPOCH
-DEADLINE = Deadline(60.0)
 PREFIX = "arubacloud.com/"
 
 
@@ -156,24 +154,22 @@ class FakeCloud:
     calls: list[Read] = field(default_factory=list)
 
     async def get_resource(
-        self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline, *, proof: bool
+        self, tenant: str, path: str, resource_id: str, since: datetime, *, proof: bool
     ) -> Reading | Failure:
         self.calls.append(Read("item", f"{path}/{resource_id}", (NOW - since).total_seconds(), proof))
         found = self.items[f"{path}/{resource_id}"]
         return found if isinstance(found, Failure) else Reading(found, NOW)
 
-    async def list_resources(
-        self, tenant: str, path: str, since: datetime, deadline: Deadline, *, proof: bool
-    ) -> Listing | Failure:
+    async def list_resources(self, tenant: str, path: str, since: datetime, *, proof: bool) -> Listing | Failure:
         self.calls.append(Read("listing", path, (NOW - since).total_seconds(), proof))
         found = self.listings[path]
         return found if isinstance(found, Failure) else Listing(tuple(found), complete=True, started=NOW)
 
-    async def account(self, tenant: str, deadline: Deadline) -> str:
+    async def account(self, tenant: str) -> str:
         return "account"
 
     async def project_visibility(
-        self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline
+        self, tenant: str, path: str, resource_id: str, since: datetime
     ) -> ProjectVisibility | Failure:
         self.calls.append(Read("visibility", f"{path}/{resource_id}", (NOW - since).total_seconds(), proof=True))
         return self.visibility

@@ -32,7 +32,7 @@ from hooks.common.kube_types.secrets import secret_value_of
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.webhook_api.controller import finalizer_name
 from hooks.common.webhook_api.requests import Parent, SyncCall
-from tests.unit.aruba.engine.builders import CATALOG, DEADLINE, NOW, PREFIX, FrozenClock, time_ago
+from tests.unit.aruba.engine.builders import CATALOG, NOW, PREFIX, FrozenClock, time_ago
 
 TENANT = "own-tenant"
 
@@ -170,38 +170,38 @@ class PreparedKube(KubePort):
         [kind] = (str(kind) for kind in CATALOG if kind.names.plural == plural)
         return [raw for raw in self._objects if raw["kind"] == kind]
 
-    async def get_object(self, plural, namespace, name, deadline):
+    async def get_object(self, plural, namespace, name):
         found = {(raw["metadata"]["namespace"], raw["metadata"]["name"]): raw for raw in self._of_kind(plural)}
         return self._respond(found.get((namespace, name)))
 
-    async def list_objects(self, plural, selector, deadline):
+    async def list_objects(self, plural, selector):
         return self._respond([raw for raw in self._of_kind(plural) if selector_matches(selector, raw)])
 
-    async def get_namespace(self, name, deadline):
+    async def get_namespace(self, name):
         found = {raw["metadata"]["name"]: raw for raw in self._objects if raw["kind"] == "Namespace"}
         return self._respond(found.get(name) or namespace(name))
 
     get_shared = get_object
 
-    async def cluster_id(self, deadline):
+    async def cluster_id(self):
         return "cluster"
 
-    async def secret_value(self, namespace, name, key, secret_types, deadline):
+    async def secret_value(self, namespace, name, key, secret_types):
         secrets = (raw for raw in self._objects if raw["kind"] == "Secret")
         found = {(raw["metadata"]["namespace"], raw["metadata"]["name"]): raw for raw in secrets}
         secret = found.get((namespace, name))
         return self._respond(secret and secret_value_of(secret, key, secret_types))
 
-    async def delete(self, plural, namespace, name, uid, deadline):
+    async def delete(self, plural, namespace, name, uid):
         self.writes.append(("delete", f"{plural}/{namespace}/{name}", uid))
         return self.write_failure
 
-    async def patch_metadata(self, target, annotations, labels, deadline):
+    async def patch_metadata(self, target, annotations, labels):
         self.writes.append(("annotate", target.uid, annotations))
         stored = next((raw for raw in self._objects if raw["metadata"].get("uid") == target.uid), {})
         return self.patch_failures.get(target.uid) or self.write_failure or Patched(stored)
 
-    async def set_finalizers(self, target, finalizers, deadline):
+    async def set_finalizers(self, target, finalizers):
         self.writes.append(("set finalizers", target.uid, finalizers))
         return self.write_failure or Patched({})
 
@@ -221,13 +221,13 @@ class PreparedCloud:
         self.max_ages = {}
         """By path: how many seconds old the result of the last read was allowed to be."""
 
-    async def list_resources(self, tenant, path, since, deadline, *, proof):
+    async def list_resources(self, tenant, path, since, *, proof):
         assert tenant == TENANT, "the request uses other credentials"
         self.max_ages[path] = (NOW - since).total_seconds()
         found = self.contents.get(path, [])
         return Listing(tuple(found), complete=proof, started=NOW) if isinstance(found, list) else found
 
-    async def get_resource(self, tenant, path, resource_id, since, deadline, *, proof):
+    async def get_resource(self, tenant, path, resource_id, since, *, proof):
         assert tenant == TENANT, "the request uses other credentials"
         uri = f"{path}/{resource_id}"
         self.max_ages[uri] = (NOW - since).total_seconds()
@@ -235,19 +235,19 @@ class PreparedCloud:
         found = visible.get(uri)
         return found if isinstance(found, Failure) else Reading(found, NOW)
 
-    async def reserve(self, tenant, deadline):
+    async def reserve(self, tenant):
         assert tenant == TENANT, "the request uses other credentials"
 
-    async def account(self, tenant, deadline):
+    async def account(self, tenant):
         assert tenant == TENANT, "the request uses other credentials"
         return self.own_account
 
-    async def project_visibility(self, tenant, path, resource_id, since, deadline):
+    async def project_visibility(self, tenant, path, resource_id, since):
         assert tenant == TENANT, "the request uses other credentials"
         self.max_ages["visibility"] = (NOW - since).total_seconds()
         return self.visibility
 
-    async def write(self, tenant, call, deadline, send_by=None):
+    async def write(self, tenant, call, send_by=None):
         assert tenant == TENANT, "the request uses other credentials"
         self.writes.append(call)
         return self.responses.pop(0) if self.responses else Live({})
@@ -276,20 +276,20 @@ class DeletionPass:
 
     async def context(self):
         kube = PreparedKube(self._objects)
-        own_namespace = await kube.get_namespace(self._parent.metadata.namespace, DEADLINE)
-        owners = await read_ancestors(self._kind, CATALOG, self._parent, own_namespace, kube, DEADLINE)
+        own_namespace = await kube.get_namespace(self._parent.metadata.namespace)
+        owners = await read_ancestors(self._kind, CATALOG, self._parent, own_namespace, kube)
         state = LiveState(own_namespace=own_namespace, owners=owners, installation=Installation("here"))
         call = SyncCall(parent=self._parent, related={}, finalizing=self._parent.metadata.deleting)
         return replace(build_context(self._kind, CATALOG, call, EngineSettings(), NOW, state), **self._changes)
 
     async def assess(self):
         ctx = await self.context()
-        deletion = await observe_deletion(ctx, self._observation, self.cache, self.ports, DEADLINE)
+        deletion = await observe_deletion(ctx, self._observation, self.cache, self.ports)
         return assess(ctx, self._observation, Diff(), deletion, {})
 
     async def run(self, action):
         """Carries out a step of `act`, and returns its outcome."""
-        return await action(await self.assess(), self.ports, DEADLINE)
+        return await action(await self.assess(), self.ports)
 
 
 async def decision(subject, *others, **more):

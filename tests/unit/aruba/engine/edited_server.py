@@ -9,7 +9,7 @@ from hooks.aruba.engine.observe.preflight.detach_guard import block_protected_de
 from hooks.aruba.engine.read.metadata import MetadataPatch
 from hooks.aruba.model.annotations import PROTECTION
 from hooks.aruba.model.ports import Ports
-from tests.unit.aruba.engine.builders import DEADLINE, FrozenClock, ref, time_ago
+from tests.unit.aruba.engine.builders import FrozenClock, ref, time_ago
 from tests.unit.aruba.engine.deletions import PreparedCloud, PreparedKube, context_of, obj, path, row, tag, with_spec
 
 SPEC = {
@@ -71,10 +71,10 @@ class EditedServer:
         return assess(self.ctx, observation, compute_diff(self.ctx, observation.ready), (Dependents(), None), {})
 
     async def replace(self, step=resize):
-        return await step(self.assess(), Ports(self.cloud, self.kube, FrozenClock()), DEADLINE)
+        return await step(self.assess(), Ports(self.cloud, self.kube, FrozenClock()))
 
     async def guarded_diff(self):
-        return await block_protected_detach(self.ctx, self.assess().diff, self.kube, DEADLINE)
+        return await block_protected_detach(self.ctx, self.assess().diff, self.kube)
 
     @property
     def protected_uids(self):

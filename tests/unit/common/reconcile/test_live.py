@@ -42,8 +42,7 @@ class FakeKube:
 async def compare_with_live(object_in_call: Object) -> Any:
     parent = Parent.model_validate(object_in_call)
     kube: Any = FakeKube()
-    deadline: Any = None
-    return await check_fresh(kube, "vpcs", parent, deadline, compare_content=True)
+    return await check_fresh(kube, "vpcs", parent, compare_content=True)
 
 
 def with_change(part: str, **changes: Any) -> Object:

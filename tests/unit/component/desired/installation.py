@@ -21,7 +21,6 @@ from hooks.component.sources.source import FetchedSource
 from tests.support.rendering import ANSWERS, chart, engine
 from tests.unit.component.engine.deletions import NOW, OURS, component, live, record
 from tests.unit.component.engine.manifests import applied_object
-from tests.unit.component.engine.prepared_cluster import DEADLINE
 from tests.unit.component.stores.prepared_stores import PreparedStores, status
 
 EXISTING = "Unchanged"
@@ -65,7 +64,7 @@ class Installation(PreparedStores):
         source = FetchedSource(SourceStatus(), files)
         inputs = Inputs(source, ReferencedData((), {}, {}, {}), digest(template))
         release = await self.load(self.component)
-        return await or_fault(step(self.component, inputs, release, self.target, self, DEADLINE))
+        return await or_fault(step(self.component, inputs, release, self.target, self))
 
     async def asks_about(self, template):
         result = await self.render(template)
@@ -85,7 +84,7 @@ class Installation(PreparedStores):
         desired = await self.render(template)
         assert isinstance(desired, Desired), desired
         done = desired.operation.model_copy(update={"stage": OperationStage.DONE})
-        writer = ReleaseWriter(self.component, desired, await self.load(self.component), self, DEADLINE)
+        writer = ReleaseWriter(self.component, desired, await self.load(self.component), self)
         await writer.store(done, None)
         self.records = [self._write(dependent) for dependent in desired.objects.values()]
         self.status = status(

@@ -18,7 +18,7 @@ from hooks.component.stored.release import RECORD_KEY, VALUES_KEY, PrivateState,
 from tests.support.component.password_charts import HASHED, keys, looked_up
 from tests.unit.component.desired.installation import EXISTING, Installation, encode, existing_secret, password_of
 from tests.unit.component.engine.deletions import EARLIER, NOW, OTHER, OURS, record
-from tests.unit.component.engine.prepared_cluster import DEADLINE, FORBIDDEN, UNAVAILABLE
+from tests.unit.component.engine.prepared_cluster import FORBIDDEN, UNAVAILABLE
 from tests.unit.component.stores.prepared_stores import RELEASE_NAME, secret
 
 GENERATED = keys("word")
@@ -266,7 +266,7 @@ async def test_a_slow_render_ends_the_pass_and_names_its_own_templates_as_the_ca
 async def test_the_check_gets_the_stored_values_of_an_object_that_the_render_drops():
     app, password = await installed()
     desired = await app.render(keys("token", value='genPrivateKey "ecdsa"', name="other"))
-    existing = await read_existing_values(app.component, desired, await app.load(), app.client, app, DEADLINE)
+    existing = await read_existing_values(app.component, desired, await app.load(), app.client, app)
     stored = {holder.name: holder.stored for holder in existing.holders(desired)}
     assert stored["Secret", "", "db"]["/data/word"] == password
 

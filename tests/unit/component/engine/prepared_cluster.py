@@ -1,12 +1,10 @@
 """A cluster with prepared objects, for tests that let single requests of a deletion fail."""
 
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import API_VERSIONS, DESCRIPTIONS, NOW, OURS, by_key, live
 
-DEADLINE = Deadline(60.0)
 UNAVAILABLE = KubeFailure("the API server is down", code=503)
 FORBIDDEN = KubeFailure("forbidden", permanent=True, code=403)
 
@@ -54,41 +52,41 @@ class PreparedCluster:
     def record_event(self, *event):
         pass
 
-    async def cluster_id(self, deadline):
+    async def cluster_id(self):
         return self.respond("get cluster ID", OURS.cluster)
 
-    async def get_namespace(self, name, deadline):
+    async def get_namespace(self, name):
         return self.respond("get own Namespace", self.objects.get(Key("", "Namespace", "", name)))
 
-    async def resources(self, deadline, fresh=False):
+    async def resources(self, fresh=False):
         return self.respond("discover", self.served if fresh else ApiResources(BUILT_IN))
 
-    async def crd_annotations(self, name, deadline, fresh):
+    async def crd_annotations(self, name, fresh):
         return self.respond("describe", {f"{kind.lower()}s.x.io": text for kind, text in DESCRIPTIONS.items()})
 
-    async def get(self, resource, namespace, name, deadline):
+    async def get(self, resource, namespace, name):
         key = Key(resource.group, resource.kind, namespace, name)
         return self.respond(f"get {resource.kind}", self.objects.get(key))
 
-    async def get_shared(self, plural, namespace, name, deadline):
+    async def get_shared(self, plural, namespace, name):
         resource = next(resource for resource in self.served if resource.plural == plural)
-        return await self.get(resource, namespace, name, deadline)
+        return await self.get(resource, namespace, name)
 
-    async def list(self, resource, deadline, namespace="", selector="", metadata_only=False, **query):
+    async def list(self, resource, namespace="", selector="", metadata_only=False, **query):
         keys = [key for key in self.objects if key.kind == resource.kind and namespace in ("", key.namespace)]
         found = [self.objects[key] for key in keys if _is_selected(self.objects[key], selector)]
         if metadata_only:
             found = [{name: obj[name] for name in ("apiVersion", "kind", "metadata")} for obj in found]
         return self.respond(f"list {resource.kind}", found)
 
-    async def list_with_status(self, resource, deadline, selector):
-        return await self.list(resource, deadline, selector=selector)
+    async def list_with_status(self, resource, selector):
+        return await self.list(resource, selector=selector)
 
-    async def patch(self, resource, obj, change, deadline):
+    async def patch(self, resource, obj, change):
         self.patches[obj["metadata"]["name"]] = change
         return self.respond(f"patch {resource.kind}", obj)
 
-    async def delete(self, resource, obj, deadline):
+    async def delete(self, resource, obj):
         failure = self.respond(f"delete {resource.kind}")
         if failure is None:
             self.deleted.append(obj["metadata"]["name"])
@@ -99,17 +97,17 @@ class PreparedCluster:
 class WritableCluster(PreparedCluster):
     """Also stores new and replaced objects. It refuses a write that is based on an older version."""
 
-    async def create(self, resource, obj, deadline):
+    async def create(self, resource, obj):
         return self._write("create", obj, is_stale=Key.of(obj) in self.objects)
 
-    async def replace(self, resource, obj, deadline):
+    async def replace(self, resource, obj):
         version = self.objects[Key.of(obj)]["metadata"]["resourceVersion"]
         return self._write("replace", obj, is_stale=obj["metadata"]["resourceVersion"] != version)
 
-    async def apply(self, resource, obj, deadline):
+    async def apply(self, resource, obj):
         return self._write("apply", obj, is_stale=False)
 
-    async def try_create(self, resource, obj, deadline):
+    async def try_create(self, resource, obj):
         return self.respond(f"try {resource.kind}", obj)
 
     def _write(self, verb, obj, is_stale):

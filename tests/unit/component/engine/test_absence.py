@@ -52,7 +52,7 @@ async def create(cluster: FakeCluster, path: str, body: Raw) -> None:
 
 async def define_widgets(cluster: FakeCluster, kube: KubeClient) -> OwnerId:
     """Creates the CRD of Widget as the Component `app` does. Returns the owner ID."""
-    uid = await kube.cluster_id(cluster.deadline())
+    uid = await kube.cluster_id()
     assert isinstance(uid, str)
     owner = owner_id(uid, "default", "app")
     definition = applied_object(valid_dependents(crd())[0], owner)
@@ -85,9 +85,7 @@ async def test_a_read_that_began_within_the_settle_time_does_not_prove_absence()
         update={"since": cluster.clock.now() - timedelta(seconds=1)}  # since when the object is not needed
     )
     objects = DynamicClient(client, cluster.clock, SAP_OPERATOR_NAME)  # the name is our field manager
-    plan = await Rollout(objects, kube, cluster.deadline(), attempt_id="").apply_waves(
-        deleted_component(cluster, record), {}
-    )
+    plan = await Rollout(objects, kube, attempt_id="").apply_waves(deleted_component(cluster, record), {})
     assert isinstance(plan, Plan)
     assert [item.name for item in plan.inventory] == ["a"]  # the record of the ConfigMap is kept
 
@@ -97,15 +95,13 @@ async def test_a_deletion_finds_dependents_of_a_kind_that_the_discovery_cache_la
     cluster = await FakeCluster().prepare()
     client = AsyncClient(transport=cluster.net, base_url=f"http://{KUBE}")
     kube = KubeClient(client, cluster.clock, GROUP, VERSION, SAP_OPERATOR_NAME)
-    await cluster.objects.resources(cluster.deadline())  # caches the served kinds before Widget exists
+    await cluster.objects.resources()  # caches the served kinds before Widget exists
     owner = await define_widgets(cluster, kube)
     _, widget = valid_dependents(crd(), WIDGET)  # `crd()` defines the kind Widget
     await create(cluster, "/apis/x.io/v1/namespaces/default/widgets", applied_object(widget, owner))
     since = cluster.clock.now() - SETTLE_TIME
     record = inventory_entry(widget).model_copy(update={"since": since})
-    plan = await Rollout(cluster.objects, kube, cluster.deadline(), attempt_id="").apply_waves(
-        deleted_component(cluster, record), {}
-    )
+    plan = await Rollout(cluster.objects, kube, attempt_id="").apply_waves(deleted_component(cluster, record), {})
     assert isinstance(plan, Plan)
     assert (await cluster.client.get("/apis/x.io/v1/namespaces/default/widgets")).json()["items"] == []
 
@@ -114,10 +110,10 @@ async def test_a_deletion_finds_foreign_objects_of_a_kind_that_the_discovery_cac
     cluster = await FakeCluster().prepare()
     client = AsyncClient(transport=cluster.net, base_url=f"http://{KUBE}")
     kube = KubeClient(client, cluster.clock, GROUP, VERSION, SAP_OPERATOR_NAME)
-    await cluster.objects.resources(cluster.deadline())
+    await cluster.objects.resources()
     await define_widgets(cluster, kube)
     await create(cluster, "/apis/x.io/v1/namespaces/default/widgets", WIDGET)
     component = deleted_component(cluster, inventory_entry(valid_dependents(crd())[0]))
     # A foreign instance is somebody else's object that would be deleted with the Component's CRD.
-    found = await find_foreign_instance(component, cluster.objects, kube, cluster.deadline())
+    found = await find_foreign_instance(component, cluster.objects, kube)
     assert str(found).startswith("Widget default/w does not belong to this Component")

@@ -26,14 +26,7 @@ from tests.unit.component.engine.deletions import (
     live,
     record,
 )
-from tests.unit.component.engine.prepared_cluster import (
-    BUILT_IN,
-    DEADLINE,
-    FORBIDDEN,
-    SERVED,
-    UNAVAILABLE,
-    PreparedCluster,
-)
+from tests.unit.component.engine.prepared_cluster import BUILT_IN, FORBIDDEN, SERVED, UNAVAILABLE, PreparedCluster
 
 NAMESPACE = live("Namespace", "home")
 ESTABLISHED = {"conditions": [{"type": "Established", "status": "True"}]}
@@ -46,7 +39,7 @@ GROUP_UNAVAILABLE = ApiResources(BUILT_IN, unavailable=frozenset({"x.io"}))
 
 
 async def check_home(*objects, namespace=NAMESPACE, **more):
-    return await check_namespace(namespace, OURS, KINDS, Advisor(), PreparedCluster(*objects, **more), DEADLINE)
+    return await check_namespace(namespace, OURS, KINDS, Advisor(), PreparedCluster(*objects, **more))
 
 
 @pytest.mark.parametrize(
@@ -78,7 +71,7 @@ async def test_the_protection_on_a_namespace_keeps_it_while_it_protects_an_objec
 async def test_a_protection_in_a_field_of_an_object_keeps_its_namespace(is_protected):
     kinds = Kinds({("x.io", "Widget"): '{"data": true, "protectedBy": [{"field": "spec.protected"}]}'})
     widget = live("Widget", owner=None) | {"spec": {"protected": is_protected}}
-    result = await check_namespace(NAMESPACE, OURS, kinds, Advisor(), PreparedCluster(widget), DEADLINE)
+    result = await check_namespace(NAMESPACE, OURS, kinds, Advisor(), PreparedCluster(widget))
     assert isinstance(result, Kept) == is_protected
 
 
@@ -110,7 +103,7 @@ async def test_a_namespace_is_not_deleted_while_an_api_group_is_unavailable():
 async def test_a_protection_in_a_field_counts_if_the_kind_also_has_one_in_an_annotation():
     kinds = Kinds({("x.io", "Widget"): '{"protectedBy": [{"annotation": "x.io/lock"}, {"field": "spec.protected"}]}'})
     cluster = PreparedCluster(live("Widget", owner=None, spec={"protected": True}))
-    assert isinstance(await check_namespace(NAMESPACE, OURS, kinds, Advisor(), cluster, DEADLINE), Kept)
+    assert isinstance(await check_namespace(NAMESPACE, OURS, kinds, Advisor(), cluster), Kept)
 
 
 @pytest.mark.parametrize(("namespaced", "verbs"), [(False, {"list", "delete"}), (True, {"list"}), (True, {"delete"})])
@@ -130,7 +123,7 @@ async def raised_failure(check):
 
 async def check_definition(definition, *objects, **more):
     cluster = PreparedCluster(*objects, **more)
-    return await check_crd(record(definition), definition, cluster.served, Advisor(), cluster, DEADLINE)
+    return await check_crd(record(definition), definition, cluster.served, Advisor(), cluster)
 
 
 @pytest.mark.parametrize("definition", [DEFINITION, live("APIService")])
@@ -155,7 +148,7 @@ async def check_kustomization(entry="home_a__ConfigMap", failures=None, **spec):
     raw = live("Kustomization", spec={"prune": True} | spec, status={"inventory": {"entries": [{"id": entry}]}})
     flux = FluxObject(raw | {"apiVersion": "kustomize.toolkit.fluxcd.io/v1"})
     cluster = PreparedCluster(component(record(live("ConfigMap"))).raw, failures=failures)
-    return await check_flux_object(flux, SERVED, Advisor(), cluster, DEADLINE)
+    return await check_flux_object(flux, SERVED, Advisor(), cluster)
 
 
 async def test_a_kustomization_is_kept_while_flux_may_delete_the_objects_of_a_component_with_it():
@@ -169,7 +162,7 @@ async def test_a_kustomization_is_kept_while_flux_may_delete_the_objects_of_a_co
 async def test_a_kustomization_is_deleted_in_a_cluster_that_does_not_serve_components():
     flux = FluxObject(live("Kustomization", spec={"prune": True}) | {"apiVersion": "kustomize.toolkit.fluxcd.io/v1"})
     cluster = PreparedCluster(failures={"list Component": FORBIDDEN})
-    assert await check_flux_object(flux, ApiResources([]), Advisor(), cluster, DEADLINE) is None
+    assert await check_flux_object(flux, ApiResources([]), Advisor(), cluster) is None
 
 
 # Components
@@ -180,7 +173,7 @@ async def find_all_data(component, *access):
 
 
 async def run_check(check, cluster, *recorded, **spec):
-    return await check(component(*map(record, recorded), spec=spec), cluster, cluster, DEADLINE)
+    return await check(component(*map(record, recorded), spec=spec), cluster, cluster)
 
 
 async def test_the_data_of_a_component_is_what_its_deletion_would_destroy():
@@ -247,7 +240,7 @@ async def test_the_advice_for_a_foreign_object_is_to_keep_its_own_crd():
     types = [{"group": "x.io", "version": "*", "kind": "Server"}]
     owner = component(record(DEFINITION), record(unrelated, managedTypes=types))
     cluster = PreparedCluster(DEFINITION, unrelated, FOREIGN_WIDGET)
-    message = str(await find_foreign_instance(owner, cluster, cluster, DEADLINE))
+    message = str(await find_foreign_instance(owner, cluster, cluster))
     assert "widgets" in message
     assert "servers" not in message
 
@@ -259,7 +252,7 @@ async def test_each_definition_of_a_component_is_checked_for_foreign_objects(ser
     types = [{"group": "batch", "version": "*", "kind": "Job"}]
     owner = component(record(unused, managedTypes=types), record(service))
     cluster = PreparedCluster(unused, service, FOREIGN_WIDGET, served=served)
-    assert text in str(await find_foreign_instance(owner, cluster, cluster, DEADLINE))
+    assert text in str(await find_foreign_instance(owner, cluster, cluster))
 
 
 async def test_a_crd_is_no_data_of_a_component_because_the_operator_deletes_none_that_has_objects():

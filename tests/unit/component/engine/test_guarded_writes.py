@@ -13,7 +13,6 @@ from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import CRD, KINDS, OTHER, OURS, PVC, live, record, snapshot
 from tests.unit.component.engine.manifests import config_map, valid_dependents
 from tests.unit.component.engine.prepared_cluster import (
-    DEADLINE,
     FORBIDDEN,
     SERVED,
     UNAVAILABLE,
@@ -26,7 +25,7 @@ STATEFUL_SETS = SERVED.find("apps", "StatefulSet")
 
 
 async def execute(cluster, action, obj, **fields):
-    writer = DependentWriter(cluster, SERVED, OURS, False, cluster, DEADLINE, Advisor(), KINDS)
+    writer = DependentWriter(cluster, SERVED, OURS, False, cluster, Advisor(), KINDS)
     return await writer.apply([Step(action, record(obj), live=obj, **fields)])
 
 
@@ -63,11 +62,11 @@ async def test_an_object_is_deleted_for_a_recreation_only_if_its_successor_can_b
 
 
 class ResizingCluster(PreparedCluster):
-    async def delete(self, resource, obj, deadline, orphan=False):
+    async def delete(self, resource, obj, orphan=False):
         assert orphan, "the Pods and PVCs would be deleted too"
-        return await super().delete(resource, obj, deadline)
+        return await super().delete(resource, obj)
 
-    async def try_patch(self, resource, obj, change, deadline):
+    async def try_patch(self, resource, obj, change):
         return self.respond(f"try {resource.kind}", obj)
 
 
@@ -86,7 +85,7 @@ def claim(ordinal, owner=None, **fields):
 
 async def check_claims(cluster, with_manifest=()):
     [larger] = snapshot((), [stateful_set("2Gi")]).dependents.values()
-    resizer = VolumeResizer(cluster, OURS, DEADLINE)
+    resizer = VolumeResizer(cluster, OURS)
     return await resizer.check_claims(larger, stateful_set(), lambda pvc: pvc in with_manifest)
 
 
@@ -102,7 +101,7 @@ async def check_claims(cluster, with_manifest=()):
 async def test_a_stateful_set_is_replaced_only_when_its_pvcs_are_expanded_and_retained(obj, failure, deleted):
     cluster = ResizingCluster(obj, failures={f"patch {PVC}": failure})
     growth = VolumeGrowth(claims=((Key.of(claim(0)), "2Gi"),))
-    await VolumeResizer(cluster, OURS, DEADLINE).replace(growth, obj, STATEFUL_SETS)
+    await VolumeResizer(cluster, OURS).replace(growth, obj, STATEFUL_SETS)
     assert cluster.deleted == deleted
 
 

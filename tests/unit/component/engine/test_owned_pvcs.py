@@ -7,7 +7,7 @@ from hooks.component.engine.observe.owned_pvcs import PvcFinder
 from hooks.component.engine.observe.ownership import OwnedPvcs
 from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import OTHER, OURS, PVC, by_key, live
-from tests.unit.component.engine.prepared_cluster import DEADLINE, FORBIDDEN, SERVED, UNAVAILABLE, PreparedCluster
+from tests.unit.component.engine.prepared_cluster import FORBIDDEN, SERVED, UNAVAILABLE, PreparedCluster
 
 DATABASE = live("Widget", "database")
 
@@ -23,7 +23,7 @@ VOLUME = owned(PVC, "indirect", WORKLOAD)
 
 
 async def find_pvcs(*objects, wanted=(), failures=None):
-    finder = PvcFinder(OURS, by_key(wanted), SERVED, PreparedCluster(*objects, failures=failures), DEADLINE)
+    finder = PvcFinder(OURS, by_key(wanted), SERVED, PreparedCluster(*objects, failures=failures))
     await finder.find([DATABASE])
     return finder.found[Key.of(DATABASE)]
 

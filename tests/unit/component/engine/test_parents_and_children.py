@@ -11,7 +11,6 @@ from hooks.component.engine.decide.pruning.while_waiting import prune_while_wait
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.model.names import DIGEST, DROPPED
 from tests.unit.component.engine.deletions import NOW, component, deleted_names, live, record, snapshot
-from tests.unit.component.engine.prepared_cluster import DEADLINE
 from tests.unit.component.stores.prepared_stores import PreparedStores, operation, status
 
 SOURCE = {"sourceRef": {"blueprint": {"name": "files"}}}
@@ -70,8 +69,8 @@ async def test_a_child_waits_for_its_new_spec_only_before_it_begins_to_apply_new
     new_files = {"lastAttemptedDigest": "commit", "processingDigest": "inputs", "revisedAt": format_time(NOW)}
     annotations = CHILD["metadata"]["annotations"]
     child = component(spec=SOURCE, status=new_files | changes, name="child", labels=labels, annotations=annotations)
-    assert bool(await wait_for_parent(child, PreparedStores(parent("new spec")), DEADLINE)) == must_wait
-    assert await wait_for_parent(child, PreparedStores(parent()), DEADLINE) is None
+    assert bool(await wait_for_parent(child, PreparedStores(parent("new spec")))) == must_wait
+    assert await wait_for_parent(child, PreparedStores(parent())) is None
 
 
 BROKEN_EARLIER = live("Component", status={"sinceReady": {"source": "earlier"}})

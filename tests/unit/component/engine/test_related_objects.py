@@ -9,7 +9,7 @@ from hooks.component.engine.act.related import RelatedReader
 from hooks.component.engine.decide.steps import WriteAction
 from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import EARLIER, PVC, live, record, snapshot
-from tests.unit.component.engine.prepared_cluster import DEADLINE, FORBIDDEN, SERVED, UNAVAILABLE, PreparedCluster
+from tests.unit.component.engine.prepared_cluster import FORBIDDEN, SERVED, UNAVAILABLE, PreparedCluster
 
 STORAGE = {"resources": {"requests": {"storage": "1Gi"}}}
 TEMPLATES = {"volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": STORAGE}]}
@@ -20,7 +20,7 @@ async def read_related(cluster, state, item, action=None):
     """Reads for a plan with one step. Without an `action`, the plan is about to prune."""
     steps = [SimpleNamespace(item=item, action=action)] if action else []
     plan = SimpleNamespace(inventory=[item], steps=steps, waits=(), prunes=not steps, unconfirmed=())
-    return await RelatedReader(state.dependents, [item], (), SERVED, cluster, DEADLINE).read(state, plan)
+    return await RelatedReader(state.dependents, [item], (), SERVED, cluster).read(state, plan)
 
 
 async def find_remaining_pvcs(spec, applied_at, failure=None):

@@ -8,14 +8,7 @@ from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.observe.relatives import read_relatives
 from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import KINDS, by_key, component, live, record
-from tests.unit.component.engine.prepared_cluster import (
-    BUILT_IN,
-    DEADLINE,
-    FORBIDDEN,
-    SERVED,
-    UNAVAILABLE,
-    PreparedCluster,
-)
+from tests.unit.component.engine.prepared_cluster import BUILT_IN, FORBIDDEN, SERVED, UNAVAILABLE, PreparedCluster
 from tests.unit.component.stores.prepared_stores import REMOTE
 
 GRANDCHILD, TAKER = owner_id("cluster", "home", "grandchild"), owner_id("cluster", "home", "taker")
@@ -36,7 +29,7 @@ class Account(PreparedCluster):
 
 
 async def read(obj, client, served=SERVED):
-    return await read_relatives(by_key([obj]), KINDS, served, client, DEADLINE)
+    return await read_relatives(by_key([obj]), KINDS, served, client)
 
 
 @pytest.mark.parametrize(

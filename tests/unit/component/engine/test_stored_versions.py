@@ -6,14 +6,7 @@ from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.results import KubeFailure, Stale, StatusCause
 from hooks.component.engine.act.stored_versions import forget_stored_versions, is_refused_for_stored_version
 from tests.unit.component.engine.deletions import CRD, by_key, live
-from tests.unit.component.engine.prepared_cluster import (
-    BUILT_IN,
-    DEADLINE,
-    FORBIDDEN,
-    SERVED,
-    UNAVAILABLE,
-    PreparedCluster,
-)
+from tests.unit.component.engine.prepared_cluster import BUILT_IN, FORBIDDEN, SERVED, UNAVAILABLE, PreparedCluster
 
 WIDGET = live("Widget", owner=None, namespace="away")
 V1 = {"name": "v1", "storage": True}
@@ -38,13 +31,13 @@ class ClusterWithCrd(PreparedCluster):
         self.objects |= by_key(self.meanwhile)
         return await super().patch(*request)
 
-    async def patch_status(self, resource, obj, status, deadline):
+    async def patch_status(self, resource, obj, status):
         self.written_status = status
         return obj
 
     async def drop_v1(self):
         resource = SERVED.find("apiextensions.k8s.io", CRD)
-        return await forget_stored_versions(definition(V2, V3), resource, self, DEADLINE)
+        return await forget_stored_versions(definition(V2, V3), resource, self)
 
 
 async def test_an_empty_kind_gets_its_new_storage_version_and_forgets_only_the_dropped_version():

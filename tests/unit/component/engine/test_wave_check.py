@@ -2,7 +2,7 @@
 
 import pytest
 
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import Deadline, current_deadline, until
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.act.wave_check import WaveChecker
 from hooks.component.engine.decide.applying.records import has_applied_changes
@@ -22,7 +22,6 @@ class DryRuns:
     """Stands in for the writer. It refuses the objects with the given names."""
 
     clock = PreparedCluster()
-    deadline = Deadline(10.0)
 
     def __init__(self, lost=0, **refusals):
         self.refusals = refusals
@@ -30,8 +29,8 @@ class DryRuns:
         """The number of dry runs of each object that get no response."""
         self.tried = []
 
-    async def try_step(self, step, deadline):
-        assert deadline.at == 5.0
+    async def try_step(self, step):
+        self.deadline = current_deadline()
         self.tried.append(step.item.name)
         is_lost = self.tried.count(step.item.name) <= self.lost
         return KubeFailure("no response") if is_lost else self.refusals.get(step.item.name)
@@ -192,3 +191,10 @@ def test_the_records_show_whether_an_upgrade_has_written_anything(manifests, wri
 
 def test_a_record_that_is_gone_counts_as_a_deletion():
     assert has_applied_changes(Rollouts(web()).inventory, ())
+
+
+async def test_dry_runs_leave_half_of_the_time_to_the_writes():
+    writer = DryRuns()
+    with until(Deadline(10.0)):
+        await first_writes(Rollouts(settings("old"), web()), [settings("new"), web("2")], writer)
+    assert writer.deadline.at == 5.0

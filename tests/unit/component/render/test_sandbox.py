@@ -8,12 +8,10 @@ import socket
 import subprocess
 import sys
 from contextlib import aclosing
-from math import inf
 
 import pytest
 
 from hooks.common.clock import SystemClock
-from hooks.common.deadline import Deadline
 from hooks.component.controllers.health_checks import TOO_COSTLY, HealthChecker
 from hooks.component.engine.read.component import read_component
 from hooks.component.model.faults import or_fault
@@ -195,7 +193,7 @@ async def test_a_health_check_expression_runs_inside_the_sandbox_and_a_costly_on
         component = read_component({"metadata": {"namespace": "a", "uid": "b"}, "spec": spec})
         live = {"apiVersion": "v1", "kind": "Thing", "metadata": {"name": "c"}, "all": list(range(1000))}
         checker = HealthChecker(pool, SystemClock())
-        found = await or_fault(checker.build_check(component, Deadline(inf), {Key.of(live): live}))
+        found = await or_fault(checker.build_check(component, {Key.of(live): live}))
         # The result is a function that checks an object's readiness, or else an error with a `text`.
         return found(live, None).ready if callable(found) else found.text
 

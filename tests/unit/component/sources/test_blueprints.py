@@ -23,7 +23,7 @@ def spec(blueprint="web", **more):
 
 async def resolve_source(cluster, wanted=None, **more):
     """Returns a `FetchedSource` or a failure. `keep=` is the status of a version that a running rollout still uses."""
-    return await cluster.sources.resolve("default", wanted or spec(), cluster.deadline(), **more)
+    return await cluster.sources.resolve("default", wanted or spec(), **more)
 
 
 async def test_a_blueprint_resolves_to_its_files_with_a_digest_a_revision_and_a_stored_version():
@@ -83,7 +83,7 @@ async def test_a_blueprint_version_whose_files_were_edited_is_repaired():
     source = await resolve_source(cluster)
     (version,) = await cluster.list(BLUEPRINT_VERSION)
     version["spec"]["files"]["a.yaml"] = "forged"
-    await cluster.objects.replace(BLUEPRINT_VERSION, version, cluster.deadline())
+    await cluster.objects.replace(BLUEPRINT_VERSION, version)
     assert await resolve_source(cluster, keep=source.status) == source
     assert await cluster.versions() == ["1"]
 
@@ -99,7 +99,7 @@ async def test_binary_files_are_part_of_the_source_and_of_its_version():
     live = await cluster.create(BLUEPRINT, "web", {"files": {"a.yaml": "1"}, "binaryFiles": {"b.gz": "H4sA\n/w==\n"}})
     first = await resolve_source(cluster)
     assert first.files == {"a.yaml": "1", "b.gz": b"\x1f\x8b\x00\xff"}
-    await cluster.objects.patch(BLUEPRINT, live, {"spec": {"binaryFiles": {"b.gz": "AA=="}}}, cluster.deadline())
+    await cluster.objects.patch(BLUEPRINT, live, {"spec": {"binaryFiles": {"b.gz": "AA=="}}})
     assert (await resolve_source(cluster)).status.artifact.digest != first.status.artifact.digest
     assert await resolve_source(cluster, keep=first.status) == first
 
@@ -151,7 +151,7 @@ async def test_a_missing_blueprint_is_waited_for():
 async def test_a_blueprint_that_is_being_deleted_is_no_source():
     cluster = await FakeCluster().prepare()
     live = await cluster.blueprint("web", a="1")
-    await cluster.objects.patch(BLUEPRINT, live, {"metadata": {"finalizers": ["example.com/wait"]}}, cluster.deadline())
+    await cluster.objects.patch(BLUEPRINT, live, {"metadata": {"finalizers": ["example.com/wait"]}})
     await cluster.delete(BLUEPRINT, "web")
     missing = await resolve_source(cluster)
     assert missing.cause is FaultCause.MISSING

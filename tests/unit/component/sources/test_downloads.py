@@ -3,12 +3,10 @@
 from __future__ import annotations
 
 import asyncio
-import math
 
 import pytest
 from starlette.responses import Response, StreamingResponse
 
-from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient, clients
 from hooks.component import archive
 from hooks.component.model.faults import FaultCause
@@ -34,7 +32,7 @@ class ServerWithCache(ArtifactServer):  # `put` serves an archive, and `download
     async def files(self, path="/a", digest=DIGEST, version_header="", namespace="red"):
         """Returns the files or a fault. With a `version_header`, `digest` is that header's value, not a checksum."""
         address = ArchiveAddress(self.url + path, digest, version_header)
-        return await self.cache.get(address, Deadline(math.inf), namespace)
+        return await self.cache.get(address, namespace)
 
     def respond_slowly(self, seconds):
         async def chunks():

@@ -34,7 +34,7 @@ class ClusterWithSources(FakeCluster):
     async def resolve_ref(self, ref, keep=None, last=None, **pins):
         """`keep` is the version that a running rollout still uses, and `last` the one to use during an outage."""
         spec = ComponentSpec.model_validate({"sourceRef": ref, **pins})  # pins: spec fields such as `revision`
-        return await self.sources.resolve("default", spec, self.deadline(), keep, last)
+        return await self.sources.resolve("default", spec, keep, last)
 
 
 async def never_respond(*_):

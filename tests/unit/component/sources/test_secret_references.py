@@ -11,7 +11,7 @@ from hooks.component.model.spec import ComponentSpec
 from hooks.component.sources.secrets import SECRET, read_secrets
 from tests.support.component.cluster import FakeCluster
 from tests.unit.component.engine.deletions import component, live
-from tests.unit.component.engine.prepared_cluster import DEADLINE, PreparedCluster
+from tests.unit.component.engine.prepared_cluster import PreparedCluster
 from tests.unit.component.stores.prepared_stores import secret
 
 A, B = {"name": "a"}, {"name": "b"}  # references to the Secrets a and b
@@ -22,9 +22,9 @@ async def read(secrets, **fields):
     for name, data in secrets.items():
         encoded = {key: b64encode(value).decode() for key, value in data.items()}
         manifest = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name, "namespace": "default"}}
-        await cluster.objects.create(SECRET, {**manifest, "data": encoded}, cluster.deadline())
+        await cluster.objects.create(SECRET, {**manifest, "data": encoded})
     spec = ComponentSpec.model_validate({"sourceRef": {}, **fields})
-    return await read_secrets("default", spec, cluster.objects, cluster.deadline())
+    return await read_secrets("default", spec, cluster.objects)
 
 
 async def test_the_keys_of_referenced_secrets_are_read_in_the_order_of_the_references():
@@ -84,7 +84,7 @@ async def test_the_values_of_each_referenced_secret_are_marked_for_redaction(fie
 async def test_a_config_map_does_not_replace_a_secret_with_the_same_name():
     cluster = PreparedCluster(live("ConfigMap") | {"data": {"values": "public"}}, secret("a", {"values": b"password"}))
     spec = component(spec={"valuesFrom": [{**A, "kind": "ConfigMap"}, A]}).spec
-    found = await read_secrets("home", spec, cluster, DEADLINE)
+    found = await read_secrets("home", spec, cluster)
     assert [content for _, content in found.values] == [b"public", b"password"]
     assert found.sensitive == (b"password",)
 

@@ -15,7 +15,7 @@ from hooks.fakes.loopback import Loopback
 from tests.support.artifacts import ArtifactServer, digest_of, pack
 from tests.support.time import LoopClock
 from tests.unit.component.engine.deletions import live
-from tests.unit.component.engine.prepared_cluster import DEADLINE, PreparedCluster
+from tests.unit.component.engine.prepared_cluster import PreparedCluster
 
 ARCHIVE = pack({"a": "1"})
 SERVER = "http://artifacts.test"
@@ -51,7 +51,7 @@ async def resolve(ref, *objects, allowed=ANY_URL):
         artifact_servers=lambda: allowed,
     )
     spec = ComponentSpec.model_validate({"sourceRef": ref})
-    return await sources.resolve("home", spec, DEADLINE)
+    return await sources.resolve("home", spec)
 
 
 async def test_a_source_in_another_namespace_has_its_artifacts_in_the_folder_of_that_namespace():

@@ -18,7 +18,7 @@ from hooks.component.stored.manifests import StoredManifests
 from hooks.component.stored.release import SECRET_TYPE, PrivateState, ReleaseRecord
 from tests.unit.component.engine.deletions import OURS, component, live
 from tests.unit.component.engine.manifests import manifest
-from tests.unit.component.engine.prepared_cluster import DEADLINE, WritableCluster
+from tests.unit.component.engine.prepared_cluster import WritableCluster
 
 KEY = b"k" * KEY_BYTES
 OTHER_KEY = b"o" * KEY_BYTES
@@ -83,12 +83,12 @@ class PreparedStores:
         return self.cluster.objects.get(Key("", "Secret", "home", name))
 
     async def load(self, owner=None):
-        return await self.releases.load(owner or component(), DEADLINE)
+        return await self.releases.load(owner or component())
 
     async def desired(self, *manifests, owner=None, values=VALUES, namespace="home", **rendered):
         """Returns the validated render of a chart. `rendered` are further fields of its `RenderResult`."""
         chart = StoredManifests(list(manifests), (), namespace)
-        desired = await validate_stored(owner or component(), operation(), chart, values, self.target, DEADLINE)
+        desired = await validate_stored(owner or component(), operation(), chart, values, self.target)
         return desired._replace(rendered=desired.rendered._replace(**rendered))
 
     async def store(self, *manifests, owner=None, during=None, hooks=None, fingerprint=None, **render):
@@ -96,10 +96,10 @@ class PreparedStores:
         owner = owner or component()
         desired = await self.desired(*manifests, owner=owner, **render)
         desired = desired._replace(seed_fingerprint=fingerprint)
-        writer = ReleaseWriter(owner, desired, await self.load(owner), self, DEADLINE)
+        writer = ReleaseWriter(owner, desired, await self.load(owner), self)
         await writer.store(during or operation(), hooks)
         return writer.status
 
     async def read_manifests(self, digest, owner=None):
-        found = await self.releases.read_manifests(owner or component(), await self.load(), digest, DEADLINE)
+        found = await self.releases.read_manifests(owner or component(), await self.load(), digest)
         return found and found.objects

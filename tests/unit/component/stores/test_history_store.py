@@ -9,7 +9,7 @@ from hooks.component.model.status import Revision
 from hooks.component.stored.manifests import StoredManifests
 from tests.unit.component.engine.deletions import component
 from tests.unit.component.engine.manifests import config_map
-from tests.unit.component.engine.prepared_cluster import DEADLINE, FORBIDDEN, UNAVAILABLE
+from tests.unit.component.engine.prepared_cluster import FORBIDDEN, UNAVAILABLE
 from tests.unit.component.stores.prepared_stores import PASSWORD, PreparedStores, is_redacted, login, secret
 
 FIRST = "component-history-uid-app-1"
@@ -18,7 +18,7 @@ SECOND = "component-history-uid-app-2"
 
 async def write_revision(stores, obj, owner=None):
     manifests = StoredManifests([obj], None, "home")
-    name, digest = await stores.history.write(owner or component(), manifests, {}, Revision(revision=1), DEADLINE)
+    name, digest = await stores.history.write(owner or component(), manifests, {}, Revision(revision=1))
     return Revision(revision=1, secret=name, digest=digest)
 
 
@@ -28,8 +28,8 @@ async def test_a_revision_whose_secret_was_changed_or_deleted_is_refused():
     await write_revision(changed, login("changed"))
     for stores in (changed, PreparedStores()):
         with pytest.raises(FaultError):
-            await stores.history.read(component(), entry, DEADLINE)
-        assert await stores.history.read_with_values(component(), entry, DEADLINE) is None
+            await stores.history.read(component(), entry)
+        assert await stores.history.read_with_values(component(), entry) is None
 
 
 async def test_a_revision_in_the_status_is_not_overwritten():
@@ -37,7 +37,7 @@ async def test_a_revision_in_the_status_is_not_overwritten():
     entry = await write_revision(stores, login())
     owner = component(status={"history": [entry.model_dump()]})
     await write_revision(stores, login("next"), owner)
-    assert (await stores.history.read(owner, entry, DEADLINE)).objects == [login()]
+    assert (await stores.history.read(owner, entry)).objects == [login()]
     assert stores.get_secret(SECOND)["type"] == SECRET_TYPE
     assert "ownerReferences" not in stores.get_secret(SECOND)["metadata"]  # it would be stale after a restore
 
@@ -54,21 +54,21 @@ async def test_a_rollback_redacts_the_passwords_of_its_revision(obj):
     writer.redactor.learn_texts([PASSWORD])
     entry = await write_revision(stores, obj, writer)
     reader = component()
-    await stores.history.read(reader, entry, DEADLINE)
+    await stores.history.read(reader, entry)
     assert is_redacted(reader)
 
 
 async def test_clearing_the_history_keeps_a_users_secret_even_if_the_status_names_it():
     stores = PreparedStores(secret("login", {}), secret(FIRST, {}, SECRET_TYPE), secret(SECOND, {}, SECRET_TYPE))
     history = [{"revision": 1, "secret": "login"}, {"revision": 2, "secret": FIRST}]
-    await stores.history.clear(component(status={"history": history}), DEADLINE)
+    await stores.history.clear(component(status={"history": history}))
     assert stores.cluster.deleted == [FIRST, SECOND]
 
 
 async def test_clearing_the_history_deletes_the_secrets_from_before_a_restore():
     earlier = "component-history-uid-earlier-3"
     stores = PreparedStores(secret(earlier, {}, SECRET_TYPE))
-    await stores.history.clear(component(status={"history": [{"revision": 1, "secret": earlier}]}), DEADLINE)
+    await stores.history.clear(component(status={"history": [{"revision": 1, "secret": earlier}]}))
     assert stores.cluster.deleted == [earlier]
 
 

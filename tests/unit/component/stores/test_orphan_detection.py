@@ -11,13 +11,7 @@ from hooks.component.controllers.stores.leases import LeaseStore
 from hooks.component.model.names import PREFIX
 from hooks.component.model.resources import LEASES
 from tests.unit.component.engine.deletions import EARLIER, NOW, PVC, component, live, record
-from tests.unit.component.engine.prepared_cluster import (
-    DEADLINE,
-    FORBIDDEN,
-    UNAVAILABLE,
-    PreparedCluster,
-    WritableCluster,
-)
+from tests.unit.component.engine.prepared_cluster import FORBIDDEN, UNAVAILABLE, PreparedCluster, WritableCluster
 
 MARKED = {"managedFields": [{"manager": "kubectl"}, {"manager": f"{PREFIX}cascade"}]}
 
@@ -30,7 +24,7 @@ def lease(created=EARLIER, has_owner=True):
 
 async def read_propagation(cluster, **metadata):
     deleted = component(deletionTimestamp=format_time(NOW), **metadata)
-    return await CascadeDetector(cluster).read_propagation(deleted, DEADLINE)
+    return await CascadeDetector(cluster).read_propagation(deleted)
 
 
 @pytest.mark.parametrize(
@@ -57,5 +51,5 @@ async def test_an_unreadable_lease_does_not_count_as_missing(failure):
 async def test_no_proof_is_created_after_the_deletion():
     cluster = WritableCluster()
     deleted = component(record(live(PVC)), deletionTimestamp=format_time(NOW), resourceVersion="7")
-    await CascadeDetector(cluster).ensure_orphan_markers(deleted, LeaseStore(deleted, cluster), DEADLINE)
+    await CascadeDetector(cluster).ensure_orphan_markers(deleted, LeaseStore(deleted, cluster))
     assert cluster.requests == []

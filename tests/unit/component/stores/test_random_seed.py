@@ -7,7 +7,6 @@ from hooks.component.engine.read.confirmation import Confirmation
 from hooks.component.model.names import CONFIRM
 from hooks.component.render.fault import BadInput
 from tests.unit.component.engine.deletions import component
-from tests.unit.component.engine.prepared_cluster import DEADLINE
 from tests.unit.component.stores.prepared_stores import KEY, OTHER_KEY, PreparedStores
 
 # Literal values for home/app and `KEY`: another derivation would change the passwords of existing Components.
@@ -18,7 +17,7 @@ FROM_BACKUP = {CONFIRM: f"restored:{FINGERPRINT}"}
 
 
 def seed_of(owner, key=KEY, **options):
-    return RandomSeed(owner, PreparedStores(key=key), DEADLINE, **options)
+    return RandomSeed(owner, PreparedStores(key=key), **options)
 
 
 @pytest.mark.parametrize(
@@ -54,8 +53,8 @@ async def test_a_copied_fingerprint_does_not_give_the_seed_to_another_component(
 async def test_a_lost_or_damaged_key_stops_the_render_and_is_not_replaced(key, current):
     stores = PreparedStores(key=key)
     with pytest.raises(BadInput):
-        await RandomSeed(component(status=current), stores, DEADLINE).read()
-    assert await stores.releases.key.read(DEADLINE) == key
+        await RandomSeed(component(status=current), stores).read()
+    assert await stores.releases.key.read() == key
 
 
 @pytest.mark.parametrize("key", [None, OTHER_KEY])

@@ -20,7 +20,7 @@ from hooks.component.stored.release import (
 )
 from hooks.component.stored.sealing import seal, unseal
 from tests.unit.component.engine.deletions import component, live
-from tests.unit.component.engine.prepared_cluster import DEADLINE, FORBIDDEN, UNAVAILABLE
+from tests.unit.component.engine.prepared_cluster import FORBIDDEN, UNAVAILABLE
 from tests.unit.component.stores.prepared_stores import (
     KEY,
     NO_VALUES,
@@ -67,9 +67,9 @@ def test_changed_data_cannot_be_unsealed(sealed):
     ],
 )
 async def test_sealed_values_need_the_same_namespace_name_and_key(reader, key, values):
-    sealed = await PreparedStores().releases.seal(component(), VALUES.pack(), DEADLINE)
+    sealed = await PreparedStores().releases.seal(component(), VALUES.pack())
     copied = Release(release_secret({SEALED_KEY: sealed}), private=OTHER_VALUES, is_verified=False)
-    verified = await PreparedStores(key=key).releases.verify(reader, copied, DEADLINE)
+    verified = await PreparedStores(key=key).releases.verify(reader, copied)
     assert verified.private == values
     assert verified.is_verified
 
@@ -77,26 +77,26 @@ async def test_sealed_values_need_the_same_namespace_name_and_key(reader, key, v
 @pytest.mark.parametrize("key", [b"", KEY[:-1]])
 async def test_nothing_is_sealed_with_a_short_key(key):
     with pytest.raises(RequestFailed) as raised:
-        await PreparedStores(key=key).releases.seal(component(), b"seed", DEADLINE)
+        await PreparedStores(key=key).releases.seal(component(), b"seed")
     assert raised.value.failure.permanent
 
 
 async def test_the_first_seal_creates_an_immutable_key():
     stores = PreparedStores(key=None)
-    sealed = await stores.releases.seal(component(), b"seed", DEADLINE)
+    sealed = await stores.releases.seal(component(), b"seed")
     [created] = stores.cluster.objects.values()
     assert created["immutable"]
     assert unseal(read_part(created, "key"), "home/app", sealed) == b"seed"
 
 
 async def test_a_replica_uses_the_key_that_another_has_created_first():
-    assert await PreparedStores().releases.key.create(DEADLINE) == KEY
+    assert await PreparedStores().releases.key.create() == KEY
 
 
 async def test_a_key_that_could_not_be_stored_is_not_used():
     stores = PreparedStores(key=None, failures={"create Secret": UNAVAILABLE})
     with pytest.raises(RequestFailed):
-        await stores.releases.key.create(DEADLINE)
+        await stores.releases.key.create()
 
 
 # Reading
@@ -172,7 +172,7 @@ async def test_stored_values_are_used_unless_an_older_operator_may_have_replaced
 
 async def test_hooks_and_manifests_that_do_not_match_their_digest_are_ignored():
     stores = PreparedStores(release_secret({digest_of(HOOKS): pack_hooks([login("changed")])}))
-    assert await stores.releases.read_hooks(component(), await stores.load(), digest_of(HOOKS), DEADLINE) is None
+    assert await stores.releases.read_hooks(component(), await stores.load(), digest_of(HOOKS)) is None
     assert await stores.read_manifests(digest_of(HOOKS)) is None
 
 
@@ -186,7 +186,7 @@ async def test_hooks_and_manifests_that_do_not_match_their_digest_are_ignored():
 async def test_the_passwords_in_stored_hooks_are_redacted(stored):
     stores = PreparedStores(stored)
     owner = component()
-    assert await stores.releases.read_hooks(owner, await stores.load(), digest_of(HOOKS), DEADLINE) == [login()]
+    assert await stores.releases.read_hooks(owner, await stores.load(), digest_of(HOOKS)) == [login()]
     assert is_redacted(owner)
 
 
@@ -210,7 +210,7 @@ async def test_a_users_secret_with_the_name_of_the_release_is_neither_read_nor_o
 async def test_a_users_secret_with_the_name_of_a_store_is_not_deleted(name):
     stores = PreparedStores(secret(name, {}))
     owner = component(status=status(operation=operation(storedHooks=digest_of(HOOKS))))
-    await stores.releases.delete(owner, DEADLINE, keeps_values=False)
+    await stores.releases.delete(owner, keeps_values=False)
     assert stores.cluster.deleted == []
 
 
@@ -218,9 +218,9 @@ async def test_a_users_secret_with_the_name_of_a_store_is_not_deleted(name):
 async def test_only_the_first_of_two_replicas_can_store_its_values(existing):
     stores = PreparedStores(*existing)
     release = await stores.load()
-    await stores.releases.write(component(), release, {VALUES_KEY: b"first"}, DEADLINE)
+    await stores.releases.write(component(), release, {VALUES_KEY: b"first"})
     with pytest.raises(RequestFailed) as raised:
-        await stores.releases.write(component(), release, {VALUES_KEY: b"second"}, DEADLINE)
+        await stores.releases.write(component(), release, {VALUES_KEY: b"second"})
     assert not raised.value.failure.permanent
     assert read_part(stores.get_secret(), VALUES_KEY) == b"first"
 
@@ -228,7 +228,7 @@ async def test_only_the_first_of_two_replicas_can_store_its_values(existing):
 @pytest.mark.parametrize("parts", [PLAIN, SEALED, PLAIN | SEALED])
 async def test_a_deletion_that_keeps_the_values_removes_everything_else(parts):
     stores = PreparedStores(release_secret(parts | {NOTES_KEY: b"notes"}))
-    await stores.releases.delete(component(), DEADLINE, keeps_values=True)
+    await stores.releases.delete(component(), keeps_values=True)
     release = await stores.load(component(uid="uid-next"))
     assert release.private == VALUES
     assert release.record.operation == NO_OPERATION
@@ -238,5 +238,5 @@ async def test_a_deletion_that_keeps_the_values_removes_everything_else(parts):
 @pytest.mark.parametrize(("parts", "keeps_values"), [(PLAIN, False), ({}, True)])
 async def test_a_release_without_values_to_keep_is_deleted(parts, keeps_values):
     stores = PreparedStores(release_secret(parts))
-    await stores.releases.delete(component(), DEADLINE, keeps_values=keeps_values)
+    await stores.releases.delete(component(), keeps_values=keeps_values)
     assert stores.cluster.deleted == [RELEASE_NAME]

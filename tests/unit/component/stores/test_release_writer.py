@@ -25,7 +25,7 @@ from hooks.component.stored.release import (
 )
 from tests.unit.component.engine.deletions import EARLIER, NOW, component, live, record
 from tests.unit.component.engine.manifests import config_map, manifest
-from tests.unit.component.engine.prepared_cluster import DEADLINE, FORBIDDEN, UNAVAILABLE
+from tests.unit.component.engine.prepared_cluster import FORBIDDEN, UNAVAILABLE
 from tests.unit.component.stores.prepared_stores import (
     NO_VALUES,
     OTHER_VALUES,
@@ -121,14 +121,14 @@ async def test_an_upgrade_stores_both_copies_of_its_values(values):
     await stores.store(login(), owner=after(first), values=values, during=operation("Objects", 2))
     release = await stores.load()
     assert read_part(release.secret, VALUES_KEY) == values.pack()
-    assert (await stores.releases.verify(component(), release, DEADLINE)).private == values
+    assert (await stores.releases.verify(component(), release)).private == values
 
 
 @pytest.mark.parametrize(("uid", "sealed"), [("uid-app", NO_VALUES), ("uid-before-the-restore", VALUES)])
 async def test_unchanged_plain_values_are_sealed_only_after_a_restore(uid, sealed):
     stores = PreparedStores(release_secret({VALUES_KEY: VALUES.pack()}, uid=uid))
     await stores.store(login())
-    assert (await stores.releases.verify(component(), await stores.load(), DEADLINE)).private == sealed
+    assert (await stores.releases.verify(component(), await stores.load())).private == sealed
 
 
 async def test_the_record_has_what_a_restore_needs_to_render_the_same_manifests():
@@ -206,7 +206,7 @@ async def test_the_hooks_of_an_older_operator_are_deleted_only_after_they_were_c
     stores = PreparedStores(legacy, failures={"create Secret": failure})
     await stores.store(owner=after(None, WITH_HOOKS), during=WITH_HOOKS)
     assert stores.cluster.deleted == deleted
-    assert await stores.releases.read_hooks(component(), await stores.load(), digest_of(HOOKS), DEADLINE) == [login()]
+    assert await stores.releases.read_hooks(component(), await stores.load(), digest_of(HOOKS)) == [login()]
 
 
 @pytest.mark.parametrize(

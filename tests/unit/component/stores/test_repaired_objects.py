@@ -9,7 +9,6 @@ from hooks.component.model.names import DROPPED
 from hooks.component.stored.release import read_part
 from tests.unit.component.engine.deletions import EARLIER, OTHER, OURS, component, live, record
 from tests.unit.component.engine.manifests import config_map, manifest
-from tests.unit.component.engine.prepared_cluster import DEADLINE
 from tests.unit.component.stores.prepared_stores import PreparedStores, login, operation, status
 
 UPGRADE = operation("Objects", 2)
@@ -38,7 +37,7 @@ async def repair(*records, existing=(), **fields):
     stores = PreparedStores(*existing)
     owner = await begin_upgrade(stores, *records, **fields)
     before = list(stores.cluster.objects.values())
-    await repair_running_version(owner, failed("no source"), await stores.load(), stores.target, stores, DEADLINE)
+    await repair_running_version(owner, failed("no source"), await stores.load(), stores.target, stores)
     assert stores.cluster.deleted == []
     return [obj for obj in stores.cluster.objects.values() if obj not in before]
 
@@ -97,5 +96,5 @@ async def test_nothing_is_created_while_a_hook_may_have_deleted_it_on_purpose(ho
 async def test_a_lookup_finds_the_last_written_password_of_a_lost_secret(item, password):
     stores = PreparedStores()
     owner = await begin_upgrade(stores, item)
-    found = await _read_missing_secret(owner, OURS, await stores.load(), stores, DEADLINE, applied().key)
+    found = await _read_missing_secret(owner, OURS, await stores.load(), stores, applied().key)
     assert read_part(found, "password") == password

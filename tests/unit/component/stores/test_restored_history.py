@@ -9,7 +9,6 @@ from hooks.component.engine.decide.rollback.history import add_revision
 from hooks.component.model.status import Revision
 from hooks.component.stored.manifests import StoredManifests
 from tests.unit.component.engine.deletions import component
-from tests.unit.component.engine.prepared_cluster import DEADLINE
 from tests.unit.component.stores.prepared_stores import (
     KEY,
     OTHER_KEY,
@@ -30,7 +29,7 @@ async def backup(versions="AB", key=KEY, **metadata):
         owner = component(uid="uid-earlier", status={"history": [item.model_dump() for item in history]}, **metadata)
         entry = Revision(revision=number, manifests=version)
         manifests = StoredManifests([login(version)], None, "home")
-        name, digest = await stores.history.write(owner, manifests, {}, entry, DEADLINE)
+        name, digest = await stores.history.write(owner, manifests, {}, entry)
         history = add_revision(history, entry.model_copy(update={"secret": name, "digest": digest}))
     return [stores.get_secret(entry.secret) for entry in history]
 
@@ -40,7 +39,7 @@ async def restore(*secrets, key=KEY, limit=5, **record):
     stores, events = PreparedStores(*secrets, key=key), []
     stores.cluster.record_event = lambda *event: events.append(event[-1])
     owner = component(spec={"rollback": {"history": limit}} if limit else {})
-    history = await restore_history(owner, release_record(**{"uid": "uid-earlier"} | record), stores, DEADLINE)
+    history = await restore_history(owner, release_record(**{"uid": "uid-earlier"} | record), stores)
     return [entry.revision for entry in history], stores.cluster.deleted, events
 
 
@@ -99,5 +98,5 @@ async def test_a_history_that_was_turned_off_keeps_its_last_revision_for_a_rollb
 
 async def test_a_revision_that_was_never_stored_remains_listed():
     stores, owner = PreparedStores(), component(uid="uid-earlier", status={"history": [{"revision": 1}]})
-    await stores.history.write(owner, StoredManifests([], None, "home"), {}, Revision(revision=2), DEADLINE)
+    await stores.history.write(owner, StoredManifests([], None, "home"), {}, Revision(revision=2))
     assert await restore(stores.get_secret(FIRST)) == ([1, 2], [], [])

@@ -14,7 +14,7 @@ from hooks.component.model.names import DIGEST, ROLLBACK
 from hooks.component.model.policies import AdoptionPolicy
 from hooks.component.stored.release import OBJECTS_KEY, pack_json
 from tests.unit.component.engine.deletions import EARLIER, NOW, OTHER, OURS, PVC, component, live, policies, record
-from tests.unit.component.engine.prepared_cluster import DEADLINE, FORBIDDEN, UNAVAILABLE
+from tests.unit.component.engine.prepared_cluster import FORBIDDEN, UNAVAILABLE
 from tests.unit.component.stores.prepared_stores import (
     PreparedStores,
     operation,
@@ -41,7 +41,7 @@ async def restore(items, *objects, failures=None, cluster=FORMER.cluster, **fiel
     stores = PreparedStores(stored, *objects, failures=failures)
     release = await stores.load()
     owner = with_former_cluster(component(annotations={ROLLBACK: "1"}), release, stores.target)
-    outcome = await restore_status(owner, release, stores.target, stores, DEADLINE)
+    outcome = await restore_status(owner, release, stores.target, stores)
     return outcome, stores.cluster.patches
 
 
@@ -76,7 +76,7 @@ async def test_a_restored_component_adopts_only_its_own_former_local_objects(sto
     stores = PreparedStores()
     target = stores.target._replace(location=ClusterLocation(server, OURS.cluster))
     restored = with_former_cluster(component(), Release(record=release_record(**stored)), target)
-    owner = await read_owner(restored, stores.kube, DEADLINE)
+    owner = await read_owner(restored, stores.kube)
     assert refuses_adoption(live(PVC, owner=holder), owner, AdoptionPolicy.IF_UNOWNED) != is_adopted
 
 

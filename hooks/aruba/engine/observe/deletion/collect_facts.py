@@ -25,14 +25,13 @@ from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.status import History, read_status, recorded_parents
 from hooks.aruba.model.annotations import USED_BY
 from hooks.aruba.model.ports import CloudPort, Ports
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.confirmed_data import ConfirmedData, resource_entry
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 
 
 async def observe_deletion(
-    ctx: Context, observation: Observation, cache: CandidateCache, ports: Ports, deadline: Deadline
+    ctx: Context, observation: Observation, cache: CandidateCache, ports: Ports
 ) -> DeletionState:
     """Returns the dependents and the facts. Whatever cannot be read makes the dependents unknown."""
     if ctx.goal not in (Goal.DELETE, Goal.ORPHAN) or ctx.history is History.DELETED:
@@ -41,7 +40,7 @@ async def observe_deletion(
     may_exist = _may_exist(ctx, observation)
     facts = DeletionFacts(ctx.goal is Goal.DELETE and state is not ResourceState.NOT_OURS, False, may_exist)
     if state is ResourceState.GONE and ctx.goal is Goal.DELETE:
-        facts = facts._replace(leftovers=await find_leftovers(ctx, ports.cloud, kube, deadline))
+        facts = facts._replace(leftovers=await find_leftovers(ctx, ports.cloud, kube))
     if ctx.previous.delete_accepted or (ctx.tenant_violations and ctx.goal is Goal.DELETE and may_exist):
         return DeletionState(facts=facts)
     if ctx.policy_failure is not None:
@@ -49,7 +48,7 @@ async def observe_deletion(
     is_delayed = ctx.now < deletion_requested_at(ctx) + ctx.settings.deletion_delay
     if may_exist and (is_delayed or (facts.deletes_resource and awaited_owner(ctx))):
         return DeletionState(facts=facts)  # what is read now would have to be read again
-    lister = ObjectLister(cache, kube, deadline)
+    lister = ObjectLister(cache, kube)
     dependents, found = await observe_objects(ctx, observation, facts, lister)
     if found is None:
         return DeletionState(dependents)
@@ -67,8 +66,8 @@ async def observe_objects(
     ctx: Context, observation: Observation, facts: DeletionFacts, lister: ObjectLister
 ) -> DeletionState:
     """Adds what the objects in Kubernetes say."""
-    kube, deadline, orphans = lister.kube, lister.deadline, ctx.policies.deletion == "orphan"
-    dependents = await _drop_foreign_children(ctx, await list_dependents(ctx, kube, deadline), kube, deadline)
+    kube, orphans = lister.kube, ctx.policies.deletion == "orphan"
+    dependents = await _drop_foreign_children(ctx, await list_dependents(ctx, kube), kube)
     if dependents.failure is not None:
         return DeletionState(dependents)
     if orphans:  # the way out of every deadlock: users do not stop it
@@ -95,13 +94,13 @@ def _keeps_referring(user: OtherObject, used: OtherObject) -> bool:
     return not user.deleting and (is_named or is_copy)
 
 
-async def _drop_foreign_children(ctx: Context, found: Dependents, kube: KubePort, deadline: Deadline) -> Dependents:
+async def _drop_foreign_children(ctx: Context, found: Dependents, kube: KubePort) -> Dependents:
     """Drops the children in other Namespaces that may neither block this deletion nor be deleted with it.
 
     The admission policies refuse to delete an object that is protected or has the annotation used-by.
     """
     foreign = [child for child in found.children if not ctx.relatives.may_block(child)]
-    namespaces = await read_namespace_annotations(foreign, kube, deadline)
+    namespaces = await read_namespace_annotations(foreign, kube)
     if isinstance(namespaces, KubeFailure):
         return Dependents(failure=namespaces)
     undeletable = {obj.uid for obj in foreign if policies_of(ctx, obj, namespaces).protected or obj.annotation(USED_BY)}
@@ -117,23 +116,22 @@ async def _read_cloud(
     lister: ObjectLister,
 ) -> DeletionFacts:
     """Adds what the cloud shows before the first child is deleted, and again before the resource is deleted."""
-    deadline = lister.deadline
     if not facts.deletes_resource:
-        return await _read_descendants_in_cloud(ctx, facts, cloud, deadline)
+        return await _read_descendants_in_cloud(ctx, facts, cloud)
     if not facts.may_exist or (dependents.outside_users and not facts.copies):
         return facts
     resource_id = observation.live.id if observation.live is not None else ctx.previous.resource_id
     is_next = observation.live is not None and not dependents.children
     if (facts.deletes_others_first or is_next) and ctx.path and resource_id:
         own = {ctx.as_object: f"{ctx.path}/{resource_id}"}
-        facts = facts._replace(holds=await _find_holds(ctx, facts, own, cloud, deadline))
+        facts = facts._replace(holds=await _find_holds(ctx, facts, own, cloud))
     if not facts.deletes_children:
         return facts
-    unmanaged = await _find_unmanaged_in_tree(ctx, facts, (), cloud, deadline)
+    unmanaged = await _find_unmanaged_in_tree(ctx, facts, (), cloud)
     if observation.live and any(found.rows for found in unmanaged):
-        presets = await find_presets(ctx, observation.live, _contents_since(ctx), cloud, deadline)
+        presets = await find_presets(ctx, observation.live, _contents_since(ctx), cloud)
         if ids := [*(preset.live.id for preset in presets), *await _ids_awaiting_users(ctx, lister)]:
-            unmanaged = await _find_unmanaged_in_tree(ctx, facts, ids, cloud, deadline)
+            unmanaged = await _find_unmanaged_in_tree(ctx, facts, ids, cloud)
     return facts._replace(unmanaged=unmanaged)
 
 
@@ -149,16 +147,14 @@ async def _ids_awaiting_users(ctx: Context, lister: ObjectLister) -> list[str]:
     return [other.id for other in others if other.id and other.deleting and other.reason == "InUse"]
 
 
-async def _read_descendants_in_cloud(
-    ctx: Context, facts: DeletionFacts, cloud: CloudPort, deadline: Deadline
-) -> DeletionFacts:
+async def _read_descendants_in_cloud(ctx: Context, facts: DeletionFacts, cloud: CloudPort) -> DeletionFacts:
     """Adds the contents of the resources that are deleted although this one is kept, as in an adopted project."""
     lost = {descendant.object.uid: descendant.object for descendant in facts.descendants if descendant.loses_resource}
     if not (lost and ctx.path) or ctx.tenant_violations:
         return facts
-    unmanaged = await _find_unmanaged_in_tree(ctx, facts, (), cloud, deadline)
+    unmanaged = await _find_unmanaged_in_tree(ctx, facts, (), cloud)
     uris = {other: uri for other in lost.values() if other.kind.held_by and (uri := _recorded_uri(other))}
-    holds = () if ctx.as_object.allows_deletion else await _find_holds(ctx, facts, uris, cloud, deadline)
+    holds = () if ctx.as_object.allows_deletion else await _find_holds(ctx, facts, uris, cloud)
     return facts._replace(holds=holds, unmanaged=tuple(found for found in unmanaged if found.container.uid in lost))
 
 
@@ -169,7 +165,7 @@ def _recorded_uri(other: OtherObject) -> str:
 
 
 async def _find_holds(
-    ctx: Context, facts: DeletionFacts, uris: Mapping[OtherObject, str], cloud: CloudPort, deadline: Deadline
+    ctx: Context, facts: DeletionFacts, uris: Mapping[OtherObject, str], cloud: CloudPort
 ) -> tuple[Hold, ...]:
     """Finds the copies of these resources that no deletion of an object would remove.
 
@@ -179,7 +175,7 @@ async def _find_holds(
     described = (*facts.copies, *facts.descendants)
     kept = {item.object.uid for item in described if item.keeps_resource}
     others = (other for item in described for other in (item.object, *item.outside_users) if other.uid not in kept)
-    finder = HoldFinder(ctx, since, cloud, deadline, others)
+    finder = HoldFinder(ctx, since, cloud, others)
     holds = [
         await finder.find(target, holder, uri)
         for target, uri in uris.items()
@@ -198,13 +194,13 @@ def _without_confirmed(hold: Hold, limit: ConfirmedData) -> Hold:
 
 
 async def _find_unmanaged_in_tree(
-    ctx: Context, facts: DeletionFacts, leaving_ids: Sequence[str], cloud: CloudPort, deadline: Deadline
+    ctx: Context, facts: DeletionFacts, leaving_ids: Sequence[str], cloud: CloudPort
 ) -> tuple[UnmanagedContents, ...]:
     tree = [ctx.as_object, *(descendant.object for descendant in facts.descendants)]
     users = (*facts.outside_users, *(user for descendant in facts.descendants for user in descendant.outside_users))
     user_ids = (user.id for user in users)  # the guards ask their objects whether they really leave
     leaving = {resource_id.lower() for resource_id in (*user_ids, *leaving_ids)}
-    return await find_unmanaged(ctx, tree, _contents_since(ctx), cloud, deadline, leaving)
+    return await find_unmanaged(ctx, tree, _contents_since(ctx), cloud, leaving)
 
 
 def _contents_since(ctx: Context) -> datetime:

@@ -25,7 +25,6 @@ from hooks.aruba.engine.read.relatives import RelativeFilter
 from hooks.aruba.engine.read.remembered import BLOCKED
 from hooks.aruba.engine.read.status import ADOPTED, Origin, read_status
 from hooks.aruba.model.annotations import OWNER_LABEL
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.confirmed_data import ConfirmedData
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
@@ -136,13 +135,13 @@ class UserForecast:
     waits only for users is followed to those users, and a cycle counts as no obstacle.
     """
 
-    def __init__(self, ctx: Context, list_users: ListUsers, kube: KubePort, deadline: Deadline) -> None:
-        self._ctx, self._list_users, self._kube, self._deadline = ctx, list_users, kube, deadline
+    def __init__(self, ctx: Context, list_users: ListUsers, kube: KubePort) -> None:
+        self._ctx, self._list_users, self._kube = ctx, list_users, kube
         self._can_begin = {ctx.parent.metadata.uid: True}
         """By the UID of an owner: whether the deletion of its tree can begin."""
 
     async def fate_of(self, user: OtherObject) -> UserFate | KubeFailure:
-        owners = await read_ancestors(user.kind, self._ctx.catalog, as_parent(user), None, self._kube, self._deadline)
+        owners = await read_ancestors(user.kind, self._ctx.catalog, as_parent(user), None, self._kube)
         if isinstance(owners, KubeFailure):
             return owners
         deleting = [other for other in (*(owner.object for owner in owners if owner.verified), user) if other.deleting]
@@ -185,7 +184,7 @@ class UserForecast:
             return UserFate.WAITS
         if (ctx.parent.metadata.deletionTimestamp or ctx.now) >= source_deleted_at + ctx.settings.deletion_delay:
             return UserFate.LEAVES
-        namespaces = await read_namespace_annotations([copy], self._kube, self._deadline)
+        namespaces = await read_namespace_annotations([copy], self._kube)
         if isinstance(namespaces, KubeFailure):
             return namespaces
         policies = policies_of(ctx, copy, namespaces)

@@ -13,7 +13,6 @@ from hooks.aruba.engine.read.users import objects_of
 from hooks.aruba.model.catalog import refers
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
@@ -145,9 +144,9 @@ def _cached_dependents(ctx: Context, related: Related) -> Dependents:
     return _sort_dependents(ctx, filter(ctx.relatives.is_child, children), filter(ctx.relatives.is_user, users))
 
 
-async def list_dependents(ctx: Context, kube: KubePort, deadline: Deadline) -> Dependents:
+async def list_dependents(ctx: Context, kube: KubePort) -> Dependents:
     """Lists the dependents live, as a DELETE requires."""
-    search, outside_kinds = RelativeSearch(kube, deadline), ctx.catalog.outside_users(ctx.kind)
+    search, outside_kinds = RelativeSearch(kube), ctx.catalog.outside_users(ctx.kind)
     own = ctx.as_object
     children, users = await kube.gather(
         [search.children([own], ctx.catalog.children(ctx.kind)), search.users(own, outside_kinds)]
@@ -176,11 +175,11 @@ def _sort_dependents(ctx: Context, children: Iterable[OtherObject], users: Itera
 
 
 async def list_descendants(
-    ctx: Context, children: Sequence[OtherObject], kube: KubePort, deadline: Deadline
+    ctx: Context, children: Sequence[OtherObject], kube: KubePort
 ) -> list[OtherObject] | KubeFailure:
     """Lists the whole subtree live, without the objects that may not block the deletion."""
     subtree: list[OtherObject] = []
-    search, level = RelativeSearch(kube, deadline), list(filter(ctx.relatives.may_block, children))
+    search, level = RelativeSearch(kube), list(filter(ctx.relatives.may_block, children))
     while level:
         subtree += level
         parents, level = level, []

@@ -14,7 +14,6 @@ from hooks.aruba.model.kind import Holder
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.states import StateClass, States, classify_state, has_no_data
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import raw_at
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
@@ -55,10 +54,8 @@ class Hold(NamedTuple):
 class HoldFinder:
     """Finds holds in listings that are not older than `since`. The resources of the `leaving` objects do not count."""
 
-    def __init__(
-        self, ctx: Context, since: datetime, cloud: CloudPort, deadline: Deadline, leaving: Iterable[OtherObject] = ()
-    ) -> None:
-        self._tenant, self._since, self._cloud, self._deadline = ctx.tenant, since, cloud, deadline
+    def __init__(self, ctx: Context, since: datetime, cloud: CloudPort, leaving: Iterable[OtherObject] = ()) -> None:
+        self._tenant, self._since, self._cloud = ctx.tenant, since, cloud
         # An object has no ID yet while its create is under way.
         self._leaving = {mark for other in leaving for mark in (other.id.lower(), tag_of(other.meta)) if mark}
 
@@ -66,7 +63,7 @@ class HoldFinder:
         """Lists the holder's collection, and returns what depends on the target's resource at `uri`."""
         project = target.kind.collection.ids(uri.rpartition("/")[0]).get("project", "")
         path = f"/projects/{project}/providers/{holder.collection}"
-        listing = await self._cloud.list_resources(self._tenant, path, self._since, self._deadline, proof=True)
+        listing = await self._cloud.list_resources(self._tenant, path, self._since, proof=True)
         if isinstance(listing, Failure):
             return Hold(target, holder, failure=listing._replace(sent=False))
         rows = [row for row in listing.rows if self._leaving.isdisjoint((row.id.lower(), *row.tags))]

@@ -25,7 +25,6 @@ from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.states import StateClass, States, classify_state
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import raw_at
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
@@ -68,11 +67,11 @@ class _UnreadableError(Exception):
         self.failure = failure
 
 
-async def find_leftovers(ctx: Context, cloud: CloudPort, kube: KubePort, deadline: Deadline) -> Leftovers:
+async def find_leftovers(ctx: Context, cloud: CloudPort, kube: KubePort) -> Leftovers:
     """Searches after the resource is gone. It needs no record, so a restart or a lost response changes nothing."""
     if not (ctx.previous.resource_id and ctx.path) or ctx.tenant_violations:
         return Leftovers()
-    finder = _LeftoverFinder(ctx, ctx.now, cloud, deadline)
+    finder = _LeftoverFinder(ctx, ctx.now, cloud)
     try:
         own = [*await finder.find_parts(), *await finder.find_mirrors(kube)]
     except _UnreadableError as error:
@@ -82,14 +81,12 @@ async def find_leftovers(ctx: Context, cloud: CloudPort, kube: KubePort, deadlin
     return Leftovers(removable, () if removable else (*used, *await finder.find_possible()))
 
 
-async def find_presets(
-    ctx: Context, live: Live, since: datetime, cloud: CloudPort, deadline: Deadline
-) -> tuple[Leftover, ...]:
+async def find_presets(ctx: Context, live: Live, since: datetime, cloud: CloudPort) -> tuple[Leftover, ...]:
     """Returns the presets of a resource that this object created, if nobody has added to them or uses them."""
     created = parse_time(live.meta("creationDate"))
     if created is None or ctx.origin is not Origin.CREATED or not ctx.kind.presets:
         return ()
-    finder, found = _LeftoverFinder(ctx, since, cloud, deadline), list[Leftover]()
+    finder, found = _LeftoverFinder(ctx, since, cloud), list[Leftover]()
 
     def is_original(item: Leftover) -> bool:
         at = parse_time(item.live.meta("creationDate"))
@@ -121,8 +118,8 @@ def _owner_kind(catalog: Catalog, kind: Kind) -> Kind | None:
 
 
 class _LeftoverFinder:
-    def __init__(self, ctx: Context, since: datetime, cloud: CloudPort, deadline: Deadline) -> None:
-        self._ctx, self._since, self._cloud, self._deadline = ctx, since, cloud, deadline
+    def __init__(self, ctx: Context, since: datetime, cloud: CloudPort) -> None:
+        self._ctx, self._since, self._cloud = ctx, since, cloud
         self._path = ctx.path or ""
         recorded = {f.to.kind.lower(): ctx.previous.text_of(f.id_field) for f in ctx.kind.references if f.to}
         self._ids = recorded | ctx.kind.collection.ids(self._path)
@@ -163,7 +160,7 @@ class _LeftoverFinder:
         """Returns the ID of the project of a referenced resource, if its object still exists."""
         own, ids = self._ctx.as_object, {}
         for ref in (ref for named, ref in named_references(own.kind, own.spec, own.namespace) if named is field):
-            raw = await kube.get_object(kind.names.plural, *ref, self._deadline)
+            raw = await kube.get_object(kind.names.plural, *ref)
             if isinstance(raw, KubeFailure):
                 raise _UnreadableError(raw)
             status = OtherObject(kind, *ref, raw).status
@@ -178,7 +175,7 @@ class _LeftoverFinder:
         began = ctx.parent.metadata.creationTimestamp if ctx.origin is Origin.CREATED else None
         for kind in filter(None, map(ctx.catalog.get, ctx.kind.may_leave)):
             path = kind.collection.at(self._ids)
-            listing = await self._cloud.list_resources(ctx.tenant, path, self._since, self._deadline, proof=False)
+            listing = await self._cloud.list_resources(ctx.tenant, path, self._since, proof=False)
             for row in () if isinstance(listing, Failure) else filter(_exists, listing.rows):
                 created = parse_time(row.meta("creationDate"))
                 if not (any(map(is_owner_tag, row.tags)) or in_use(row) or (began and created and created < began)):
@@ -205,13 +202,13 @@ class _LeftoverFinder:
         """Reads a resource by its own URL if its list shows no tags, because a list may omit them."""
         if row.tags or not is_id(row.id):
             return row
-        read = await self._cloud.get_resource(self._ctx.tenant, path, row.id, self._since, self._deadline, proof=True)
+        read = await self._cloud.get_resource(self._ctx.tenant, path, row.id, self._since, proof=True)
         if isinstance(read, Failure):
             raise _UnreadableError(read)
         return read.live or row
 
     async def _list(self, path: str) -> list[Live]:
-        listing = await self._cloud.list_resources(self._ctx.tenant, path, self._since, self._deadline, proof=True)
+        listing = await self._cloud.list_resources(self._ctx.tenant, path, self._since, proof=True)
         if isinstance(listing, Failure):
             if listing.cause is Cause.GONE:
                 return []

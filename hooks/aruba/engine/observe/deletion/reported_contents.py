@@ -17,7 +17,6 @@ from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.states import StateClass, States, classify_state
-from hooks.common.deadline import Deadline
 from hooks.common.text import one_line
 
 SETTLING_TIME = timedelta(minutes=1)
@@ -28,7 +27,7 @@ SHARED_AGE_FACTOR = 1.2
 """A listing may be this much older than the children allow, so that their passes renew it first."""
 
 
-async def observe_contents(ctx: Context, observed: Observation, cloud: CloudPort, deadline: Deadline) -> Observation:
+async def observe_contents(ctx: Context, observed: Observation, cloud: CloudPort) -> Observation:
     """Adds the contents without an object. If they cannot be listed now, the status keeps the last finding."""
     declared, child, live = ctx.kind.reported_contents, ctx.catalog.reported_child(ctx.kind), observed.ready
     if declared is None or child is None or live is None or ctx.goal is not Goal.KEEP or not is_id(live.id):
@@ -40,16 +39,16 @@ async def observe_contents(ctx: Context, observed: Observation, cloud: CloudPort
         return observed
     path = f"{ctx.path}/{live.id}/{child.collection.name}"
     since = ctx.now if ctx.reconcile_requested else ctx.now - ctx.settings.listing_age * SHARED_AGE_FACTOR
-    found = await _list_unmanaged(ctx, declared, path, since, cloud, deadline)
+    found = await _list_unmanaged(ctx, declared, path, since, cloud)
     if found and since < ctx.now and not set(found) <= set(ctx.previous.texts_of(declared.field)):
-        found = await _list_unmanaged(ctx, declared, path, ctx.now, cloud, deadline)
+        found = await _list_unmanaged(ctx, declared, path, ctx.now, cloud)
     return observed._replace(contents=found)
 
 
 async def _list_unmanaged(
-    ctx: Context, declared: ReportedContents, path: str, since: datetime, cloud: CloudPort, deadline: Deadline
+    ctx: Context, declared: ReportedContents, path: str, since: datetime, cloud: CloudPort
 ) -> tuple[str, ...] | None:
-    listing = await cloud.list_resources(ctx.tenant, path, since, deadline, proof=False)
+    listing = await cloud.list_resources(ctx.tenant, path, since, proof=False)
     if isinstance(listing, Failure) or not listing.complete:
         return None
     ids, names = _claims_of(ctx.contents)

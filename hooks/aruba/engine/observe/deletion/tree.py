@@ -25,7 +25,6 @@ from hooks.aruba.engine.read.status import read_status
 from hooks.aruba.model.annotations import INSTALLATION, create_attempt
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import raw_at
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
@@ -34,13 +33,13 @@ from hooks.common.reconcile.ports import KubePort
 class ObjectLister:
     """Lists all objects of a kind on demand, at most once per pass."""
 
-    def __init__(self, cache: CandidateCache, kube: KubePort, deadline: Deadline) -> None:
-        self._cache, self.kube, self.deadline = cache, kube, deadline
+    def __init__(self, cache: CandidateCache, kube: KubePort) -> None:
+        self._cache, self.kube = cache, kube
         self._objects: dict[str, list[OtherObject]] = {}
 
     async def load(self, kinds: Sequence[Kind]) -> KubeFailure | None:
         new = list({str(kind): kind for kind in kinds if str(kind) not in self._objects}.values())
-        results = await self.kube.gather(self.kube.list_objects(kind.names.plural, "", self.deadline) for kind in new)
+        results = await self.kube.gather(self.kube.list_objects(kind.names.plural, "") for kind in new)
         for kind, listed in zip(new, results, strict=True):
             if isinstance(listed, KubeFailure):
                 return listed
@@ -65,8 +64,8 @@ class ObjectLister:
 async def read_tree(
     ctx: Context, observation: Observation, facts: DeletionFacts, dependents: Dependents, lister: ObjectLister
 ) -> DeletionFacts | KubeFailure:
-    kube, deadline = lister.kube, lister.deadline
-    subtree = await list_descendants(ctx, dependents.children, kube, deadline) if facts.deletes_children else []
+    kube = lister.kube
+    subtree = await list_descendants(ctx, dependents.children, kube) if facts.deletes_children else []
     if isinstance(subtree, KubeFailure):
         return subtree
     descendants = await _describe_descendants(ctx, ctx.as_object, subtree, lister)
@@ -81,7 +80,7 @@ async def read_tree(
     with_sources = await _add_sources(ctx, facts, lister)
     if isinstance(with_sources, KubeFailure):
         return with_sources
-    namespaces = await read_namespace_annotations(dependents.copies, kube, deadline)
+    namespaces = await read_namespace_annotations(dependents.copies, kube)
     if isinstance(namespaces, KubeFailure):
         return namespaces
     copies = tuple(_build_descendant(ctx, copy, namespaces, ()) for copy in dependents.copies)
@@ -91,14 +90,14 @@ async def read_tree(
 
 async def _add_sources(ctx: Context, facts: DeletionFacts, lister: ObjectLister) -> DeletionFacts | KubeFailure:
     """Adds what decides whether a copy may be deleted, unless an owner or a person has decided that."""
-    own, kube, deadline = ctx.as_object, lister.kube, lister.deadline
+    own, kube = ctx.as_object, lister.kube
     if (
         not (ctx.kind.source and facts.deletes_resource and facts.may_exist)
         or own.allows_deletion
         or is_in_cascade(ctx)
     ):
         return facts
-    sources = await read_source(own, ctx.catalog, kube, deadline)
+    sources = await read_source(own, ctx.catalog, kube)
     if isinstance(sources, KubeFailure):
         return sources
     awaited = await _forecast(ctx, lister).find_awaited_source(sources)
@@ -106,10 +105,10 @@ async def _add_sources(ctx: Context, facts: DeletionFacts, lister: ObjectLister)
         return awaited
     if not own.schedule:
         return facts._replace(awaited_source=awaited)
-    named = await read_named_source(own, ctx.catalog, kube, deadline)
+    named = await read_named_source(own, ctx.catalog, kube)
     if isinstance(named, KubeFailure):
         return named
-    namespace = await kube.get_namespace(own.namespace, deadline)
+    namespace = await kube.get_namespace(own.namespace)
     if isinstance(namespace, KubeFailure):
         return namespace
     deleting = bool(raw_at(namespace, "metadata.deletionTimestamp"))
@@ -121,13 +120,13 @@ async def _add_sources(ctx: Context, facts: DeletionFacts, lister: ObjectLister)
 
 
 def _forecast(ctx: Context, lister: ObjectLister) -> UserForecast:
-    return UserForecast(ctx, partial(_list_tree_users, ctx, lister), lister.kube, lister.deadline)
+    return UserForecast(ctx, partial(_list_tree_users, ctx, lister), lister.kube)
 
 
 async def _forecast_users(ctx: Context, facts: DeletionFacts, lister: ObjectLister) -> DeletionFacts | KubeFailure:
     """Adds the outside users of the object itself, and the fates of all outside users."""
     kinds = ctx.catalog.peer_users(ctx.kind) if facts.deletes_resource and facts.may_exist else ()
-    listed = await RelativeSearch(lister.kube, lister.deadline).users(ctx.as_object, kinds)
+    listed = await RelativeSearch(lister.kube).users(ctx.as_object, kinds)
     if isinstance(listed, KubeFailure):
         return listed
     inside = {descendant.object.uid for descendant in facts.descendants}
@@ -144,22 +143,22 @@ async def _forecast_users(ctx: Context, facts: DeletionFacts, lister: ObjectList
 
 async def _list_tree_users(ctx: Context, lister: ObjectLister, root: OtherObject) -> list[OtherObject] | KubeFailure:
     """Lists the outside users of another object and of its descendants."""
-    tree = await list_descendants(ctx, [root], lister.kube, lister.deadline)
+    tree = await list_descendants(ctx, [root], lister.kube)
     described = tree if isinstance(tree, KubeFailure) else await _describe_descendants(ctx, root, tree, lister)
     return described if isinstance(described, KubeFailure) else [u for item in described for u in item.outside_users]
 
 
 async def _read_endangered(ctx: Context, lister: ObjectLister) -> tuple[Descendant, ...] | KubeFailure:
     """Reads the objects whose resources the cloud may delete with this resource, and their protected copies."""
-    found, own, kube, deadline = [], ctx.as_object, lister.kube, lister.deadline
+    found, own, kube = [], ctx.as_object, lister.kube
     for field, ref in named_references(ctx.kind, own.spec, own.namespace):
         if field.name not in ctx.kind.may_delete or field.to is None:
             continue
         kind, ids = ctx.catalog[field.to.kind], own.recorded_ids(field)
-        raw = await kube.get_object(kind.names.plural, *ref, deadline)
+        raw = await kube.get_object(kind.names.plural, *ref)
         if isinstance(raw, KubeFailure):
             return raw
-        other = await follow_rename(OtherObject(kind, *ref, raw), ids, kube, deadline)
+        other = await follow_rename(OtherObject(kind, *ref, raw), ids, kube)
         if isinstance(other, KubeFailure):
             return other
         if other.raw is None or (ids and other.id.lower() not in ids):
@@ -169,7 +168,7 @@ async def _read_endangered(ctx: Context, lister: ObjectLister) -> tuple[Descenda
         if failure := await lister.load(copy_kinds):
             return failure
         copies = [copy for copy_kind in copy_kinds for copy in lister[copy_kind] if copy.is_copy_of(other)]
-        namespaces = await read_namespace_annotations([other, *copies], kube, deadline)
+        namespaces = await read_namespace_annotations([other, *copies], kube)
         if isinstance(namespaces, KubeFailure):
             return namespaces
         used, *of_copies = (_build_descendant(ctx, item, namespaces, ()) for item in (other, *copies))
@@ -199,7 +198,7 @@ async def _find_tree_claims(
 async def _describe_descendants(
     ctx: Context, root: OtherObject, subtree: Sequence[OtherObject], lister: ObjectLister
 ) -> tuple[Descendant, ...] | KubeFailure:
-    namespaces = await read_namespace_annotations(subtree, lister.kube, lister.deadline)
+    namespaces = await read_namespace_annotations(subtree, lister.kube)
     if isinstance(namespaces, KubeFailure):
         return namespaces
     kinds = {str(other.kind): other.kind for other in subtree}.values()

@@ -22,7 +22,6 @@ from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.states import StateClass, States, classify_state
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import raw_at
 
 _CHILD_PATH_DEPTH = "/projects/ID/providers/Aruba.Network/vpcs/ID".count("/")
@@ -42,18 +41,13 @@ class UnmanagedContents(NamedTuple):
 
 
 async def find_unmanaged(
-    ctx: Context,
-    tree: Sequence[OtherObject],
-    since: datetime,
-    cloud: CloudPort,
-    deadline: Deadline,
-    leaving: Collection[str] = (),
+    ctx: Context, tree: Sequence[OtherObject], since: datetime, cloud: CloudPort, leaving: Collection[str] = ()
 ) -> tuple[UnmanagedContents, ...]:
     """Lists the contents of each resource of the tree, which has the object itself first and then its descendants.
 
     `leaving` has the IDs of other resources that are deleted too, such as users and presets.
     """
-    finder = _UnmanagedFinder(ctx, tree, since, cloud, deadline)
+    finder = _UnmanagedFinder(ctx, tree, since, cloud)
     finder.ids.update(leaving)
     kinds = {other.kind.names.kind: other.kind for other in tree if other.kind.parts}.values()
     found = [failed for kind in kinds for failed in await finder.register_parts(kind)]
@@ -66,10 +60,8 @@ async def find_unmanaged(
 
 
 class _UnmanagedFinder:
-    def __init__(
-        self, ctx: Context, tree: Sequence[OtherObject], since: datetime, cloud: CloudPort, deadline: Deadline
-    ) -> None:
-        self._ctx, self._tree, self._since, self._cloud, self._deadline = ctx, tree, since, cloud, deadline
+    def __init__(self, ctx: Context, tree: Sequence[OtherObject], since: datetime, cloud: CloudPort) -> None:
+        self._ctx, self._tree, self._since, self._cloud = ctx, tree, since, cloud
         self.ids = {other.id.lower() for other in tree if other.id and not other.only_observes}
         """The resources that the deletion removes."""
         self._listed: dict[str, Live] = {}
@@ -116,9 +108,7 @@ class _UnmanagedFinder:
         """Returns the users of the object's resource, and of the descendants that `find_inside` has listed."""
         ctx, root = self._ctx, self._tree[0]
         if ctx.catalog.linking_users(ctx.kind) and ctx.path and is_id(root.id):
-            read = await self._cloud.get_resource(
-                ctx.tenant, ctx.path, root.id, self._since, self._deadline, proof=False
-            )
+            read = await self._cloud.get_resource(ctx.tenant, ctx.path, root.id, self._since, proof=False)
             if isinstance(read, Failure):
                 return [UnmanagedContents(root, None, failure=read)]
             self._listed[root.id.lower()] = read.live or Live({})
@@ -139,7 +129,7 @@ class _UnmanagedFinder:
                 yield row
 
     async def _list(self, container: OtherObject, kind: Kind | None, path: str) -> UnmanagedContents:
-        listing = await self._cloud.list_resources(self._ctx.tenant, path, self._since, self._deadline, proof=True)
+        listing = await self._cloud.list_resources(self._ctx.tenant, path, self._since, proof=True)
         if isinstance(listing, Failure):
             # A descendant that is gone has no contents. For the object's own resource, its lookup decides that.
             gone = listing.cause is Cause.GONE and container is not self._tree[0]

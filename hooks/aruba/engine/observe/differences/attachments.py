@@ -23,7 +23,6 @@ from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.sent import read_attachments
 from hooks.aruba.model.states import StateClass
-from hooks.common.deadline import Deadline
 
 
 class AttachedIds(NamedTuple):
@@ -33,7 +32,7 @@ class AttachedIds(NamedTuple):
     assumed: bool = True
 
 
-async def observe_attachments(ctx: Context, observed: Observation, cloud: CloudPort, deadline: Deadline) -> Observation:
+async def observe_attachments(ctx: Context, observed: Observation, cloud: CloudPort) -> Observation:
     """Adds to the resource the attachments that its response does not show."""
     live = observed.live
     if live is None or not ctx.kind.attachments:
@@ -41,7 +40,7 @@ async def observe_attachments(ctx: Context, observed: Observation, cloud: CloudP
     hidden = [field for field in ctx.kind.attachments if field.read(live) is None]
     found = {field.name: AttachedIds(_recorded_ids(ctx, field, live)) for field in hidden}
     for field in hidden if observed.state is ResourceState.READY and ctx.goal is Goal.KEEP else ():
-        attached = await _find_attached(ctx, field, live, cloud, deadline)
+        attached = await _find_attached(ctx, field, live, cloud)
         if isinstance(attached, Failure):
             return Observation(ResourceState.UNREACHABLE, failure=attached)
         found[field.name] = attached
@@ -80,9 +79,7 @@ def _requested_ids(ctx: Context, field: FieldSpec, live: Live) -> Ids:
     return ctx.previous.ids_of(field.id_field) or (frozenset() if field.optional else wanted)
 
 
-async def _find_attached(
-    ctx: Context, field: FieldSpec, live: Live, cloud: CloudPort, deadline: Deadline
-) -> AttachedIds | Failure:
+async def _find_attached(ctx: Context, field: FieldSpec, live: Live, cloud: CloudPort) -> AttachedIds | Failure:
     """Infers the attached IDs from the other resources. A cached reading suffices if it shows nothing to change."""
     previous = ctx.previous
     wanted, recorded = as_set(ctx.references.ids(field)), previous.ids_of(field.id_field)
@@ -93,9 +90,9 @@ async def _find_attached(
     infer = _infer_from_gets if field.exclusive else _infer_from_listing
     age = ctx.settings.listing_age if previous.was_active else MaxAge.TO_CONFIRM  # an older one lacks a new server
     try:
-        found = await infer(ctx, field, live, ctx.now - age, cloud, deadline) if settled else None
+        found = await infer(ctx, field, live, ctx.now - age, cloud) if settled else None
         if found is None or (isinstance(found, AttachedIds) and found.ids & managed != wanted):
-            found = await infer(ctx, field, live, ctx.now, cloud, deadline)
+            found = await infer(ctx, field, live, ctx.now, cloud)
     except ValueError:  # no path is known, so no action can be sent either
         return AttachedIds(_requested_ids(ctx, field, live))
     if isinstance(found, Failure) and (settled or found.cause is Cause.FORBIDDEN):
@@ -104,10 +101,10 @@ async def _find_attached(
 
 
 async def _infer_from_listing(
-    ctx: Context, field: FieldSpec, live: Live, since: datetime, cloud: CloudPort, deadline: Deadline
+    ctx: Context, field: FieldSpec, live: Live, since: datetime, cloud: CloudPort
 ) -> AttachedIds | Failure:
     """Infers subnets or groups from their links. A server has at least one of each, so no link means hidden links."""
-    listing = await cloud.list_resources(ctx.tenant, collection_of(ctx, field), since, deadline, proof=False)
+    listing = await cloud.list_resources(ctx.tenant, collection_of(ctx, field), since, proof=False)
     if isinstance(listing, Failure):
         return listing
     sent, linked = _requested_ids(ctx, field, live), ids_linked_to(live, listing.rows)
@@ -125,7 +122,7 @@ def ids_linked_to(user: Live, rows: Iterable[Live]) -> Ids:
 
 
 async def _infer_from_gets(
-    ctx: Context, field: FieldSpec, live: Live, since: datetime, cloud: CloudPort, deadline: Deadline
+    ctx: Context, field: FieldSpec, live: Live, since: datetime, cloud: CloudPort
 ) -> AttachedIds | Failure:
     """Reads each volume or address that the spec names or that the operator attached."""
     wanted, managed = as_set(ctx.references.ids(field)), managed_ids(ctx, field)
@@ -133,9 +130,9 @@ async def _infer_from_gets(
     attached, assumed = set(), False
     for item_id in sorted(filter(is_id, wanted | managed)):
         path = collection_of(ctx, field)
-        result = await cloud.get_resource(ctx.tenant, path, item_id, since, deadline, proof=False)
+        result = await cloud.get_resource(ctx.tenant, path, item_id, since, proof=False)
         if not isinstance(result, Failure) and result.live is None:
-            result = await cloud.get_resource(ctx.tenant, path, item_id, since, deadline, proof=True)
+            result = await cloud.get_resource(ctx.tenant, path, item_id, since, proof=True)
         if isinstance(result, Failure):
             return result
         if result.live is None:

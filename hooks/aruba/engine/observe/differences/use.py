@@ -20,20 +20,19 @@ from hooks.aruba.model.paths import InvalidPath
 from hooks.aruba.model.phases import NOT_ATTACHED
 from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.states import StateClass, classify_state
-from hooks.common.deadline import Deadline
 
 
-async def observe_use(ctx: Context, observed: Observation, cloud: CloudPort, deadline: Deadline) -> Observation:
+async def observe_use(ctx: Context, observed: Observation, cloud: CloudPort) -> Observation:
     """Adds to the observation of a ready resource whether it has each address and volume of the spec."""
     live = observed.ready
     if live is None or ctx.goal is not Goal.KEEP or not ctx.kind.occupies:
         return observed
     references = (other for field in ctx.kind.occupies for other in ctx.references.for_field(field.name) if other.id)
-    use = {other.id.lower(): await _find_use(ctx, live, other, cloud, deadline) for other in references}
+    use = {other.id.lower(): await _find_use(ctx, live, other, cloud) for other in references}
     return observed._replace(use=use)
 
 
-async def _find_use(ctx: Context, user: Live, other: OtherObject, cloud: CloudPort, deadline: Deadline) -> Use:
+async def _find_use(ctx: Context, user: Live, other: OtherObject, cloud: CloudPort) -> Use:
     if _is_stopped(ctx, user) and _shows(ctx, user, other):
         return Use.ATTACHED  # nothing tells which state the address of a stopped server has
     recorded = _use_of(ctx, user, other, Live({}).with_state(str(other.status.get("cloudState") or "")))
@@ -45,23 +44,21 @@ async def _find_use(ctx: Context, user: Live, other: OtherObject, cloud: CloudPo
         return recorded
     use = None
     if recorded is not Use.FREE:
-        use = await _read_use(ctx, user, other, ctx.now - ctx.settings.listing_age, cloud, deadline)
+        use = await _read_use(ctx, user, other, ctx.now - ctx.settings.listing_age, cloud)
     if use is not Use.ATTACHED:
-        use = await _read_use(ctx, user, other, ctx.now, cloud, deadline)
+        use = await _read_use(ctx, user, other, ctx.now, cloud)
     if use is not None:
         return use
     return Use.UNKNOWN if was_ready or other.is_status_outdated else recorded
 
 
-async def _read_use(
-    ctx: Context, user: Live, other: OtherObject, since: datetime, cloud: CloudPort, deadline: Deadline
-) -> Use | None:
+async def _read_use(ctx: Context, user: Live, other: OtherObject, since: datetime, cloud: CloudPort) -> Use | None:
     """Returns None if the resource cannot be read."""
     try:
         path, _, resource_id = reference_uri(other).rpartition("/")
     except InvalidPath:
         return None
-    reading = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=False)
+    reading = await cloud.get_resource(ctx.tenant, path, resource_id, since, proof=False)
     if isinstance(reading, Failure):
         return None
     return Use.UNKNOWN if reading.live is None else _use_of(ctx, user, other, reading.live)

@@ -9,11 +9,10 @@ from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.secrets import SecretRead
 from hooks.aruba.engine.read.user_data import read_user_data
 from hooks.aruba.model.live import Live
-from hooks.common.deadline import Deadline
 from hooks.common.reconcile.ports import KubePort
 
 
-async def compare_user_data(ctx: Context, diff: Diff, live: Live | None, kube: KubePort, deadline: Deadline) -> Diff:
+async def compare_user_data(ctx: Context, diff: Diff, live: Live | None, kube: KubePort) -> Diff:
     """Adds whether the user data has changed, or why that is unknown. An edit of the spec is reported as a rebuild."""
     spec = ctx.references.spec
     if ctx.kind.variables is None or spec is None or live is None or ctx.goal is not Goal.KEEP or diff.rebuilt:
@@ -21,7 +20,7 @@ async def compare_user_data(ctx: Context, diff: Diff, live: Live | None, kube: K
     recorded = sent_user_data_digest(ctx)
     if not recorded:
         return diff
-    user_data = await read_user_data(ctx.kind, spec, ctx.parent.metadata.namespace or "", kube, deadline)
+    user_data = await read_user_data(ctx.kind, spec, ctx.parent.metadata.namespace or "", kube)
     if isinstance(user_data, SecretRead):
         return diff if user_data.failure else diff._replace(user_data_error=user_data.error)
     current = user_data.digest(salt=recorded.partition(":")[0])

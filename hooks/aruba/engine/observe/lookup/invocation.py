@@ -32,7 +32,6 @@ from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.remedies import DOWNLOAD_BACKUP, advise_step
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.aruba.needs import missing_members
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import raw_at
 
 ACCEPTED = "accepted-"
@@ -47,18 +46,18 @@ def accepted_resource(ctx: Context, state: str = "", reason: str = "") -> Live:
     return Live({"metadata": metadata, "status": {"state": state, "failureReason": reason}})
 
 
-async def observe_invocation(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Observation:
+async def observe_invocation(ctx: Context, cloud: CloudPort) -> Observation:
     """Returns the state of the request. During a deletion, nothing is ever shown that could get a DELETE."""
     if ctx.goal is Goal.KEEP:
-        return await (_observe_work if ctx.previous.resource_id else _observe_unaccepted)(ctx, cloud, deadline)
+        return await (_observe_work if ctx.previous.resource_id else _observe_unaccepted)(ctx, cloud)
     if not ctx.previous.resource_id or ctx.overdue:
         return Observation(ResourceState.GONE)
-    found = await _observe_work(ctx, cloud, deadline)
+    found = await _observe_work(ctx, cloud)
     ended = found.state in (ResourceState.READY, ResourceState.FAILED)
     return Observation(ResourceState.GONE) if ended else found
 
 
-async def _observe_unaccepted(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Observation:
+async def _observe_unaccepted(ctx: Context, cloud: CloudPort) -> Observation:
     """Returns GONE only if no request can have reached the cloud, and nothing forbids the first one."""
     if (old := ctx.move.predecessor) is not None and ctx.move.offered_id:
         metadata = {"id": old.id, "name": ctx.name, "tags": [tag_of(old.meta)]}
@@ -75,7 +74,7 @@ async def _observe_unaccepted(ctx: Context, cloud: CloudPort, deadline: Deadline
     target = overwrite_target(ctx)
     if ctx.references.waits or ctx.violations or target is None:
         return Observation(ResourceState.NOT_CHECKED)
-    refusal = await _check_source(ctx, cloud, deadline) or check_consent(ctx, target)
+    refusal = await _check_source(ctx, cloud) or check_consent(ctx, target)
     if isinstance(refusal, Failure):
         return Observation(ResourceState.UNREACHABLE, failure=refusal)
     obstacle = Observation(ResourceState.NOT_OURS, violation=refusal) if refusal else refuse_empty_move(ctx)
@@ -91,11 +90,11 @@ def _earlier_acceptance(ctx: Context) -> Live | None:
     return Live({"metadata": {"id": resource_id, "name": ctx.name, "tags": [owner_tag(uid)]}})
 
 
-async def _check_source(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Violation | Failure | None:
+async def _check_source(ctx: Context, cloud: CloudPort) -> Violation | Failure | None:
     """Checks that the spec names the source of the copy. The request has no target: it overwrites that source."""
     assert ctx.kind.invocation is not None, "only such kinds are observed here"
     [copy] = ctx.references.for_field(ctx.kind.invocation.reference)
-    live = await _read_reference(ctx, copy, ctx.now - MaxAge.TO_ADOPT, cloud, deadline)
+    live = await _read_reference(ctx, copy, ctx.now - MaxAge.TO_ADOPT, cloud)
     if isinstance(live, Failure):
         return live
     for field in (field for field in copy.kind.references if field.source and field.at):
@@ -121,7 +120,7 @@ def _has_id(reference: OtherObject, actual: str) -> bool:
     return actual.lower() == reference.id.lower()
 
 
-async def check_references_ready(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Failure | None:
+async def check_references_ready(ctx: Context, cloud: CloudPort) -> Failure | None:
     """Checks right before the request that the cloud has no reason to refuse it, because it is not repeated.
 
     For every kind, a reference that the request gives only by name is checked too. If a database was dropped and
@@ -130,7 +129,7 @@ async def check_references_ready(ctx: Context, cloud: CloudPort, deadline: Deadl
     for reference in (
         other for other in ctx.references.objects if ctx.kind.invocation or other.kind.collection.by_name
     ):
-        live = await _read_reference(ctx, reference, ctx.now, cloud, deadline)
+        live = await _read_reference(ctx, reference, ctx.now, cloud)
         if isinstance(live, Failure):
             return live
         if classify_state(reference.kind.states, live.state) is not StateClass.READY:
@@ -138,17 +137,15 @@ async def check_references_ready(ctx: Context, cloud: CloudPort, deadline: Deadl
     return None
 
 
-async def _read_reference(
-    ctx: Context, reference: OtherObject, since: datetime, cloud: CloudPort, deadline: Deadline
-) -> Live | Failure:
+async def _read_reference(ctx: Context, reference: OtherObject, since: datetime, cloud: CloudPort) -> Live | Failure:
     path, _, resource_id = reference_uri(reference).rpartition("/")
-    reading = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=False)
+    reading = await cloud.get_resource(ctx.tenant, path, resource_id, since, proof=False)
     if isinstance(reading, Failure):
         return reading._replace(sent=False)
     return reading.live or Failure(Cause.NOT_READY, f"the cloud does not show the resource of {reference}", sent=False)
 
 
-async def _observe_work(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Observation:
+async def _observe_work(ctx: Context, cloud: CloudPort) -> Observation:
     """Returns whether the cloud may still work on the accepted request. Once it has ended, nothing is read."""
     done = Observation(ResourceState.READY, accepted_resource(ctx, "Active"))
     if ctx.previous.was_active:
@@ -156,7 +153,7 @@ async def _observe_work(ctx: Context, cloud: CloudPort, deadline: Deadline) -> O
     if ctx.tenant_violations:
         return Observation(ResourceState.NOT_CHECKED)
     for name, states, path, resource_id in _resources_with_state(ctx):
-        reading = await cloud.get_resource(ctx.tenant, path, resource_id, ctx.now - SHARE_WINDOW, deadline, proof=False)
+        reading = await cloud.get_resource(ctx.tenant, path, resource_id, ctx.now - SHARE_WINDOW, proof=False)
         if isinstance(reading, Failure) and reading.cause is not Cause.GONE:
             return Observation(ResourceState.UNREACHABLE, failure=reading)
         live = None if isinstance(reading, Failure) else reading.live

@@ -20,7 +20,6 @@ from hooks.aruba.model.annotations import NOTHING_PENDING, RESOURCE_ACCOUNT, rec
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.wire import ProjectVisibility
-from hooks.common.deadline import Deadline
 
 CONFIRMATION_WINDOWS = 2
 """How many create windows a deletion waits before it accepts that the whole project is gone."""
@@ -32,18 +31,18 @@ def is_deletion_accepted(ctx: Context) -> bool:
 
 
 async def confirm_not_found(
-    ctx: Context, cloud: CloudPort, resource_id: str, missing_at: datetime, deadline: Deadline, sent: bool = False
+    ctx: Context, cloud: CloudPort, resource_id: str, missing_at: datetime, sent: bool = False
 ) -> Failure | None:
     """Returns None if the absence is proven, else the failure to report.
 
     `missing_at` is the start of the reading that did not show the resource: only a later one of the project counts,
     since the API may have misbehaved in between. `sent` means that this pass sent a DELETE.
     """
-    account = await cloud.account(ctx.tenant, deadline)
+    account = await cloud.account(ctx.tenant)
     same_account = _recorded_account(ctx) in ("", account)
     if is_deletion_accepted(ctx) and (same_account or not _project_id(ctx)) and not ctx.kind.irreplaceable:
         return None  # in other cases, a wrong 404 could hide a deletion that the cloud has accepted and then dropped
-    result = await cloud.project_visibility(ctx.tenant, ctx.path or "", resource_id, missing_at, deadline)
+    result = await cloud.project_visibility(ctx.tenant, ctx.path or "", resource_id, missing_at)
     if isinstance(result, Failure):
         return result
     if result is ProjectVisibility.PROJECT_EXISTS and _project_id(ctx):

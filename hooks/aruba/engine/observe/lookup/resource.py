@@ -49,7 +49,6 @@ from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.replaced import DELETE_VISIBLE_AFTER
 from hooks.aruba.model.states import StateClass
 from hooks.aruba.model.wire import Listing, Reading
-from hooks.common.deadline import Deadline
 from hooks.common.times import parse_time
 
 STATE_BY_CLASS = {
@@ -63,36 +62,36 @@ STATE_BY_CLASS = {
 UNSENT_MARKS = (CreateMark.MISSING, CreateMark.INTENT)
 
 
-async def observe(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Observation:
+async def observe(ctx: Context, cloud: CloudPort) -> Observation:
     """Returns what the cloud shows of the resource."""
     if ctx.kind.invocation:
         skip = _should_skip_lookup(ctx)
-        return Observation(ResourceState.NOT_CHECKED) if skip else await observe_invocation(ctx, cloud, deadline)
+        return Observation(ResourceState.NOT_CHECKED) if skip else await observe_invocation(ctx, cloud)
     if may_only_adopt(ctx) and ctx.path is not None:
-        return await find_adoptable_by_name(ctx, ctx.path, cloud, deadline)
-    return await _look_up(ctx, cloud, deadline)
+        return await find_adoptable_by_name(ctx, ctx.path, cloud)
+    return await _look_up(ctx, cloud)
 
 
-async def _look_up(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Observation:
+async def _look_up(ctx: Context, cloud: CloudPort) -> Observation:
     """Looks the resource up by its recorded ID, else by the ID to adopt if no create was sent, else by owner tag."""
     if _should_skip_lookup(ctx):
         return Observation(ResourceState.NOT_CHECKED)
     if ctx.tenant_violations:  # only a deletion gets here
         return Observation(ResourceState.NOT_CHECKED if _may_exist(ctx) else ResourceState.GONE)
     if ctx.move.predecessor is not None and ctx.move.predecessor.movable_id:
-        return await find_predecessor_resource(ctx, cloud, deadline)
+        return await find_predecessor_resource(ctx, cloud)
     never_sent = ctx.create_mark in UNSENT_MARKS and ctx.history in (History.NEW, History.INTENT_RECORDED)
     can_adopt = never_sent and (ctx.goal is Goal.KEEP or _has_go_create_pending(ctx))
     if ctx.id_to_adopt and ctx.path is not None and can_adopt:
-        return await find_annotated_id(ctx, ctx.path, ctx.id_to_adopt, cloud, deadline)
+        return await find_annotated_id(ctx, ctx.path, ctx.id_to_adopt, cloud)
     if ctx.history is History.NEW and ctx.create_mark in UNSENT_MARKS:
         # Before a creation the intent comes first. A deletion has nothing to look for.
         return Observation(ResourceState.GONE if ctx.goal is Goal.DELETE else ResourceState.NOT_CHECKED)
     if ctx.path is None:
         return Observation(ResourceState.GONE if ctx.create_mark is CreateMark.INTENT else ResourceState.NOT_CHECKED)
-    found = await (_look_up_by_id if ctx.previous.resource_id else _look_up_by_tag)(ctx, ctx.path, cloud, deadline)
+    found = await (_look_up_by_id if ctx.previous.resource_id else _look_up_by_tag)(ctx, ctx.path, cloud)
     if _prefers_annotated_id(ctx, found.state):
-        return await find_annotated_id(ctx, ctx.path, ctx.annotated_id, cloud, deadline)
+        return await find_annotated_id(ctx, ctx.path, ctx.annotated_id, cloud)
     return found
 
 
@@ -104,9 +103,9 @@ def _prefers_annotated_id(ctx: Context, state: ResourceState) -> bool:
     return names_other_id and (missing or taken or state is ResourceState.AMBIGUOUS)
 
 
-async def _confirm_absent_by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline) -> Observation:
+async def _confirm_absent_by_tag(ctx: Context, path: str, cloud: CloudPort) -> Observation:
     """Checks that no other resource may be this object's, after the recorded resource has disappeared unexpectedly."""
-    listing = await cloud.list_resources(ctx.tenant, path, ctx.now - MaxAge.TO_CONFIRM, deadline, proof=True)
+    listing = await cloud.list_resources(ctx.tenant, path, ctx.now - MaxAge.TO_CONFIRM, proof=True)
     if isinstance(listing, Failure):
         return Observation(ResourceState.UNREACHABLE, failure=listing)
     rows = [row for row in listing.rows if state_of(ctx, row) is not StateClass.GONE]
@@ -153,14 +152,14 @@ def _may_exist(ctx: Context) -> bool:
     return bool(ctx.previous.resource_id) or mark_sent or mark_lost or _has_go_create_pending(ctx)
 
 
-async def _look_up_by_id(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline) -> Observation:
+async def _look_up_by_id(ctx: Context, path: str, cloud: CloudPort) -> Observation:
     """Looks up the recorded ID. Only a GET by ID proves that the resource is gone, so a second reading may follow."""
     since = fresh_since_by_id(ctx)
     if since is None:
         return Observation(ResourceState.NOT_CHECKED)
     resource_id, delete_accepted = ctx.previous.resource_id, ctx.previous.delete_accepted or ctx.deletes_for_resize
     if not delete_accepted:
-        reading = await _read_recent(ctx, path, since, cloud, deadline)
+        reading = await _read_recent(ctx, path, since, cloud)
         if isinstance(reading, Failure):
             return Observation(ResourceState.UNREACHABLE, failure=reading)
         if reading.live is not None:
@@ -168,28 +167,26 @@ async def _look_up_by_id(ctx: Context, path: str, cloud: CloudPort, deadline: De
             return _classify_resource(ctx, reading.live)._replace(name_conflicts=conflicts, account=reading.account)
     # An unexpected 404 needs a recent lookup, as recent as that of the project which confirms it.
     since = since if is_deletion_accepted(ctx) else max(since, ctx.now - MaxAge.TO_CONFIRM)
-    result = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=True)
+    result = await cloud.get_resource(ctx.tenant, path, resource_id, since, proof=True)
     refusal = result.status if isinstance(result, Failure) and result.status in (400, 403) else None
     if refusal and delete_accepted:
-        result = await _confirm_absent_by_listing(ctx, path, since, cloud, deadline) or result
+        result = await _confirm_absent_by_listing(ctx, path, since, cloud) or result
     if isinstance(result, Failure):
         return Observation(ResourceState.UNREACHABLE, failure=result)
     if result.live is None:
-        failure = await confirm_not_found(ctx, cloud, resource_id, result.started, deadline)
+        failure = await confirm_not_found(ctx, cloud, resource_id, result.started)
         if failure is not None and not (ctx.deletes_for_resize and failure.status == refusal):  # it repeats the GET
             return Observation(ResourceState.UNREACHABLE, failure=failure)
         expected = is_deletion_accepted(ctx)
-        return Observation(ResourceState.GONE) if expected else await _confirm_absent_by_tag(ctx, path, cloud, deadline)
+        return Observation(ResourceState.GONE) if expected else await _confirm_absent_by_tag(ctx, path, cloud)
     found = _classify_resource(ctx, result.live)._replace(account=result.account)
     is_deleting = delete_accepted and _may_predate_delete(ctx, found)
     return found._replace(state=ResourceState.DELETING) if is_deleting else found
 
 
-async def _confirm_absent_by_listing(
-    ctx: Context, path: str, since: datetime, cloud: CloudPort, deadline: Deadline
-) -> Reading | None:
+async def _confirm_absent_by_listing(ctx: Context, path: str, since: datetime, cloud: CloudPort) -> Reading | None:
     """Proves the absence with a complete listing, if the cloud refuses the GET after an accepted DELETE (api §7.2)."""
-    listing = await cloud.list_resources(ctx.tenant, path, since, deadline, proof=True)
+    listing = await cloud.list_resources(ctx.tenant, path, since, proof=True)
     if isinstance(listing, Failure) or not listing.complete:
         return None
     rows = (
@@ -198,26 +195,24 @@ async def _confirm_absent_by_listing(
     return None if any(state_of(ctx, row) is not StateClass.GONE for row in rows) else Reading(None, listing.started)
 
 
-async def _read_recent(
-    ctx: Context, path: str, since: datetime, cloud: CloudPort, deadline: Deadline
-) -> Reading | Failure:
+async def _read_recent(ctx: Context, path: str, since: datetime, cloud: CloudPort) -> Reading | Failure:
     """Reads the resource from the cache, and again if that reading may mislead. A miss does not prove absence.
 
     A reading from before the last change, or with a former user, is replaced by a newer reading. A row of a listing
     that lacks tags or attachments is replaced by a GET of the resource, which `proof=True` forces.
     """
     resource_id = ctx.previous.resource_id
-    reading = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=False)
+    reading = await cloud.get_resource(ctx.tenant, path, resource_id, since, proof=False)
     if isinstance(reading, Reading) and may_predate_active(ctx, reading):
-        reading = await cloud.get_resource(ctx.tenant, path, resource_id, ctx.now, deadline, proof=False)
+        reading = await cloud.get_resource(ctx.tenant, path, resource_id, ctx.now, proof=False)
     if isinstance(reading, Reading) and _shows_stale_user(ctx, reading.live):
-        reading = await cloud.get_resource(ctx.tenant, path, resource_id, ctx.now - SHARE_WINDOW, deadline, proof=False)
+        reading = await cloud.get_resource(ctx.tenant, path, resource_id, ctx.now - SHARE_WINDOW, proof=False)
     if isinstance(reading, Reading) and _may_be_incomplete(ctx, reading):
-        reading = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=True)
+        reading = await cloud.get_resource(ctx.tenant, path, resource_id, since, proof=True)
     needs_recheck = ctx.goal is Goal.DELETE and not ctx.kind.collection.by_name
     if isinstance(reading, Failure) or reading.live is None or not needs_recheck:
         return reading
-    live = await _recheck_ownership(ctx, path, reading.live, cloud, deadline)
+    live = await _recheck_ownership(ctx, path, reading.live, cloud)
     return live if isinstance(live, Failure) else reading._replace(live=live)
 
 
@@ -238,16 +233,14 @@ def _may_be_incomplete(ctx: Context, reading: Reading) -> bool:
 
 
 async def _fetch_missing_tags(
-    ctx: Context, path: str, listing: Listing | Failure, cloud: CloudPort, deadline: Deadline
+    ctx: Context, path: str, listing: Listing | Failure, cloud: CloudPort
 ) -> Listing | Failure:
     """Completes untagged rows with a matching name by a GET, because a listing may omit the tags."""
     if isinstance(listing, Failure) or ctx.create_mark is CreateMark.INTENT:
         return listing
     for row in candidate_rows(ctx, listing):
         if has_matching_name(ctx, row) and not row.tags and is_id(row.id) and state_of(ctx, row) is not StateClass.GONE:
-            read = await cloud.get_resource(
-                ctx.tenant, path, strip_id_suffix(row.id), listing.started, deadline, proof=True
-            )
+            read = await cloud.get_resource(ctx.tenant, path, strip_id_suffix(row.id), listing.started, proof=True)
             if isinstance(read, Failure):
                 return read
             rows = tuple((read.live or row) if item is row else item for item in listing.rows)
@@ -255,9 +248,7 @@ async def _fetch_missing_tags(
     return listing
 
 
-async def _recheck_ownership(
-    ctx: Context, path: str, live: Live, cloud: CloudPort, deadline: Deadline
-) -> Live | Failure | None:
+async def _recheck_ownership(ctx: Context, path: str, live: Live, cloud: CloudPort) -> Live | Failure | None:
     """Checks the ownership again before a deletion, because `live` may be minutes old. None if only a GET can tell.
 
     One inventory of the project serves all deletions that were requested before it began.
@@ -265,7 +256,7 @@ async def _recheck_ownership(
     since = max(ctx.parent.metadata.deletionTimestamp or ctx.now, ctx.now - MaxAge.OF_OWNER)
     project = ctx.kind.collection.ids(path).get("project")
     inventory = f"/projects/{project}/resources" if project else path
-    listing = await cloud.list_resources(ctx.tenant, inventory, since, deadline, proof=False)
+    listing = await cloud.list_resources(ctx.tenant, inventory, since, proof=False)
     if isinstance(listing, Failure) and listing.cause in AFFECT_ALL_REQUESTS:
         return listing
     rows = () if isinstance(listing, Failure) else listing.matching(live.id.lower())
@@ -302,7 +293,7 @@ def _may_predate_delete(ctx: Context, found: Observation) -> bool:
     return found.state in (ResourceState.READY, ResourceState.UNKNOWN) or still_failed
 
 
-async def _look_up_by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline) -> Observation:
+async def _look_up_by_tag(ctx: Context, path: str, cloud: CloudPort) -> Observation:
     """Looks for the owner tag in the collection, after an attempt whose result is unknown and before the first one."""
     since = fresh_since_by_tag(ctx)
     if since is None:
@@ -312,11 +303,11 @@ async def _look_up_by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: D
     in_backoff = ctx.create_mark is CreateMark.REFUSED and ctx.goal is Goal.KEEP and not ctx.retry_due
     proof = ctx.create_mark in (CreateMark.INTENT, CreateMark.EXPIRED, CreateMark.REFUSED)
     tried = ctx.create_mark in (CreateMark.EXPIRED, CreateMark.REFUSED) and not in_backoff
-    listing = await cloud.list_resources(ctx.tenant, path, since, deadline, proof=proof)
+    listing = await cloud.list_resources(ctx.tenant, path, since, proof=proof)
     if isinstance(listing, Listing) and not listing.rows and tried:
         since = max(since, ctx.now - MaxAge.TO_CONFIRM)
-        listing = await cloud.list_resources(ctx.tenant, path, since, deadline, proof=proof)
-    listing = await _fetch_missing_tags(ctx, path, listing, cloud, deadline)
+        listing = await cloud.list_resources(ctx.tenant, path, since, proof=proof)
+    listing = await _fetch_missing_tags(ctx, path, listing, cloud)
     if isinstance(listing, Failure):
         return Observation(ResourceState.NOT_CHECKED) if in_backoff else _observe_failed_listing(ctx, listing)
     rows = [row for row in candidate_rows(ctx, listing) if state_of(ctx, row) is not StateClass.GONE]
@@ -325,7 +316,7 @@ async def _look_up_by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: D
         return found._replace(account=listing.account)
     if in_backoff or not (proof and listing.complete):
         return Observation(ResourceState.NOT_CHECKED if in_backoff else ResourceState.NOT_FOUND)
-    return await _confirm_absence(ctx, path, listing, tried, cloud, deadline)
+    return await _confirm_absence(ctx, path, listing, tried, cloud)
 
 
 def _observe_failed_listing(ctx: Context, failure: Failure) -> Observation:
@@ -333,16 +324,14 @@ def _observe_failed_listing(ctx: Context, failure: Failure) -> Observation:
     return Observation(ResourceState.GONE) if never_sent else Observation(ResourceState.UNREACHABLE, None, failure)
 
 
-async def _confirm_absence(
-    ctx: Context, path: str, listing: Listing, tried: bool, cloud: CloudPort, deadline: Deadline
-) -> Observation:
+async def _confirm_absence(ctx: Context, path: str, listing: Listing, tried: bool, cloud: CloudPort) -> Observation:
     """Returns `GONE` for a complete listing without the resource, unless it proves nothing or a create must wait."""
     if tried and not (listing.rows and ctx.kind.collection.placeholders):
-        failure = await confirm_not_found(ctx, cloud, "", listing.started, deadline)
+        failure = await confirm_not_found(ctx, cloud, "", listing.started)
         if failure is not None:
             return Observation(ResourceState.UNREACHABLE, failure=failure)
     obstacle = (refuse_empty_move(ctx) or refuse_empty_restore(ctx)) if ctx.may_create else None
-    obstacle = obstacle or await check_before_create(ctx, path, listing.rows, cloud, deadline)
+    obstacle = obstacle or await check_before_create(ctx, path, listing.rows, cloud)
     return obstacle or Observation(ResourceState.GONE)
 
 

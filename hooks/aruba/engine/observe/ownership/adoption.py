@@ -24,7 +24,6 @@ from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.states import StateClass
 from hooks.aruba.model.wire import Listing
-from hooks.common.deadline import Deadline
 
 RESOURCE_MUST_EXIST = "ResourceMustExist"
 
@@ -36,9 +35,7 @@ def _may_have_owner(live: Live) -> bool:
     return not live.tags or any(map(is_owner_tag, live.tags))
 
 
-async def find_annotated_id(
-    ctx: Context, path: str, resource_id: str, cloud: CloudPort, deadline: Deadline
-) -> Observation:
+async def find_annotated_id(ctx: Context, path: str, resource_id: str, cloud: CloudPort) -> Observation:
     """Looks up the resource that the annotation resource-id names.
 
     A new reading must confirm that the resource is missing, or that it carries an owner tag.
@@ -46,17 +43,17 @@ async def find_annotated_id(
     if not is_id(resource_id):
         return _no_such_resource(ctx, resource_id, path)
     since = ctx.now - MaxAge.TO_ADOPT
-    reading = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=False)
+    reading = await cloud.get_resource(ctx.tenant, path, resource_id, since, proof=False)
     if not isinstance(reading, Failure) and (reading.live is None or _may_have_owner(reading.live)):
         since = ctx.now - MaxAge.TO_CONFIRM
-        reading = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=True)
+        reading = await cloud.get_resource(ctx.tenant, path, resource_id, since, proof=True)
     if isinstance(reading, Failure):
         return Observation(ResourceState.UNREACHABLE, failure=reading)
     if reading.live is not None and reading.live.is_mirror:
         text = f"the annotation {RESOURCE_ID} names the mirror of a {ctx.kind}: adopt the original, in the other VPC"
         return Observation(ResourceState.NOT_OURS, violation=Violation(RESOURCE_MUST_EXIST, text))
     if reading.live is None or state_of(ctx, reading.live) is StateClass.GONE:
-        failure = await confirm_not_found(ctx, cloud, resource_id, reading.started, deadline)
+        failure = await confirm_not_found(ctx, cloud, resource_id, reading.started)
         if failure is not None:
             return Observation(ResourceState.UNREACHABLE, failure=failure)
         return _no_such_resource(ctx, resource_id, path)
@@ -83,9 +80,9 @@ def may_only_adopt(ctx: Context) -> bool:
     return unsent and cannot_create and allowed and not (cannot_adopt or is_named)
 
 
-async def find_adoptable_by_name(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline) -> Observation:
+async def find_adoptable_by_name(ctx: Context, path: str, cloud: CloudPort) -> Observation:
     """Looks for a resource to adopt by name. If there is none, the obstacles of the create are reported."""
-    listing = await cloud.list_resources(ctx.tenant, path, ctx.now - MaxAge.TO_ADOPT, deadline, proof=False)
+    listing = await cloud.list_resources(ctx.tenant, path, ctx.now - MaxAge.TO_ADOPT, proof=False)
     rows = () if isinstance(listing, Failure) else candidate_rows(ctx, listing)
     existing = [row for row in rows if state_of(ctx, row) is not StateClass.GONE]
     found = resolve_name_conflicts(ctx, named_rows(ctx, existing))

@@ -36,7 +36,6 @@ from hooks.aruba.model.moves import parse_name
 from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.phases import Phase
 from hooks.common.advice import ObjectName
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import raw_at
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
@@ -252,7 +251,7 @@ def conflict_record(live: Live, owner: Owner) -> str:
     return "" if owner == UNKNOWN_OWNER else live.id
 
 
-async def read_reported_owner(ctx: Context, live: Live, kube: KubePort, deadline: Deadline) -> Owner | None:
+async def read_reported_owner(ctx: Context, live: Live, kube: KubePort) -> Owner | None:
     """Returns the owner that the status records for this resource; empty if it has none, None if a list must tell.
 
     Thousands of objects can wait in AlreadyExists. If every pass listed their kind, the load would be quadratic.
@@ -262,22 +261,22 @@ async def read_reported_owner(ctx: Context, live: Live, kube: KubePort, deadline
         return None
     if not (name := parse_name(path, "")):
         return ""
-    raw = await kube.get_object(ctx.kind.names.plural, *name, deadline)
+    raw = await kube.get_object(ctx.kind.names.plural, *name)
     other = OtherObject(ctx.kind, *name, raw if isinstance(raw, dict) else None)
     return other.object_name if isinstance(raw, KubeFailure) or (raw is not None and owns(other, live)) else None
 
 
-async def _find_owner(ctx: Context, live: Live, kube: KubePort, deadline: Deadline) -> Owner:
-    reported = await read_reported_owner(ctx, live, kube, deadline)
+async def _find_owner(ctx: Context, live: Live, kube: KubePort) -> Owner:
+    reported = await read_reported_owner(ctx, live, kube)
     if reported is not None:
         return reported
-    listed = await list_others(ctx, kube, deadline)
+    listed = await list_others(ctx, kube)
     if isinstance(listed, KubeFailure):
         return UNKNOWN_OWNER
     return next((other.object_name for other in listed if owns(other, live)), "")
 
 
-async def find_owners(ctx: Context, observation: Observation, kube: KubePort, deadline: Deadline) -> dict[str, Owner]:
+async def find_owners(ctx: Context, observation: Observation, kube: KubePort) -> dict[str, Owner]:
     """Returns the objects that own other resources, by the resource's ID in lower case.
 
     It looks only for the owner of a resource that blocks this object, and for the owners of new name conflicts.
@@ -286,23 +285,23 @@ async def find_owners(ctx: Context, observation: Observation, kube: KubePort, de
     if observation.state is ResourceState.NOT_OURS and live is not None:
         if ctx.goal is Goal.KEEP and (observation.violation or ctx.violations or ctx.managed_by):
             return {}  # the message is about something else
-        return {live.id.lower(): await _find_owner(ctx, live, kube, deadline)}
+        return {live.id.lower(): await _find_owner(ctx, live, kube)}
     reported_conflicts = ctx.previous.name_conflicts
     rows = [row for row in observation.name_conflicts or () if not any(row.id in text for text in reported_conflicts)]
-    listed = await list_others(ctx, kube, deadline) if rows else []
+    listed = await list_others(ctx, kube) if rows else []
     if isinstance(listed, KubeFailure):
         return {}
     return {row.id.lower(): other.object_name for row in rows for other in listed if owns(other, row)}
 
 
-async def check_no_rival(ctx: Context, live: Live, kube: KubePort, deadline: Deadline) -> Failure | KubeFailure | None:
+async def check_no_rival(ctx: Context, live: Live, kube: KubePort) -> Failure | KubeFailure | None:
     """Checks before a request that no other object has recorded this resource too.
 
     Several objects can name the ID of one resource. Only the tag of the object's own UID makes the check needless.
     """
     if owner_tag(ctx.parent.metadata.uid) in live.tags:
         return None
-    others = await list_others(ctx, kube, deadline)
+    others = await list_others(ctx, kube)
     if isinstance(others, KubeFailure):
         return others
     # Annotations in another Namespace count only while the object's status is lost.
@@ -320,9 +319,9 @@ def _has_proof(ctx: Context, other: OtherObject, live: Live) -> bool:
     return proven or other.namespace == ctx.parent.metadata.namespace
 
 
-async def list_others(ctx: Context, kube: KubePort, deadline: Deadline) -> list[OtherObject] | KubeFailure:
+async def list_others(ctx: Context, kube: KubePort) -> list[OtherObject] | KubeFailure:
     """Lists the other objects of this kind live, except those that only observe a resource."""
-    listed = await kube.list_objects(ctx.kind.names.plural, "", deadline)
+    listed = await kube.list_objects(ctx.kind.names.plural, "")
     if isinstance(listed, KubeFailure):
         return listed
     others = [wrap_object(ctx.kind, raw) for raw in listed]

@@ -10,12 +10,11 @@ from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import INSTALLATION, MOVED_FROM, create_attempt
 from hooks.aruba.model.ports import CloudPort
 from hooks.common.advice import Advice, Subject
-from hooks.common.deadline import Deadline
 
 CANNOT_MOVE = "CannotMove"
 
 
-async def find_predecessor_resource(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Observation:
+async def find_predecessor_resource(ctx: Context, cloud: CloudPort) -> Observation:
     """Looks up the old object's resource, at the place that this object's references lead to."""
     old, path = ctx.move.predecessor, ctx.path
     assert old is not None, "only a predecessor offers a resource"
@@ -25,7 +24,7 @@ async def find_predecessor_resource(ctx: Context, cloud: CloudPort, deadline: De
         return Observation(ResourceState.NOT_CHECKED)
     if ctx.installation.other_manager(old.annotation(INSTALLATION), old.uid, str(old.status.get("installation") or "")):
         return _refuse_move(f"Another installation manages {old}: see the message of that object first")
-    found = await find_annotated_id(ctx, path, old.movable_id, cloud, deadline)
+    found = await find_annotated_id(ctx, path, old.movable_id, cloud)
     if found.violation is None:
         return found
     return _refuse_move(

@@ -16,12 +16,11 @@ from hooks.aruba.model.annotations import PROTECTION
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
 from hooks.common.advice import Message
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 
 
-async def block_protected_detach(ctx: Context, diff: Diff, kube: KubePort, deadline: Deadline) -> Diff:
+async def block_protected_detach(ctx: Context, diff: Diff, kube: KubePort) -> Diff:
     """Removes the detachment of protected resources from the pending changes, and records why.
 
     The objects are read live: the spec no longer refers to them, and the protection may be very recent.
@@ -30,10 +29,10 @@ async def block_protected_detach(ctx: Context, diff: Diff, kube: KubePort, deadl
     messages: list[Message] = []
     for pending in diff.changes:
         field = ctx.kind.by_name[pending.fields[0]]
-        detached = await list_by_ids(ctx, field, pending.remove, kube, deadline) if field.exclusive else []
+        detached = await list_by_ids(ctx, field, pending.remove, kube) if field.exclusive else []
         if isinstance(detached, KubeFailure):
             return diff._replace(failure=detached)
-        reasons = await _find_protected(ctx, detached, kube, deadline)
+        reasons = await _find_protected(ctx, detached, kube)
         if isinstance(reasons, KubeFailure):
             return diff._replace(failure=reasons)
         undo = remedies.advise_step(f"To keep it attached, add it to spec.{field.name} again")
@@ -44,25 +43,23 @@ async def block_protected_detach(ctx: Context, diff: Diff, kube: KubePort, deadl
 
 
 async def list_by_ids(
-    ctx: Context, field: FieldSpec, ids: frozenset[str], kube: KubePort, deadline: Deadline
+    ctx: Context, field: FieldSpec, ids: frozenset[str], kube: KubePort
 ) -> list[OtherObject] | KubeFailure:
     """Returns the objects of these resources."""
     if not ids or field.to is None:
         return []
     kind = ctx.catalog[field.to.kind]
     if owner := _shared_owner(ctx, kind):
-        found = await RelativeSearch(kube, deadline).children([owner], [kind])
+        found = await RelativeSearch(kube).children([owner], [kind])
     else:
-        listed = await kube.list_objects(kind.names.plural, "", deadline)
+        listed = await kube.list_objects(kind.names.plural, "")
         found = listed if isinstance(listed, KubeFailure) else [wrap_object(kind, raw) for raw in listed]
     return found if isinstance(found, KubeFailure) else [other for other in found if other.id.lower() in ids]
 
 
-async def _find_protected(
-    ctx: Context, objects: list[OtherObject], kube: KubePort, deadline: Deadline
-) -> dict[str, Message] | KubeFailure:
+async def _find_protected(ctx: Context, objects: list[OtherObject], kube: KubePort) -> dict[str, Message] | KubeFailure:
     """Returns a message for each protected object, by the ID of its resource."""
-    namespaces = await read_namespace_annotations(objects, kube, deadline)
+    namespaces = await read_namespace_annotations(objects, kube)
     if isinstance(namespaces, KubeFailure):
         return namespaces
     return {

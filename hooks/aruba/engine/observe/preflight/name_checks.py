@@ -14,24 +14,23 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.long_form import long_form
 from hooks.aruba.model.ports import Ports
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import raw_at
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.common.times import format_time
 
 
-async def check_name_free(ctx: Context, path: str, ports: Ports, deadline: Deadline) -> Failure | KubeFailure | None:
+async def check_name_free(ctx: Context, path: str, ports: Ports) -> Failure | KubeFailure | None:
     """Checks before a create that no other object has a better claim to the name, and that the name is free."""
     if ctx.kind.collection.by_name is None:
         return None
-    others, name = await list_others(ctx, ports.kube, deadline), ctx.references.resource_name(ctx.kind)
+    others, name = await list_others(ctx, ports.kube), ctx.references.resource_name(ctx.kind)
     if isinstance(others, KubeFailure):
         return others
     advice = f"change spec.{ctx.kind.collection.by_name.field}"
     if rival := next((other for other in others if _has_priority(other, ctx, path, name)), None):
         text = f"{rival} requested the name {name!r} first: {advice}, or delete one of the two objects"
         return _name_failure(text, "NameTaken")
-    reading = await ports.cloud.get_resource(ctx.tenant, path, name, ports.clock.now(), deadline, proof=True)
+    reading = await ports.cloud.get_resource(ctx.tenant, path, name, ports.clock.now(), proof=True)
     if isinstance(reading, Failure):
         return reading._replace(sent=False)
     return _name_failure(f"{name!r} has just appeared in the cloud", "AlreadyExists") if reading.live else None
@@ -52,12 +51,12 @@ def _has_priority(other: OtherObject, ctx: Context, path: str, name: str) -> boo
     return same_name and not other.deleting and (str(other.metadata.get("creationTimestamp")), other.uid) < own_age
 
 
-async def check_name_not_reused(ctx: Context, live: Live, ports: Ports, deadline: Deadline) -> Failure | Stale | None:
+async def check_name_not_reused(ctx: Context, live: Live, ports: Ports) -> Failure | Stale | None:
     """Checks before a DELETE that nobody has deleted the resource and reused its name."""
     if ctx.kind.collection.by_name is None:
         return None
     now = ports.clock.now()
-    reading = await ports.cloud.get_resource(ctx.tenant, ctx.path or "", live.id, now, deadline, proof=True)
+    reading = await ports.cloud.get_resource(ctx.tenant, ctx.path or "", live.id, now, proof=True)
     if isinstance(reading, Failure):
         return reading._replace(sent=False)
     return None if reading.live else Stale("the resource has just been deleted")

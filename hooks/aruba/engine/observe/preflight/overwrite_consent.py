@@ -31,7 +31,6 @@ from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.ports import Ports
 from hooks.common.advice import Advice
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.text import list_first
@@ -91,7 +90,7 @@ def _advise_consent(ctx: Context, other: OtherObject, by_uid: bool, caveat: str 
     return cancel, remedies.ALLOW_RESTORE.advise(other.subject, value=value, caveat=caveat)
 
 
-async def check_sibling_consent(ctx: Context, found: Observation, ports: Ports, deadline: Deadline) -> Observation:
+async def check_sibling_consent(ctx: Context, found: Observation, ports: Ports) -> Observation:
     """Extends the consent to the siblings of the target, such as the other databases of a server.
 
     The request of an `Invocation` names no target, and nothing confirms that it leaves the siblings untouched.
@@ -101,11 +100,11 @@ async def check_sibling_consent(ctx: Context, found: Observation, ports: Ports, 
     if target is None or ctx.previous.resource_id or not (refusal or found.state is ResourceState.GONE):
         return found
     path, since = reference_uri(target).rpartition("/")[0], ctx.now - MaxAge.OF_NAMED_RESOURCE
-    listing = await ports.cloud.list_resources(ctx.tenant, path, since, deadline, proof=True)
+    listing = await ports.cloud.list_resources(ctx.tenant, path, since, proof=True)
     in_cloud = None
     if not isinstance(listing, Failure) and listing.complete:
         in_cloud = {row.name for row in listing.rows} - {strip_id_suffix(target.id)}
-    refusal = refusal or await _check_siblings(ctx, target, in_cloud, ports.kube, deadline)
+    refusal = refusal or await _check_siblings(ctx, target, in_cloud, ports.kube)
     if refusal is None:
         return found
     collection = target.kind.collection.name
@@ -118,10 +117,10 @@ async def check_sibling_consent(ctx: Context, found: Observation, ports: Ports, 
 
 
 async def _check_siblings(
-    ctx: Context, target: OtherObject, in_cloud: set[str] | None, kube: KubePort, deadline: Deadline
+    ctx: Context, target: OtherObject, in_cloud: set[str] | None, kube: KubePort
 ) -> Violation | None:
     """Returns a violation if a sibling has not consented although it must, or if that is unknown."""
-    guarded = await _list_guarded_siblings(ctx, target, in_cloud, kube, deadline)
+    guarded = await _list_guarded_siblings(ctx, target, in_cloud, kube)
     if isinstance(guarded, KubeFailure):
         text = f"The operator cannot check whether another {target.kind} is protected, and tries again: {guarded.text}"
         return Violation(NO_CONSENT, text, NO_CONSENT)
@@ -134,7 +133,7 @@ async def _check_siblings(
 
 
 async def _list_guarded_siblings(
-    ctx: Context, target: OtherObject, in_cloud: set[str] | None, kube: KubePort, deadline: Deadline
+    ctx: Context, target: OtherObject, in_cloud: set[str] | None, kube: KubePort
 ) -> list[tuple[OtherObject, str]] | KubeFailure:
     """Lists the objects that must consent too, each with the cause as a clause.
 
@@ -143,15 +142,15 @@ async def _list_guarded_siblings(
     """
     kind, owner = target.kind, target.kind.owner
     assert owner is not None, "a project cannot be overwritten"
-    listed = await kube.list_objects(kind.names.plural, "", deadline)
+    listed = await kube.list_objects(kind.names.plural, "")
     if isinstance(listed, KubeFailure):
         return listed
     others = (other for raw in listed if (other := wrap_object(kind, raw)).id and other.uid != target.uid)
     siblings = sorted((other for other in others if other.recorded_ids(owner) == target.recorded_ids(owner)), key=str)
-    namespaces = await read_namespace_annotations(siblings, kube, deadline)
+    namespaces = await read_namespace_annotations(siblings, kube)
     if isinstance(namespaces, KubeFailure):
         return namespaces
-    owners = await read_ancestors(kind, ctx.catalog, as_parent(target), None, kube, deadline)
+    owners = await read_ancestors(kind, ctx.catalog, as_parent(target), None, kube)
     if isinstance(owners, KubeFailure):
         return owners
     keeper = next((item.object for item in owners if item.keeps_resource and item.object.kind.holds_data), None)

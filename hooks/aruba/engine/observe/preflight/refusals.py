@@ -24,7 +24,6 @@ from hooks.aruba.model.kind import Pointer, rule
 from hooks.aruba.model.live import Live, in_use, last_segment, linked
 from hooks.aruba.model.ports import CloudPort, Ports
 from hooks.aruba.model.states import StateClass, classify_state
-from hooks.common.deadline import Deadline
 
 LOST_COPY = (
     "The annotations of this manifest refer to a resource that no longer exists in the cloud. The operator does not "
@@ -32,9 +31,7 @@ LOST_COPY = (
 )
 
 
-async def check_before_create(
-    ctx: Context, path: str, rows: Sequence[Live], cloud: CloudPort, deadline: Deadline
-) -> Observation | None:
+async def check_before_create(ctx: Context, path: str, rows: Sequence[Live], cloud: CloudPort) -> Observation | None:
     """Checks the other resources of the collection, and the resources that the spec names, before the first create."""
     target = overwrite_target(ctx) if ctx.goal is Goal.KEEP else None
     if target and (target.ready or ctx.create_mark is CreateMark.EXPIRED) and (refusal := check_consent(ctx, target)):
@@ -53,15 +50,13 @@ async def check_before_create(
                 violation = Violation(rule(sibling.test), text, advice=advice)
                 return Observation(ResourceState.NOT_OURS, row, violation=violation)
     for pointer in ctx.kind.pointers:
-        found = await _check_pointer(ctx, pointer, path, cloud, deadline)
+        found = await _check_pointer(ctx, pointer, path, cloud)
         if found is not None:
             return found
     return None
 
 
-async def _check_pointer(
-    ctx: Context, pointer: Pointer, path: str, cloud: CloudPort, deadline: Deadline
-) -> Observation | None:
+async def _check_pointer(ctx: Context, pointer: Pointer, path: str, cloud: CloudPort) -> Observation | None:
     """Checks that a resource exists that the spec names by its cloud path."""
     uri = pointer.path(ctx.references.spec)
     if uri is None:
@@ -73,7 +68,7 @@ async def _check_pointer(
         text = f"spec.{pointer.field} {uri!r} is not of the form {expected}/<id>"
         return Observation(ResourceState.NOT_OURS, violation=Violation(rule_name, text))
     since = ctx.now - MaxAge.OF_NAMED_RESOURCE
-    reading = await cloud.get_resource(ctx.tenant, expected, resource_id, since, deadline, proof=True)
+    reading = await cloud.get_resource(ctx.tenant, expected, resource_id, since, proof=True)
     if isinstance(reading, Failure):
         return Observation(ResourceState.UNREACHABLE, failure=reading)
     if reading.live is None:
@@ -83,19 +78,19 @@ async def _check_pointer(
     return None
 
 
-async def check_exclusive_use(ctx: Context, ids: Iterable[str], ports: Ports, deadline: Deadline) -> Failure | None:
+async def check_exclusive_use(ctx: Context, ids: Iterable[str], ports: Ports) -> Failure | None:
     """Checks that no other resource uses one of these IDs, if they serve only one user at a time."""
     needed = frozenset(ids)
     exclusive = {field.name for field in ctx.kind.references if field.exclusive}
     for reference in ctx.references.objects:
         if reference.field in exclusive and reference.id.lower() in needed:
-            failure = await _check_holder(ctx, reference, ports, deadline)
+            failure = await _check_holder(ctx, reference, ports)
             if failure is not None:
                 return failure
     return None
 
 
-async def check_prerequisites(ctx: Context, ports: Ports, deadline: Deadline) -> Failure | None:
+async def check_prerequisites(ctx: Context, ports: Ports) -> Failure | None:
     """Checks before a create that the referenced resources contain what the kind declares as prerequisites.
 
     It reads the cloud rather than the objects, because a resource that was made in the console counts too.
@@ -106,7 +101,7 @@ async def check_prerequisites(ctx: Context, ports: Ports, deadline: Deadline) ->
         kind = ctx.catalog[prerequisite.kind]
         for reference in ctx.references.for_field(prerequisite.reference):
             path = f"{reference_uri(reference)}/{kind.collection.name}"
-            listing = await ports.cloud.list_resources(ctx.tenant, path, since, deadline, proof=True)
+            listing = await ports.cloud.list_resources(ctx.tenant, path, since, proof=True)
             if isinstance(listing, Failure):
                 return listing._replace(sent=False)
             ready = (row for row in listing.rows if classify_state(kind.states, row.state) is StateClass.READY)
@@ -121,14 +116,14 @@ async def check_prerequisites(ctx: Context, ports: Ports, deadline: Deadline) ->
     return Failure(Cause.IN_USE, text, title="Not ready", detail=text, sent=False, reason=reason, advice=advice)
 
 
-async def _check_holder(ctx: Context, reference: OtherObject, ports: Ports, deadline: Deadline) -> Failure | None:
+async def _check_holder(ctx: Context, reference: OtherObject, ports: Ports) -> Failure | None:
     path, _, resource_id = reference_uri(reference).rpartition("/")
     age = (
         MaxAge.OF_HOLDERS if not (ctx.previous.next_attempt or ctx.previous.resize) else MaxAge.OF_HOLDERS_AFTER_REFUSAL
     )
     overwrites = ctx.kind.by_name[reference.field].overwrites  # an unclear refusal would end all attempts
     since = ports.clock.now() - (timedelta() if overwrites else age)
-    reading = await ports.cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=overwrites)
+    reading = await ports.cloud.get_resource(ctx.tenant, path, resource_id, since, proof=overwrites)
     if overwrites and isinstance(reading, Failure):
         return reading._replace(sent=False)
     if isinstance(reading, Failure) or (reading.live is None and not overwrites):
@@ -142,7 +137,7 @@ async def _check_holder(ctx: Context, reference: OtherObject, ports: Ports, dead
                 Cause.NOT_READY, f"the cloud has not yet released {reference} from the old server", sent=False
             )
         if last_segment(holder) != ctx.previous.resource_id.lower():
-            text = f"{reference} is in use by {await _describe_holder(ctx, holder, ports, deadline)}"
+            text = f"{reference} is in use by {await _describe_holder(ctx, holder, ports)}"
             return Failure(Cause.IN_USE, text, title="In use", detail=text, sent=False)
     if in_use(live) and not linked(live):
         text = f"{reference} is in use by a resource that the cloud does not identify"
@@ -150,18 +145,18 @@ async def _check_holder(ctx: Context, reference: OtherObject, ports: Ports, dead
     return None
 
 
-async def _describe_holder(ctx: Context, holder: str, ports: Ports, deadline: Deadline) -> str:
+async def _describe_holder(ctx: Context, holder: str, ports: Ports) -> str:
     """Returns the collection, name and ID of a resource, without the name if the resource cannot be read."""
     path, _, resource_id = holder.rstrip("/").rpartition("/")
     since = ports.clock.now() - MaxAge.OF_NAMED_RESOURCE
-    reading = await ports.cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=False)
+    reading = await ports.cloud.get_resource(ctx.tenant, path, resource_id, since, proof=False)
     name = "" if isinstance(reading, Failure) or reading.live is None else f"{reading.live.name!r} "
     return f"{path.rpartition('/')[2]} {name}({last_segment(holder)})"
 
 
-async def check_delete_blockers(ctx: Context, uri: str, ports: Ports, deadline: Deadline) -> Failure | None:
+async def check_delete_blockers(ctx: Context, uri: str, ports: Ports) -> Failure | None:
     """Checks before a DELETE for resources that depend on the resource at `uri`, such as snapshots of a volume."""
-    finder = HoldFinder(ctx, ports.clock.now() - MaxAge.OF_HOLDERS, ports.cloud, deadline)
+    finder = HoldFinder(ctx, ports.clock.now() - MaxAge.OF_HOLDERS, ports.cloud)
     for holder in (holder for holder in ctx.kind.held_by if not holder.risk):
         hold = await finder.find(ctx.as_object, holder, uri)
         if hold.rows:

@@ -10,21 +10,20 @@ from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.ports import Ports
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 
 MAX_READS = 3
 """How many of the tenant's projects are tried. A key of the right account may lack the permission for some."""
 
 
-async def check_tenant_key(ctx: Context, path: str, ports: Ports, deadline: Deadline) -> Failure | KubeFailure | None:
+async def check_tenant_key(ctx: Context, path: str, ports: Ports) -> Failure | KubeFailure | None:
     """Returns a failure if the key is new, and can read none of the projects that the previous key has shown."""
     if not ctx.settings.vault or ctx.kind.owner is not None:
         return None
-    account = await ports.cloud.account(ctx.tenant, deadline)
+    account = await ports.cloud.account(ctx.tenant)
     if isinstance(account, Failure):
         return account
-    others = await list_others(ctx, ports.kube, deadline)
+    others = await list_others(ctx, ports.kube)
     if isinstance(others, KubeFailure):
         return others
     projects = [other for other in others if other.spec.get("tenant") == ctx.tenant and _is_known_to_exist(other)]
@@ -32,7 +31,7 @@ async def check_tenant_key(ctx: Context, path: str, ports: Ports, deadline: Dead
         return None
     since = ctx.now - MaxAge.OF_NAMED_RESOURCE
     for project in projects[:MAX_READS]:
-        reading = await ports.cloud.get_resource(ctx.tenant, path, project.id, since, deadline, proof=True)
+        reading = await ports.cloud.get_resource(ctx.tenant, path, project.id, since, proof=True)
         if isinstance(reading, Failure) and reading.cause is not Cause.FORBIDDEN:
             return reading._replace(sent=False)
         if not isinstance(reading, Failure) and reading.live is not None:

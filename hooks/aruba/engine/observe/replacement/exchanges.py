@@ -18,7 +18,6 @@ from hooks.aruba.engine.observe.ownership.owners import list_others
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.model.fields import FieldSpec
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
@@ -37,12 +36,10 @@ def follow_waits(wanted: Iterable[Thing], waits_for: Callable[[Thing], Iterable[
     return found
 
 
-async def find_waiting(
-    ctx: Context, others: Iterable[OtherObject], kube: KubePort, deadline: Deadline
-) -> list[OtherObject] | KubeFailure:
+async def find_waiting(ctx: Context, others: Iterable[OtherObject], kube: KubePort) -> list[OtherObject] | KubeFailure:
     """Returns the objects that wait for something in use, and that will continue as soon as it is free."""
     waiting = [other for other in others if not other.deleting and _waits(other.status, other.meta.generation)]
-    namespaces = await read_namespace_annotations(waiting, kube, deadline)
+    namespaces = await read_namespace_annotations(waiting, kube)
     if isinstance(namespaces, KubeFailure):
         return namespaces
     policies = ((other, policies_of(ctx, other, namespaces)) for other in waiting)
@@ -55,7 +52,7 @@ def _waits(status: Raw, generation: int) -> bool:
     return ready.get("reason") in ("DependencyInUse", "Timeout") and ready.get("observedGeneration") == generation
 
 
-async def forget_moved(ctx: Context, observed: Observation, kube: KubePort, deadline: Deadline) -> Observation:
+async def forget_moved(ctx: Context, observed: Observation, kube: KubePort) -> Observation:
     """Removes the inferred attachments that the spec has dropped and that another object has attached since.
 
     A cloud that hides the links shows only that a resource is in use, which is also true after it has moved on.
@@ -65,17 +62,17 @@ async def forget_moved(ctx: Context, observed: Observation, kube: KubePort, dead
         return observed
     inferred = {f: as_set(live.known.get(f.name)) for f in ctx.kind.attachments if f.exclusive}
     dropped = {f: ids - as_set(ctx.references.ids(f)) for f, ids in inferred.items()}
-    moved = {f: ids & await _find_held_ids(ctx, f, kube, deadline) for f, ids in dropped.items() if ids}
+    moved = {f: ids & await _find_held_ids(ctx, f, kube) for f, ids in dropped.items() if ids}
     known = {f.name: inferred[f] - ids for f, ids in moved.items() if ids}
     return observed._replace(live=live._replace(known={**live.known, **known})) if known else observed
 
 
-async def _find_held_ids(ctx: Context, field: FieldSpec, kube: KubePort, deadline: Deadline) -> set[str]:
+async def _find_held_ids(ctx: Context, field: FieldSpec, kube: KubePort) -> set[str]:
     """Returns the IDs of this field's kind that other objects of any kind occupy. A failed list contributes none."""
     assert field.to is not None, "only references are attached"
     kinds = ctx.catalog.linking_users(ctx.catalog[field.to.kind])
     holding = [(kind, fields) for kind in kinds if (fields := [f for f in kind.uses(field.to.kind) if f.exclusive])]
-    lists = await kube.gather(kube.list_objects(kind.names.plural, "", deadline) for kind, _ in holding)
+    lists = await kube.gather(kube.list_objects(kind.names.plural, "") for kind, _ in holding)
     held: set[str] = set()
     for (kind, fields), listed in zip(holding, lists, strict=True):
         objects = [] if isinstance(listed, KubeFailure) else [wrap_object(kind, raw) for raw in listed]
@@ -84,7 +81,7 @@ async def _find_held_ids(ctx: Context, field: FieldSpec, kube: KubePort, deadlin
     return held
 
 
-async def detach_first(ctx: Context, diff: Diff, kube: KubePort, deadline: Deadline) -> Diff:
+async def detach_first(ctx: Context, diff: Diff, kube: KubePort) -> Diff:
     """Reduces an action to its detachments, if what it attaches becomes free only after them."""
     previous, changes = ctx.previous, []
     for pending in diff.changes:
@@ -96,25 +93,23 @@ async def detach_first(ctx: Context, diff: Diff, kube: KubePort, deadline: Deadl
         was_sent = previous.last_change == detach.digest
         goes_first: bool | KubeFailure = was_sent and previous.change_accepted
         if not goes_first and (was_sent or _waits(previous.raw, ctx.parent.metadata.generation)):
-            goes_first = await _is_in_circle(ctx, field, pending, kube, deadline)
+            goes_first = await _is_in_circle(ctx, field, pending, kube)
         if isinstance(goes_first, KubeFailure):
             return diff._replace(failure=goes_first)
         changes.append(detach if goes_first else pending)
     return diff._replace(changes=tuple(changes))
 
 
-async def _is_in_circle(
-    ctx: Context, field: FieldSpec, pending: PendingChange, kube: KubePort, deadline: Deadline
-) -> bool | KubeFailure:
+async def _is_in_circle(ctx: Context, field: FieldSpec, pending: PendingChange, kube: KubePort) -> bool | KubeFailure:
     """Whether the holder of something that the action attaches waits, directly or not, for something that it detaches.
 
     The objects tell who holds what, because the cloud may not. A status has only what the operator attached.
     """
-    others = await list_others(ctx, kube, deadline)
-    waiting = others if isinstance(others, KubeFailure) else await find_waiting(ctx, others, kube, deadline)
+    others = await list_others(ctx, kube)
+    waiting = others if isinstance(others, KubeFailure) else await find_waiting(ctx, others, kube)
     if isinstance(waiting, KubeFailure) or not waiting:
         return waiting if isinstance(waiting, KubeFailure) else False
-    movable = await _list_movable(ctx, field, waiting, kube, deadline)
+    movable = await _list_movable(ctx, field, waiting, kube)
     if isinstance(movable, KubeFailure):
         return movable
     needs: dict[str, set[str]] = {}
@@ -127,17 +122,17 @@ async def _is_in_circle(
 
 
 async def _list_movable(
-    ctx: Context, field: FieldSpec, holders: list[OtherObject], kube: KubePort, deadline: Deadline
+    ctx: Context, field: FieldSpec, holders: list[OtherObject], kube: KubePort
 ) -> Mapping[str, OtherObject] | KubeFailure:
     """Returns the objects, by ID, whose resources the operator may detach from these holders or from this object."""
     assert field.to is not None, "only references are attached"
     kind = ctx.catalog[field.to.kind]
-    listed = await kube.list_objects(kind.names.plural, "", deadline)
+    listed = await kube.list_objects(kind.names.plural, "")
     if isinstance(listed, KubeFailure):
         return listed
     held = {item_id for holder in (ctx.as_object, *holders) for item_id in holder.recorded_ids(field)}
     items = [item for item in (wrap_object(kind, raw) for raw in listed) if item.ready and item.id.lower() in held]
-    namespaces = await read_namespace_annotations(items, kube, deadline)
+    namespaces = await read_namespace_annotations(items, kube)
     if isinstance(namespaces, KubeFailure):
         return namespaces
     return {item.id.lower(): item for item in items if not policies_of(ctx, item, namespaces).protected}

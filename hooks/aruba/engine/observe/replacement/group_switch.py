@@ -14,18 +14,17 @@ from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.replaced import Replaced
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 
 
-async def await_new_rules(ctx: Context, diff: Diff, kube: KubePort, deadline: Deadline) -> Diff:
+async def await_new_rules(ctx: Context, diff: Diff, kube: KubePort) -> Diff:
     """Holds back a switch of groups until the rules of the new groups are in effect, and records for which it waits."""
     for pending in diff.changes:
         field = ctx.kind.by_name[pending.fields[0]]
         if field not in ctx.kind.attachments or not (pending.add and pending.remove):
             continue
-        rules = await _list_rules(ctx, field, pending, kube, deadline)
+        rules = await _list_rules(ctx, field, pending, kube)
         if isinstance(rules, KubeFailure):
             return diff._replace(failure=rules)
         if awaited := sorted({str(rule): rule for rule in rules if not is_in_effect(rule)}.values(), key=str):
@@ -35,7 +34,7 @@ async def await_new_rules(ctx: Context, diff: Diff, kube: KubePort, deadline: De
 
 
 async def _list_rules(
-    ctx: Context, field: FieldSpec, pending: PendingChange, kube: KubePort, deadline: Deadline
+    ctx: Context, field: FieldSpec, pending: PendingChange, kube: KubePort
 ) -> list[OtherObject] | KubeFailure:
     """Returns the rules whose spec names a new group, as their own group or as their target.
 
@@ -45,11 +44,11 @@ async def _list_rules(
     kinds = ctx.catalog.children(ctx.catalog[field.to.kind])
     if not kinds:
         return []
-    old = await list_by_ids(ctx, field, pending.remove, kube, deadline)
+    old = await list_by_ids(ctx, field, pending.remove, kube)
     if isinstance(old, KubeFailure):
         return old
     new = [group for group in ctx.references.for_field(field.name) if group.id.lower() in pending.add]
-    search, rules = RelativeSearch(kube, deadline), []
+    search, rules = RelativeSearch(kube), []
     for group in (*new, *old):
         for found in (await search.children([group], kinds, only_blocking=True), await search.users(group, kinds)):
             if isinstance(found, KubeFailure):
@@ -71,14 +70,14 @@ def is_in_effect(rule: OtherObject) -> bool:
 
 
 async def find_switching_server(
-    ctx: Context, old: Replaced, live: Live, kube: KubePort, deadline: Deadline
+    ctx: Context, old: Replaced, live: Live, kube: KubePort
 ) -> OtherObject | KubeFailure | None:
     """Returns a server that is still in a group of the replaced rule, and that waits to get a group of the new rule."""
     if ctx.goal is not Goal.KEEP:
         return None
     values = (old.collection, *actual_values(ctx.kind, live).values())
     old_ids = {part.lower() for value in values if isinstance(value, str) for part in value.split("/")}
-    search = RelativeSearch(kube, deadline)
+    search = RelativeSearch(kube)
     for group in ctx.references.objects:
         if not group.id or group.id.lower() in old_ids or ctx.kind not in ctx.catalog.children(group.kind):
             continue

@@ -16,7 +16,6 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.replaced import read_replaced
 from hooks.aruba.model.states import StateClass
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import raw_at
 from hooks.common.kube_types.results import KubeFailure
 
@@ -32,7 +31,7 @@ class Obstacle(NamedTuple):
     """The replaced resource of this object whose deletion would help. None if waiting is enough."""
 
 
-async def find_obstacle(ctx: Context, own: list[Live], ports: Ports, deadline: Deadline) -> Obstacle | None:
+async def find_obstacle(ctx: Context, own: list[Live], ports: Ports) -> Obstacle | None:
     """Returns the obstacle if replaced resources, and no others, have the unique values of the new resource.
 
     `own` are the replaced resources of this object. If a read fails, nothing counts as an obstacle.
@@ -40,9 +39,9 @@ async def find_obstacle(ctx: Context, own: list[Live], ports: Ports, deadline: D
     if not ctx.kind.replace.unique:
         return None
     path = ctx.pending_replaced[-1].collection
-    listing = await ports.cloud.list_resources(ctx.tenant, path, ports.clock.now(), deadline, proof=True)
-    others = await list_others(ctx, ports.kube, deadline)
-    waiting = others if isinstance(others, KubeFailure) else await find_waiting(ctx, others, ports.kube, deadline)
+    listing = await ports.cloud.list_resources(ctx.tenant, path, ports.clock.now(), proof=True)
+    others = await list_others(ctx, ports.kube)
+    waiting = others if isinstance(others, KubeFailure) else await find_waiting(ctx, others, ports.kube)
     if isinstance(listing, Failure) or isinstance(others, KubeFailure) or isinstance(waiting, KubeFailure):
         return None
     own_ids = {live.id.lower() for live in own}

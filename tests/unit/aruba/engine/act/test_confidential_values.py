@@ -14,7 +14,7 @@ from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.marks import PASSWORD, USER_DATA
 from hooks.aruba.model.schema import SecretKey
 from hooks.common.kube_types.results import KubeFailure
-from tests.unit.aruba.engine.builders import CATALOG, DEADLINE, object_under_test
+from tests.unit.aruba.engine.builders import CATALOG, object_under_test
 from tests.unit.aruba.engine.deletions import KUBE_DOWN, PreparedKube, context_of, obj, row, with_spec
 
 KEY = {"name": "login", "key": "value"}
@@ -32,7 +32,7 @@ def user(annotations=None, **status):
 
 
 async def read_password(subject, kube):
-    return await read_rotated_secret(CATALOG["DBaaSUser"], context_of(subject).parent, kube, DEADLINE)
+    return await read_rotated_secret(CATALOG["DBaaSUser"], context_of(subject).parent, kube)
 
 
 @pytest.mark.parametrize(
@@ -47,7 +47,7 @@ async def read_password(subject, kube):
     ],
 )
 async def test_an_unusable_secret_prevents_the_request(unusable):
-    failure = await read_values(context_of(user()), PreparedKube([unusable]), DEADLINE)
+    failure = await read_values(context_of(user()), PreparedKube([unusable]))
     assert isinstance(failure, Failure)
     assert not failure.sent
     assert VALUE.decode() not in repr(failure)
@@ -65,7 +65,7 @@ async def test_an_unusable_secret_prevents_the_request(unusable):
     ],
 )
 async def test_each_field_has_its_own_rules_for_a_secret(kind, stored, is_usable):
-    found = await read_secret(secret_field(kind), SecretKey(**KEY), "team", PreparedKube([stored]), DEADLINE)
+    found = await read_secret(secret_field(kind), SecretKey(**KEY), "team", PreparedKube([stored]))
     assert (not found.error) == is_usable
 
 
@@ -79,19 +79,19 @@ async def test_a_secret_that_cannot_be_read_does_not_count_as_an_empty_value(kin
     kube = PreparedKube([])
     kube.failing_read = 1
     kube.read_failure = failure
-    found = await read_secret(secret_field(kind), SecretKey(**KEY), "team", kube, DEADLINE)
+    found = await read_secret(secret_field(kind), SecretKey(**KEY), "team", kube)
     assert found.error
     assert found.failure == (None if failure.permanent else failure)
 
 
 async def test_user_data_in_the_spec_is_confidential_too():
     ctx = object_under_test("CloudServer", spec={"userData": "#cloud-config"}).context()
-    assert (await read_values(ctx, PreparedKube([]), DEADLINE)).by_path == {"userData": b"#cloud-config"}
+    assert (await read_values(ctx, PreparedKube([]))).by_path == {"userData": b"#cloud-config"}
 
 
 async def test_the_status_identifies_the_sent_password_without_containing_it():
     ctx = context_of(user())
-    values = await read_values(ctx, PreparedKube([secret()]), DEADLINE)
+    values = await read_values(ctx, PreparedKube([secret()]))
     assert values.by_path == {"password": VALUE}
     sent = values.fingerprint(ctx)
     assert sent.version == "login-uid/1/value"

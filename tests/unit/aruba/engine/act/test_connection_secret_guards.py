@@ -12,7 +12,7 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.marks import CONNECTION, PASSWORD
 from hooks.aruba.model.ports import Outputs, Ports
 from hooks.common.kube_types.results import KubeFailure, Stale
-from tests.unit.aruba.engine.builders import CATALOG, DEADLINE, FrozenClock, time_ago
+from tests.unit.aruba.engine.builders import CATALOG, FrozenClock, time_ago
 from tests.unit.aruba.engine.deletions import (
     CLOUD_DOWN,
     KUBE_DOWN,
@@ -67,23 +67,23 @@ class Secrets:
         self.create_failure = None
         self.response = {"content": KUBECONFIG}
 
-    async def get(self, namespace, name, deadline):
+    async def get(self, namespace, name):
         assert namespace == "default"
         return self.stored.get(name)
 
-    async def create(self, raw, deadline):
+    async def create(self, raw):
         return self.create_failure or self._store(raw, uid="app-uid", resourceVersion="1")
 
-    async def set_data(self, raw, data, deadline):
+    async def set_data(self, raw, data):
         return self._store(raw | {"data": data})
 
-    async def set_owners(self, raw, owners, deadline):
+    async def set_owners(self, raw, owners):
         return self._store(raw, ownerReferences=owners)
 
-    async def delete(self, raw, deadline):
+    async def delete(self, raw):
         return self.stored.pop(raw["metadata"]["name"])
 
-    async def download(self, tenant, path, deadline):
+    async def download(self, tenant, path):
         assert tenant == TENANT
         return self.response
 
@@ -101,7 +101,7 @@ class Secrets:
         assessment = assessment_of(subject, *objects, state=state, live=row("shop", id="shop"))
         kube = PreparedKube([subject, *objects, secret("login", (), PASSWORD, password="current"), *newer])
         ports = Ports(None, kube, FrozenClock(), outputs=Outputs(self, self.download))
-        return await sync_secret(step, replace(assessment, **changes), ports, DEADLINE)
+        return await sync_secret(step, replace(assessment, **changes), ports)
 
 
 async def test_the_secret_is_created_only_after_the_status_has_its_name():

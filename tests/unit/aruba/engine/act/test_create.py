@@ -13,18 +13,9 @@ from hooks.aruba.model.annotations import CREATE_PENDING, owner_tag
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.wire import Call
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import Patched, Stale
-from tests.unit.aruba.engine.builders import (
-    DEADLINE,
-    NOW,
-    UID,
-    FakeCloud,
-    ObjectUnderTest,
-    cloud_resource,
-    object_under_test,
-)
+from tests.unit.aruba.engine.builders import NOW, UID, FakeCloud, ObjectUnderTest, cloud_resource, object_under_test
 
 
 class ClockCorrectingKube:
@@ -52,10 +43,10 @@ class CountingCloud(FakeCloud):
 
     creates = 0
 
-    async def reserve(self, tenant: str, deadline: Deadline) -> None:
+    async def reserve(self, tenant: str) -> None:
         """Returns at once, without waiting for a token or the rate limit."""
 
-    async def write(self, tenant: str, call: Call, deadline: Deadline, leave_by: float) -> Live:
+    async def write(self, tenant: str, call: Call, leave_by: float) -> Live:
         self.creates += 1
         return cloud_resource(tags=[owner_tag(UID)])
 
@@ -66,7 +57,7 @@ async def test_no_create_is_sent_if_the_annotation_got_a_wrong_time(clock_error:
     # "none UID" means that the object intends a create, but has not sent it.
     subject = object_under_test("VPC", annotations={"create-pending": f"none {UID}"})
     kube, cloud = ClockCorrectingKube(subject, timedelta(seconds=clock_error)), CountingCloud()
-    outcome = await create(subject.assessment(), Ports(cloud, kube, kube), DEADLINE)  # type: ignore[arg-type]
+    outcome = await create(subject.assessment(), Ports(cloud, kube, kube))  # type: ignore[arg-type]
     assert (cloud.creates, isinstance(outcome, Done if creates else Stale)) == (creates, True)  # Stale: retry later
     assert [str(annotation).startswith("none ") for annotation in kube.pending_annotations] == (
         [False] if creates else [False, True]  # without a create, the annotation is reset to "none"

@@ -16,7 +16,7 @@ from hooks.aruba.engine.act.outcome import Done
 from hooks.aruba.model.annotations import DELETE_POLICY, RECONCILE_AT, REPLACED, CreateMark, go_finalizer
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.wire import ProjectVisibility
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import own_deadline
 from hooks.common.kube_types.results import Stale
 from tests.unit.aruba.engine.builders import time_ago
 from tests.unit.aruba.engine.deletions import (
@@ -97,8 +97,9 @@ async def test_an_inherited_policy_orphan_counts_only_once_it_is_on_the_object()
 async def test_a_pass_that_is_short_of_time_deletes_one_batch_of_the_children_that_have_their_policy():
     children = [obj("Subnet", ORPHANED, name=f"s{number:02}") for number in range(BATCH_SIZE + 1)]
     deletion = DeletionPass(deleted("VPC", ORPHANED), *children)
-    deadline = Deadline(deletion.ports.clock.monotonic() + 1)
-    await delete_children(await deletion.assess(), deletion.ports, deadline)
+    assessment = await deletion.assess()
+    with own_deadline(deletion.ports.clock, 1):
+        await delete_children(assessment, deletion.ports)
     assert [verb for verb, *_ in deletion.kube.writes] == ["delete"] * BATCH_SIZE
 
 

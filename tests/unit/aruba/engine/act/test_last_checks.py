@@ -19,7 +19,7 @@ from hooks.aruba.model.annotations import (
 )
 from hooks.aruba.model.ports import Ports
 from hooks.common.kube_types.results import Stale
-from tests.unit.aruba.engine.builders import CATALOG, DEADLINE, FrozenClock
+from tests.unit.aruba.engine.builders import CATALOG, FrozenClock
 from tests.unit.aruba.engine.deletions import (
     CLOUD_DOWN,
     KUBE_DOWN,
@@ -41,7 +41,7 @@ async def check_vpc(step, *newer, failing_read=None):
     in_call = obj("VPC"), obj("Project")
     kube = PreparedKube([*in_call, *newer])
     kube.failing_read = failing_read
-    return await check_before_write(step, assessment_of(*in_call), kube, DEADLINE)
+    return await check_before_write(step, assessment_of(*in_call), kube)
 
 
 @pytest.mark.parametrize("step", [Step.CREATE, Step.RESIZE, Step.ADOPT, Step.DELETE_REPLACED, Step.RECORD_INTENT])
@@ -81,7 +81,7 @@ class Adoption:
 
     async def run(self):
         """Returns the annotations that record the adoption, or None if nothing was adopted."""
-        await adopt(self._assessment, Ports(self.cloud, self.kube, FrozenClock()), DEADLINE)
+        await adopt(self._assessment, Ports(self.cloud, self.kube, FrozenClock()))
         return next((annotations for _, _, annotations in self.kube.writes if RESOURCE_PATH in annotations), None)
 
 

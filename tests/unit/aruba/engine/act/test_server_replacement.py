@@ -11,7 +11,7 @@ from hooks.aruba.engine.observe.replacement.rebuild import built_values, format_
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model.annotations import REQUESTED, RESIZING
 from hooks.common.kube_types.results import Stale
-from tests.unit.aruba.engine.builders import DEADLINE, ref
+from tests.unit.aruba.engine.builders import ref
 from tests.unit.aruba.engine.deletions import (
     CLOUD_DOWN,
     INCOMPLETE,
@@ -358,10 +358,10 @@ async def test_a_protected_volume_is_found_even_if_the_project_is_unknown():
     server = without_data_volumes(volume("data", PROTECTED))
     diff = server.assess().diff
     without_project = context_of(obj("CloudServer"))
-    guarded = await block_protected_detach(without_project, diff, server.kube, DEADLINE)
+    guarded = await block_protected_detach(without_project, diff, server.kube)
     assert guarded.changes[0].remove == {"logs-id"}
     server.kube.failing_read = server.kube.reads + 1
-    guarded = await block_protected_detach(without_project, diff, server.kube, DEADLINE)
+    guarded = await block_protected_detach(without_project, diff, server.kube)
     assert guarded.failure == KUBE_DOWN
 
 

@@ -6,7 +6,6 @@ from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.observe.replacement.turns import await_turn, has_rival_claims
 from hooks.aruba.model.annotations import RESIZING
 from hooks.common.kube_types.results import Stale
-from tests.unit.aruba.engine.builders import DEADLINE
 from tests.unit.aruba.engine.deletions import KUBE_DOWN, obj, with_spec
 from tests.unit.aruba.engine.edited_server import NEW_FLAVOR, RECORD, EditedServer
 
@@ -32,7 +31,7 @@ def server(*others, **status):
 
 
 async def awaited_names(edited):
-    diff = await await_turn(edited.ctx, edited.assess().diff, edited.kube, DEADLINE)
+    diff = await await_turn(edited.ctx, edited.assess().diff, edited.kube)
     return diff.turn_wait and [other.name for other in diff.turn_wait.ahead]
 
 
@@ -74,14 +73,14 @@ async def test_the_others_are_listed_after_the_claim_is_written():
 async def test_a_failed_list_is_no_turn():
     edited = server()
     edited.kube.failing_read = 1
-    assert (await await_turn(edited.ctx, edited.assess().diff, edited.kube, DEADLINE)).failure == KUBE_DOWN
+    assert (await await_turn(edited.ctx, edited.assess().diff, edited.kube)).failure == KUBE_DOWN
     edited.kube.failing_read = 2
-    assert await has_rival_claims(edited.ctx, Observation(ResourceState.READY), edited.kube, DEADLINE) == KUBE_DOWN
+    assert await has_rival_claims(edited.ctx, Observation(ResourceState.READY), edited.kube) == KUBE_DOWN
 
 
 async def test_a_failed_server_is_replaced_whatever_the_others_do():
     edited = server(BEGUN["claimed"], resize=RECORD)
-    assert not await has_rival_claims(edited.ctx, Observation(ResourceState.FAILED), edited.kube, DEADLINE)
+    assert not await has_rival_claims(edited.ctx, Observation(ResourceState.FAILED), edited.kube)
 
 
 @pytest.mark.parametrize(

@@ -13,7 +13,7 @@ from hooks.aruba.model.long_form import ReferencedName
 from hooks.aruba.model.moves import MOVE_LABEL, move_digest
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from hooks.common.webhook_api.requests import Parent, SyncCall
-from tests.unit.aruba.engine.builders import CATALOG, DEADLINE, NOW, time_ago
+from tests.unit.aruba.engine.builders import CATALOG, NOW, time_ago
 from tests.unit.aruba.engine.deletions import (
     ALLOWED,
     KUBE_DOWN,
@@ -47,7 +47,7 @@ async def hands_back(*objects):
 
 async def move_of(subject, *others):
     kube = PreparedKube((subject, *others))
-    return await read_move(CATALOG[subject["kind"]], Parent.model_validate(subject), EngineSettings(), kube, DEADLINE)
+    return await read_move(CATALOG[subject["kind"]], Parent.model_validate(subject), EngineSettings(), kube)
 
 
 @pytest.mark.parametrize("policy", [{}, ORPHANED, PROTECTED], ids=str)
@@ -158,7 +158,7 @@ async def test_a_failed_read_does_not_mean_that_there_is_no_rename(subject):
     kube = PreparedKube([subject])
     kube.failing_read = 1
     parent = Parent.model_validate(subject)
-    assert await read_move(CATALOG[subject["kind"]], parent, EngineSettings(), kube, DEADLINE) == KUBE_DOWN
+    assert await read_move(CATALOG[subject["kind"]], parent, EngineSettings(), kube) == KUBE_DOWN
 
 
 async def test_the_old_object_takes_the_newer_records_back_with_its_resource():

@@ -6,7 +6,7 @@ from hooks.aruba.engine.observe.deletion.reported_contents import observe_conten
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.observe.preflight.seed_minimum import minimum_fields
 from hooks.aruba.model.wire import Listing
-from tests.unit.aruba.engine.builders import DEADLINE, NOW
+from tests.unit.aruba.engine.builders import NOW
 from tests.unit.aruba.engine.deletions import CLOUD_DOWN, INCOMPLETE, PreparedCloud, context_of, obj, path, refer, row
 
 
@@ -16,7 +16,7 @@ from tests.unit.aruba.engine.deletions import CLOUD_DOWN, INCOMPLETE, PreparedCl
 async def test_only_a_complete_list_shows_that_a_group_has_no_unmanaged_rules(listing, contents):
     ctx = context_of(obj("SecurityGroup", {"reconcile-at": "now"}))
     found = Observation(ResourceState.READY, row("securitygroup"))
-    observed = await observe_contents(ctx, found, PreparedCloud({path("SecurityRule"): listing}), DEADLINE)
+    observed = await observe_contents(ctx, found, PreparedCloud({path("SecurityRule"): listing}))
     assert observed.contents == contents
 
 

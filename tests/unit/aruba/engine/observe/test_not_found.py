@@ -14,7 +14,6 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import ProjectVisibility  # which projects the API key sees after a 404
 from tests.unit.aruba.engine.builders import (
-    DEADLINE,
     NOW,
     UID,
     FakeCloud,
@@ -68,7 +67,7 @@ async def why_404_is_not_accepted(
 ) -> str | None:
     """Returns why the 404 is not accepted, or None. `calls` is the expected number of visibility checks."""
     cloud = FakeCloud(visibility=visibility)
-    failure = await confirm_not_found(item.context(), cloud, "thing-id", NOW, DEADLINE)
+    failure = await confirm_not_found(item.context(), cloud, "thing-id", NOW)
     assert cloud.calls == [Read("visibility", f"{VPCS}/thing-id", max_age=0.0, proof=True)] * calls
     assert failure is None or failure.cause is Cause.NOT_VISIBLE  # the project or the tenant looks empty
     return None if failure is None else failure.text
@@ -124,13 +123,13 @@ async def test_if_the_visibility_check_fails_the_404_is_not_accepted() -> None:
     for item in (active_vpc(), deleting_vpc(seconds=3600)):
         failure = Failure(Cause.FORBIDDEN, "Forbidden")
         cloud = FakeCloud(visibility=failure)
-        assert await confirm_not_found(item.context(), cloud, "thing-id", NOW, DEADLINE) is failure
+        assert await confirm_not_found(item.context(), cloud, "thing-id", NOW) is failure
 
 
 async def test_the_check_for_a_project_uses_its_own_id() -> None:
     item = object_under_test("Project", status={"phase": "Active", "resourceID": "prj-a-id"})
     cloud = FakeCloud(visibility=ProjectVisibility.NOTHING_VISIBLE)
-    failure = await confirm_not_found(item.context(), cloud, "prj-a-id", NOW, DEADLINE)
+    failure = await confirm_not_found(item.context(), cloud, "prj-a-id", NOW)
     assert failure is not None
     assert (failure.text, failure.title) == (NOTHING_VISIBLE_MESSAGE, "Nothing is visible")
     assert [read.path for read in cloud.calls] == ["/projects/prj-a-id"]
@@ -169,7 +168,7 @@ OVERLAP_CASES = [
 @pytest.mark.field_case(27)
 async def test_an_overlapping_subnet_blocks_the_creation(cidr: Any, state: str, blocks: bool) -> None:
     context, other = object_before_create("Subnet").context(), subnet(cidr, state=state)
-    found = await check_before_create(context, f"{VPC}/subnets", [subnet("10.99.0.0/24"), other], FakeCloud(), DEADLINE)
+    found = await check_before_create(context, f"{VPC}/subnets", [subnet("10.99.0.0/24"), other], FakeCloud())
     text = f"spec.cidr 10.20.1.0/24 overlaps {cidr} of subnet 'other-a' (other-a-id) in the same VPC"
     assert (found is not None) is blocks
     if found is not None:
@@ -182,9 +181,7 @@ async def test_neighbours_are_checked_only_before_the_first_attempt() -> None:
     tried, deleting = object_before_create("Subnet", pending=time_ago(seconds=300)), object_before_create("Subnet")
     deleting.deleting = True
     for item in (tried, deleting):
-        found = await check_before_create(
-            item.context(), f"{VPC}/subnets", [subnet("10.20.1.0/24")], FakeCloud(), DEADLINE
-        )
+        found = await check_before_create(item.context(), f"{VPC}/subnets", [subnet("10.20.1.0/24")], FakeCloud())
         assert found is None
 
 
@@ -194,7 +191,7 @@ RULES = f"{GROUPS}/shop-web-id/securityRules"
 
 async def check_rule_target(value: str, cloud: FakeCloud, kind: str = "SecurityGroup") -> Any:
     item = object_before_create("SecurityRule", target={"type": kind, "value": value})
-    return await check_before_create(item.context(), RULES, [], cloud, DEADLINE)
+    return await check_before_create(item.context(), RULES, [], cloud)
 
 
 @pytest.mark.parametrize("uri", [f"{GROUPS}/g-1", f"{GROUPS}/g-1/", f"{GROUPS.upper()}/g-1"])

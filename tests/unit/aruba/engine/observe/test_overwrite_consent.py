@@ -12,7 +12,7 @@ from hooks.aruba.engine.observe.preflight.overwrite_consent import (
 )
 from hooks.aruba.engine.read.remembered import MAY_HAVE_RUN
 from hooks.aruba.model.ports import Ports
-from tests.unit.aruba.engine.builders import DEADLINE, FrozenClock, time_ago
+from tests.unit.aruba.engine.builders import FrozenClock, time_ago
 from tests.unit.aruba.engine.deletions import (
     CLOUD_DOWN,
     INCOMPLETE,
@@ -108,7 +108,7 @@ async def test_the_request_is_sent_only_after_the_use_of_a_live_consent_is_recor
     kube = PreparedKube([restore, live_target])
     kube.patch_failures["blockstorage-uid"] = failure
     cloud = PreparedCloud({f"{path(kind)}/{kind.lower()}-id": row(kind.lower()) for kind in ("Backup", "BlockStorage")})
-    await create(assessment, Ports(cloud, kube, FrozenClock()), DEADLINE)
+    await create(assessment, Ports(cloud, kube, FrozenClock()))
     assert bool(cloud.writes) == is_sent
 
 
@@ -122,7 +122,7 @@ async def may_restore(*others, server=None, in_cloud=None, failing_read=None):
     kube.failing_read = failing_read
     cloud = PreparedCloud({path("DBaaSDatabase"): in_cloud or [row("shop")]})
     absent = Observation(ResourceState.GONE)
-    found = await check_sibling_consent(restore_into(target), absent, Ports(cloud, kube, FrozenClock()), DEADLINE)
+    found = await check_sibling_consent(restore_into(target), absent, Ports(cloud, kube, FrozenClock()))
     return found == absent
 
 

@@ -11,7 +11,6 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Listing
 from tests.unit.aruba.engine.builders import (
-    DEADLINE,
     NOW,
     FakeCloud,
     ObjectUnderTest,
@@ -40,7 +39,7 @@ def server(**status: Any) -> ObjectUnderTest:
 
 async def in_use_failure(cloud: FakeCloud, *ids: str, item: ObjectUnderTest | None = None) -> Failure | None:
     """Returns the failure that names another server which uses one of these resources, or None."""
-    return await check_exclusive_use((item or server()).assessment(), ids, ports(cloud), DEADLINE)
+    return await check_exclusive_use((item or server()).assessment(), ids, ports(cloud))
 
 
 def in_use(text: str) -> Failure:  # another resource holds what the write needs, so the write was not sent
@@ -135,14 +134,14 @@ async def check_delete(item: ObjectUnderTest, *arguments: Any) -> Failure | None
 
 
 async def check_delete_with_snapshots(*rows: Live) -> Failure | None:
-    return await check_delete(volume(), ports(FakeCloud(listings={SNAPSHOTS: list(rows)})), DEADLINE)
+    return await check_delete(volume(), ports(FakeCloud(listings={SNAPSHOTS: list(rows)})))
 
 
 async def test_a_volume_without_snapshots_can_be_deleted_after_one_new_listing() -> None:
     cloud = FakeCloud(
         listings={SNAPSHOTS: [snapshot("snap-x", volume_id="disk-x"), snapshot("snap-y", state="Deleted")]}
     )
-    assert await check_delete(volume(), ports(cloud), DEADLINE) is None
+    assert await check_delete(volume(), ports(cloud)) is None
     assert cloud.calls == [Read("listing", SNAPSHOTS, max_age=15.0, proof=True)]
 
 
@@ -168,7 +167,7 @@ async def test_the_message_names_up_to_five_snapshots() -> None:
 
 async def test_a_failed_listing_blocks_the_deletion() -> None:
     down = Failure(Cause.TECHNICAL, "down", 503)
-    failure = await check_delete(volume(), ports(FakeCloud(listings={SNAPSHOTS: down})), DEADLINE)
+    failure = await check_delete(volume(), ports(FakeCloud(listings={SNAPSHOTS: down})))
     assert failure == down._replace(sent=False)
 
 
@@ -179,7 +178,7 @@ async def test_an_incomplete_listing_blocks_the_deletion() -> None:
         async def list_resources(self, *args: Any, **more: Any) -> Listing:
             return Listing((snapshot("snap-x", volume_id="disk-x"),), complete=False, started=NOW)
 
-    failure = await check_delete(volume(), ports(IncompleteListings()), DEADLINE)
+    failure = await check_delete(volume(), ports(IncompleteListings()))
     assert failure is not None
     assert not failure.sent
 
@@ -188,5 +187,5 @@ async def test_an_incomplete_listing_blocks_the_deletion() -> None:
 async def test_other_kinds_are_deleted_without_a_listing(kind: str) -> None:
     cloud = FakeCloud()
     item = object_under_test(kind, status={"resourceID": "thing-id", "projectID": "prj-a-id"})
-    assert await check_delete(item, ports(cloud), DEADLINE) is None
+    assert await check_delete(item, ports(cloud)) is None
     assert cloud.calls == []

@@ -4,7 +4,7 @@ import pytest
 
 from hooks.aruba.engine.observe.lookup.not_found import confirm_not_found
 from hooks.aruba.model.wire import ProjectVisibility
-from tests.unit.aruba.engine.builders import DEADLINE, NOW, time_ago
+from tests.unit.aruba.engine.builders import NOW, time_ago
 from tests.unit.aruba.engine.deletions import CLOUD_DOWN, DELETE_ACCEPTED, DeletionPass, deleted, obj
 
 LONG_AGO = time_ago(600)
@@ -15,7 +15,7 @@ async def is_proven(subject, visibility, *others, account="account", sent=False)
     deletion.cloud.visibility = visibility
     deletion.cloud.own_account = account
     resource_id = subject["status"]["resourceID"]
-    return await confirm_not_found(await deletion.context(), deletion.cloud, resource_id, NOW, DEADLINE, sent) is None
+    return await confirm_not_found(await deletion.context(), deletion.cloud, resource_id, NOW, sent) is None
 
 
 @pytest.mark.parametrize(

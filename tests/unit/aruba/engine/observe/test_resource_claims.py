@@ -26,7 +26,7 @@ from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model.moves import MOVE_LABEL, move_digest
-from tests.unit.aruba.engine.builders import CATALOG, DEADLINE, time_ago
+from tests.unit.aruba.engine.builders import CATALOG, time_ago
 from tests.unit.aruba.engine.deletions import (
     KUBE_DOWN,
     PROTECTED,
@@ -305,7 +305,7 @@ async def test_a_failed_read_does_not_mean_that_a_resource_has_no_other_owner():
     ctx = context_of(obj("VPC", name="shop"))
     kube = PreparedKube([obj("VPC", {"created-id": "shop-id vpc-uid"}, namespace="team", resourceID="", phase="")])
     kube.failing_read = 1
-    assert await check_no_rival(ctx, resource(), kube, DEADLINE) == KUBE_DOWN
+    assert await check_no_rival(ctx, resource(), kube) == KUBE_DOWN
 
 
 @pytest.mark.parametrize(
@@ -321,7 +321,7 @@ async def test_a_failed_read_does_not_mean_that_a_resource_has_no_other_owner():
 async def test_a_move_to_another_namespace_needs_the_consent_of_the_old_object(old, consents):
     new = context_of(creating("KMS", {"moved-from": "team/kms"}))
     kube = PreparedKube([old, namespace("team")])
-    move = await read_move(new.kind, new.parent, EngineSettings(), kube, DEADLINE)
+    move = await read_move(new.kind, new.parent, EngineSettings(), kube)
     assert move.offered_id == ("kms-id" if consents else "")
 
 
@@ -329,7 +329,7 @@ async def test_a_failed_read_is_no_consent_to_a_move():
     new = context_of(creating("KMS", {"moved-from": "team/kms"}))
     kube = PreparedKube([deleted("KMS", namespace="team")])
     kube.failing_read = 2  # that of the Namespace, which may protect the old object
-    assert await read_move(new.kind, new.parent, EngineSettings(), kube, DEADLINE) == KUBE_DOWN
+    assert await read_move(new.kind, new.parent, EngineSettings(), kube) == KUBE_DOWN
 
 
 @pytest.mark.parametrize(
@@ -342,7 +342,7 @@ async def test_a_reference_follows_a_move_to_another_namespace_only_to_its_recor
     gone = OtherObject(CATALOG["VPC"], "default", "old", None)
     new = obj("VPC", {"moved-from": "default/old"}, name="new", namespace=new_namespace)
     new["metadata"]["labels"][MOVE_LABEL] = move_digest(gone.key)
-    assert (await follow_rename(gone, {recorded_id}, PreparedKube([new]), DEADLINE)).name == followed
+    assert (await follow_rename(gone, {recorded_id}, PreparedKube([new]))).name == followed
 
 
 @pytest.mark.parametrize(
@@ -351,4 +351,4 @@ async def test_a_reference_follows_a_move_to_another_namespace_only_to_its_recor
 )
 async def test_an_annotation_in_another_namespace_blocks_a_resource_only_while_the_status_is_lost(status, is_rival):
     kube = PreparedKube([obj("VPC", {"created-id": "shop-id vpc-uid"}, namespace="team", **status)])
-    assert bool(await check_no_rival(context_of(obj("VPC", name="shop")), resource(), kube, DEADLINE)) == is_rival
+    assert bool(await check_no_rival(context_of(obj("VPC", name="shop")), resource(), kube)) == is_rival

@@ -5,7 +5,7 @@ import pytest
 from hooks.aruba.engine.read.user_data import UserData, read_user_data
 from hooks.aruba.model.marks import CONNECTION, PASSWORD, USER_DATA
 from tests.support.fleet import secret, variable
-from tests.unit.aruba.engine.builders import CATALOG, DEADLINE
+from tests.unit.aruba.engine.builders import CATALOG
 from tests.unit.aruba.engine.deletions import PreparedKube
 
 SERVER = CATALOG["CloudServer"]
@@ -15,7 +15,7 @@ FROM_SECRET = {"userData": None, "userDataFrom": {"secretKeyRef": {"name": "init
 async def read(*secrets, namespace="default", **spec):
     own = {"userData": "a ${A}", "userDataVariables": {"A": variable("login", "key")}}
     model = SERVER.spec.model_validate(dict(SERVER.sample) | own | spec)
-    return await read_user_data(SERVER, model, namespace, PreparedKube(secrets), DEADLINE)
+    return await read_user_data(SERVER, model, namespace, PreparedKube(secrets))
 
 
 @pytest.mark.parametrize("secret_type", [CONNECTION, PASSWORD, USER_DATA])
