@@ -35,7 +35,7 @@ TEXTS_WITHOUT_ADVICE = {
         "kubectl apply",
         "kubectl wait",
     ),
-    "hooks/cli/commands/install/consents/input_editors.py": ("kubectl apply",),  # a grant, not a way out of a problem
+    "hooks/cli/commands/install/input_editors.py": ("kubectl apply",),  # a grant, not a way out of a problem
     "hooks/cli/commands/install/manifests.py": ("create secret generic",),
     "hooks/cli/commands/local/running.py": (
         "aruba-hooks finds this cluster",

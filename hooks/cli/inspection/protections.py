@@ -77,7 +77,7 @@ async def find_dropped_protections(
 ) -> list[DroppedProtection]:
     """Raises `CommandError` if the objects cannot be listed."""
     weakened = [item for item in (_OF_COMPONENTS if chart.has_team_accounts else _OF_CLOUD) if item.is_weakened(change)]
-    objects = await list_objects_of(cluster, chart) if weakened else []
+    objects = await _list_objects_of(cluster, chart) if weakened else []
     return [
         DroppedProtection(
             item.describe(change.before), [obj for obj in objects if item.holds(obj, change)], item.guards_data
@@ -86,7 +86,7 @@ async def find_dropped_protections(
     ]
 
 
-async def list_objects_of(cluster: ApiClient, chart: OperatorChart) -> list[ObjectView]:
+async def _list_objects_of(cluster: ApiClient, chart: OperatorChart) -> list[ObjectView]:
     """Returns the Components or the cloud objects of all Namespaces."""
     if chart.has_team_accounts:
         items = await cluster.list_items(f"/apis/{API_VERSION}/components", slim=True)
@@ -135,7 +135,7 @@ def _would_stop_asking(obj: ObjectView, change: ValuePair) -> bool:
         has_data = any(may_hold_data(item.key) for item in component.status.inventory)
     else:
         stops_asking = before.prune_policy is not PrunePolicy.AUTOMATIC and after.prune_policy is PrunePolicy.AUTOMATIC
-        has_data = bool(find_unpruned_data(obj.raw))
+        has_data = bool(_find_unpruned_data(obj.raw))
     return stops_asking and (has_data or bool(component.status.unconfirmed))
 
 
@@ -145,7 +145,7 @@ def _asks_in_deletion(component: Component) -> bool:
     return component.confirms_deletion or (may_be_pruned and not has_consent)
 
 
-def find_unpruned_data(raw: Raw) -> list[Key]:
+def _find_unpruned_data(raw: Raw) -> list[Key]:
     """Returns the objects that may hold data, that a Component's manifests lack, and whose deletion has not begun."""
     component = read_component(raw)
     inventory = component.status.inventory if isinstance(component, Component) else ()

@@ -110,11 +110,6 @@ class Grant(NamedTuple):
     def binding_name(self) -> str:
         return f"{'' if self.namespace else 'Cluster'}RoleBinding {path_name(self.binding)}"
 
-    @property
-    def is_of_editors(self) -> bool:
-        """Whether the role is Kubernetes' own edit or admin."""
-        return self.binding["roleRef"].get("kind") != "Role" and self.role_name in ("edit", "admin")
-
     def __str__(self) -> str:
         return f"{self.grantee} ({self.binding_name})"
 
@@ -137,9 +132,9 @@ class Rbac:
         It leaves out cluster administrators, the operators, Flux's controllers and those of Kubernetes.
         """
         grants = (grant for grant in self._in(namespace) if access.is_in(grant.role))
-        return [grant for grant in grants if not self.is_trusted(grant.grantee)]
+        return [grant for grant in grants if not self._is_trusted(grant.grantee)]
 
-    def is_trusted(self, grantee: Grantee) -> bool:
+    def _is_trusted(self, grantee: Grantee) -> bool:
         return grantee.is_system or any(trusted.includes(grantee) for trusted in self._trusted)
 
     def find_grants(self, grantee: Grantee, access: Access, namespace: str) -> list[Grant]:
@@ -172,11 +167,11 @@ async def read_rbac(cluster: ApiClient) -> Rbac | KubeFailure:
     return Rbac(objects)
 
 
-def role_binding(namespace: str, name: str, role: str, grantees: Iterable[Grantee], kind: str = "ClusterRole") -> Raw:
+def role_binding(namespace: str, name: str, role: str, grantees: Iterable[Grantee]) -> Raw:
     return {
         "apiVersion": f"{RBAC_GROUP}/v1",
         "kind": "RoleBinding",
         "metadata": {"name": name, "namespace": namespace},
-        "roleRef": {"apiGroup": RBAC_GROUP, "kind": kind, "name": role},
+        "roleRef": {"apiGroup": RBAC_GROUP, "kind": "ClusterRole", "name": role},
         "subjects": [grantee.as_subject() for grantee in grantees],
     }

@@ -8,7 +8,7 @@ RESTRICTIONS = "arubacloud.com/restrictions"
 
 
 def recorded_restrictions(crd: Raw | None) -> dict[str, Raw] | None:
-    """Returns the values by their section. Older charts have recorded none. Raises ValueError for other content."""
+    """Returns the values by their section, or None without a record. Raises ValueError for other content."""
     if not (text := dig(crd, "metadata", "annotations", RESTRICTIONS)):
         return None
     try:

@@ -10,19 +10,17 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.cli.commands.doctor.downgrade import check_downgrade
 from hooks.cli.commands.doctor.downgrade_values import _check_held_objects
-from hooks.cli.commands.install.restrictions import ValueChange, check_dropped_protections, check_nothing_waits
+from hooks.cli.commands.install.restrictions import ValueChange, check_dropped_protections
 from hooks.cli.commands.install.stopped import StopsObjectsError
 from hooks.cli.connection.cluster import ApiClient
 from hooks.cli.inspection.protections import ValuePair, find_dropped_protections
 from hooks.cli.installation.operators import ARUBA, COMPONENT
 from hooks.cli.objects.object_client import CommandError
-from hooks.component.manifests import crds as component_crds
 from tests.support.component.app import deployment
 from tests.support.component.rollbacks import claim
 from tests.support.component.running import running_components
 from tests.support.component.user import blueprint, component, config_map, operator_annotations
 from tests.support.faults import inject, matching, respond_with
-from tests.support.fleet import fleet, node_names
 from tests.support.manifests import cloud_object, ref
 from tests.support.stacks import stack_of
 from tests.support.system import KUBE, running_system
@@ -92,26 +90,12 @@ async def test_objects_that_cannot_be_listed_do_not_count_as_absent():
             await install(api_of(system), ARUBA, CONFIRMS, {})
 
 
-async def test_going_back_and_an_unknown_build_are_refused_while_a_volume_waits():
+async def test_going_back_is_refused_while_a_volume_waits():
     async with deleted_volume(ARUBA_CONFIRM_DELETION="true") as system:
         current = crds(discover())
         (finding,) = [item async for item in check_downgrade(api_of(system), current, current)]
         assert str(finding).startswith("fail  BlockStorage default/invoices waits for a confirmation")
         assert "kubectl aruba confirm blockstorage/invoices" in str(finding)
-        assert await refused_objects(check_nothing_waits(api_of(system), ARUBA)) == ["BlockStorage default/invoices"]
-        await check_nothing_waits(api_of(system), COMPONENT)
-
-
-@pytest.mark.quick
-async def test_going_back_is_refused_while_a_server_waits_for_its_turn():
-    async with running_system() as system:
-        await system.apply_until_active(*fleet(2, resizePolicy="Replace"))
-        for name in node_names(2):
-            await system.patch("CloudServer", name, {"spec": {"flavorName": "CSO2A4"}})
-        await system.until_reason("CloudServer", "node-1", "Resizing")
-        current = crds(discover())
-        (finding,) = [item async for item in check_downgrade(api_of(system), current, current)]
-        assert str(finding).startswith("fail  CloudServer default/node-2 waits for its turn")
 
 
 async def test_going_back_names_a_deletion_that_only_a_dropped_setting_holds_back():
@@ -159,14 +143,11 @@ async def test_components_are_named_that_would_get_the_permissions_of_the_operat
 async def test_data_counts_whose_pruning_waits_for_a_broken_workload():
     async with running_components() as system:
         user = system.user()
-        api, current = ApiClient(user.client, system.clock), component_crds()
+        api, automatic = ApiClient(user.client, system.clock), {"options": {"prune": "automatic"}}
         await user.apply(blueprint("app", config_map("a"), claim("data")), component("app"))
         await asyncio.sleep(60)
-        assert [item.level async for item in check_downgrade(api, current, current)] == ["ok"]
+        await install(api, COMPONENT, {}, automatic)
         await user.apply(blueprint("app", deployment("web")))
         await asyncio.sleep(60)
 
-        (finding,) = [item async for item in check_downgrade(api, current, current)]
-        assert finding.what.endswith("may delete at once: PersistentVolumeClaim default/data")
-        check = install(api, COMPONENT, {}, {"options": {"prune": "automatic"}})
-        assert await refused_objects(check) == ["Component default/app"]
+        assert await refused_objects(install(api, COMPONENT, {}, automatic)) == ["Component default/app"]

@@ -167,7 +167,7 @@ async def test_doctor_refuses_a_version_that_would_ignore_the_gate():
         [same] = [str(finding) async for finding in check_downgrade(cluster, crds(), crds())]
         [earlier] = [str(finding) async for finding in check_downgrade(cluster, crds(), older)]
     assert same.startswith("ok")
-    assert "shop has a gate, but the older version applies each change at once" in earlier
+    assert "shop: in the older version, spec.release is unknown" in earlier
 
 
 async def test_confirm_names_the_permission_for_the_values():

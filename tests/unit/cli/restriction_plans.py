@@ -8,11 +8,6 @@ from hooks.cli.installation.operators import ARUBA, COMPONENT
 from hooks.cli.installation.releases.values import Choices
 from tests.unit.cli.install_fakes import HELM_RELEASE, NO_WORKLOADS, FakeCluster, FakeHelm
 
-ACCESS_POLICIES = [
-    {"kind": "ValidatingAdmissionPolicy", "metadata": {"name": f"access.{group}"}}
-    for group in ("arubacloud.com", "core.cs.sap.com")
-]
-
 
 class Cluster(FakeCluster):
     def __init__(self, objects=(), cloud=()):
@@ -24,18 +19,17 @@ class Cluster(FakeCluster):
 
 
 class Releases:
-    """Helm with a release for each operator that has values. `objects` are those of both."""
+    """Helm with a release for each operator that has values."""
 
-    def __init__(self, aruba, components, objects=()):
+    def __init__(self, aruba, components):
         self.values = {ARUBA: aruba, COMPONENT: components}
-        self.objects = [*HELM_RELEASE.objects, *objects]
 
     async def read(self, name, _namespace):
         (chart,) = (chart for chart in self.values if chart.release == name)
         if self.values[chart] is None:
             return None
         values = {"hookAuth": {"mode": "none"}, **self.values[chart]}
-        return HELM_RELEASE._replace(chart=chart.name, values=values, objects=self.objects)
+        return HELM_RELEASE._replace(chart=chart.name, values=values)
 
 
 async def plan(cluster, charts=(ARUBA, COMPONENT), helm=None, values=None, **choices):

@@ -12,7 +12,7 @@ import pytest
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.cli.commands.doctor import _read_older_crds, _run_checks
-from hooks.cli.commands.doctor.downgrade import _schema, check_downgrade, check_encrypted_revisions
+from hooks.cli.commands.doctor.downgrade import _schema, check_downgrade
 from hooks.cli.connection.cluster import ApiClient
 from tests.support.pages import REPO_ROOT
 from tests.support.releases import LATEST_RELEASE, extract_release
@@ -113,18 +113,3 @@ def test_the_older_chart_has_the_crds_value_that_the_upgrade_guide_sets(older_re
     [value] = re.findall(rf"older/helm/{chart}-operator .*--set crds\.(\w+)=false", page)
     schema = json.loads((older_release / f"helm/{chart}-operator/values.schema.json").read_text())
     assert value in schema["properties"]["crds"]["properties"]
-
-
-@pytest.mark.parametrize(
-    ("fields", "rollback", "levels"),
-    [({}, None, ["warn"]), ({}, {"to": 1}, ["fail"]), ({"encrypted": {"type": "boolean"}}, {"to": 1}, [])],
-)
-def test_encrypted_revisions_are_named_if_the_older_version_cannot_read_them(fields, rollback, levels) -> None:
-    status = {"properties": {"history": {"items": {"properties": fields}}}}
-    crd = {"spec": {"versions": [{"schema": {"openAPIV3Schema": {"properties": {"status": status}}}}]}}
-    history = [{"revision": 2, "sameAs": [1], "encrypted": True}, {"revision": 3}]
-    item = {
-        "metadata": {"namespace": "a", "name": "b"},
-        "status": {"history": history, "operation": {"rollback": rollback}},
-    }
-    assert [finding.level for finding in check_encrypted_revisions(crd, [item])] == levels

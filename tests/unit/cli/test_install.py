@@ -178,22 +178,6 @@ async def test_a_new_restricted_installation_separates_teams_except_for_options_
     assert options == {"defaultServiceAccount": "deployer", "remoteClusters": True, **TEAM_ISOLATION}
 
 
-async def test_an_installation_after_helm_uninstall_does_not_lift_a_restriction_silently():
-    async def plan(objects, **options):
-        choices = Choices({"options": options}, registry="registry.example")
-        request = Request((COMPONENT,), choices, namespace="", api_key=None, timeout=0)
-        await Installer(FakeCluster(objects), FakeHelm(), request, print)._plan()
-
-    left = {**NO_WORKLOADS, f"/customresourcedefinitions/{COMPONENT.main_kind}": OWNED_BY_HELM}
-    left["/components"] = [{"metadata": {"name": "web", "namespace": "shop"}}]
-    await plan(left)
-    left["/shop/serviceaccounts/deployer"] = {"metadata": {}}
-    with pytest.raises(CommandError, match="To restrict them again, add --restrict-to shop"):
-        await plan(left)
-    await plan(left, defaultServiceAccount="")
-    assert (await plan_restricted_options(FakeCluster(left), FakeHelm()))["defaultServiceAccount"] == "deployer"
-
-
 @pytest.mark.parametrize("status", ["deployed", "uninstalled"])
 async def test_a_restriction_keeps_the_options_of_an_earlier_installation(status):
     release = HELM_RELEASE._replace(chart=COMPONENT.name, status=status, values={"hookAuth": {"mode": "none"}})

@@ -15,16 +15,16 @@ def upgrade(before, after):
     return ValueChange(before, after, is_planned=True, was_installed=True, has_crds=True)
 
 
-FROM_EDIT = upgrade(WITH_ROLES, WITH_ROLES)
-UNCHANGED = FROM_EDIT._replace(had_cloud_role=True)
-ADDED = FROM_EDIT._replace(was_installed=False, has_crds=False)
+TURNED_ON = upgrade(WITHOUT_ROLES, WITH_ROLES)
+UNCHANGED = upgrade(WITH_ROLES, WITH_ROLES)._replace(had_cloud_role=True)
+ADDED = upgrade(WITH_ROLES, WITH_ROLES)._replace(was_installed=False, has_crds=False)
 
 
 @pytest.mark.parametrize(
     ("aruba", "restrict_to", "role", "is_bound"),
     [
-        pytest.param(FROM_EDIT, [], "admin", True, id="admin-loses-the-kinds"),
-        pytest.param(FROM_EDIT, [], "view", False, id="no-longer-admin"),
+        pytest.param(TURNED_ON, [], "admin", True, id="roles-turned-on"),
+        pytest.param(TURNED_ON, [], "view", False, id="no-longer-admin"),
         pytest.param(upgrade(WITHOUT_ROLES, WITHOUT_ROLES), ["team"], "admin", False, id="not-needed"),
         pytest.param(UNCHANGED, ["team"], "admin", False, id="binding-removed"),
         pytest.param(UNCHANGED, [], None, False, id="account-removed"),
@@ -33,7 +33,7 @@ ADDED = FROM_EDIT._replace(was_installed=False, has_crds=False)
         pytest.param(ADDED, ["team"], "admin", True, id="operator-added-for-the-team"),
     ],
 )
-async def test_a_team_gets_the_cloud_role_only_if_it_had_the_permission_or_is_named(aruba, restrict_to, role, is_bound):
+async def test_a_team_gets_the_cloud_role_only_if_the_role_or_its_account_is_new(aruba, restrict_to, role, is_bound):
     cluster = StoredCluster()
     if role:
         cluster.respond("/team/serviceaccounts/deployer", 200, {"kind": "ServiceAccount"})

@@ -2,18 +2,13 @@
 
 import pytest
 
-from hooks.cli.commands.install.images import ImageChange, may_be_first_build
+from hooks.cli.commands.install.images import ImageChange
 from hooks.cli.commands.install.installer import Installer, Request
 from hooks.cli.installation.operators import COMPONENT
 from hooks.cli.installation.releases.helm import render_chart
-from hooks.cli.installation.releases.installations import ChartInstallation
 from hooks.cli.installation.releases.values import Choices
 from hooks.cli.objects.object_client import CommandError
-from hooks.common.advice import Advice, Message
-from hooks.common.advice.details import details_of
-from hooks.component.model.names import CONFIRM
 from tests.unit.cli.install_fakes import HELM_RELEASE, OWNED_BY_HELM, FakeCluster, FakeHelm
-from tests.unit.cli.restriction_plans import Cluster, component, plan, refusal
 
 IMAGE = f"r.example/{COMPONENT.name}"
 VALUES = {"image": {"repository": IMAGE, "tag": "build-2"}, "hookAuth": {"mode": "none"}}
@@ -64,31 +59,8 @@ async def test_an_image_that_admission_has_rewritten_is_the_same_build(running):
 
 
 @pytest.mark.parametrize(
-    ("state", "image", "is_unknown"),
-    [
-        ({"owns_crds": True}, {"repository": IMAGE}, True),
-        ({"owns_crds": True}, {"repository": IMAGE, "tag": "build-2"}, False),
-        ({"owns_crds": True}, {}, False),
-        ({"owns_crds": True, "saved_values": {}}, {"repository": IMAGE}, False),
-    ],
-)
-def test_only_after_helm_uninstall_the_default_tag_may_be_an_older_build(state, image, is_unknown):
-    assert may_be_first_build(ChartInstallation(COMPONENT, "a", "a", **state), {"image": image}) is is_unknown
-
-
-@pytest.mark.parametrize(
     ("old", "new", "is_other"),
     [("a@sha256:1", "a@sha256:2", True), ("a:1@sha256:1", "b:2@sha256:1", False), ("a@sha256:1", "a:2", False)],
 )
 def test_digests_decide_whether_two_images_are_the_same_build(old, new, is_other):
     assert ImageChange(None, old, new).is_other_build is ImageChange(None, new, old).is_other_build is is_other
-
-
-async def test_after_helm_uninstall_the_tag_must_be_named_while_a_component_waits():
-    command = ("kubectl", "annotate", "component.core.cs.sap.com/web", "-n", "blog", f"{CONFIRM}=a")
-    message = Message("it waits", (Advice("confirm-deletion", "To delete, run", command),))
-    status = {"conditions": [{"type": "Ready", "message": str(message)}], "details": details_of(message)}
-    left = {f"/customresourcedefinitions/{COMPONENT.main_kind}": OWNED_BY_HELM}
-    cluster = Cluster(left | {"/components": [component() | {"status": status}]})
-    assert "Component blog/web" in await refusal(cluster, (COMPONENT,))
-    await plan(cluster, (COMPONENT,), image_tag="build-2")

@@ -5,8 +5,11 @@ import shlex
 
 import pytest
 
+from hooks.cli.commands.install.installer import Installer, Request
 from hooks.cli.installation.operators import COMPONENT
-from tests.unit.cli.restriction_plans import ACCESS_POLICIES, Cluster, Releases, binding, component, plan, role
+from hooks.cli.installation.releases.values import Choices
+from hooks.cli.objects.object_client import CommandError
+from tests.unit.cli.restriction_plans import Cluster, Releases, binding, component, plan, role
 
 FLUX = "source.toolkit.fluxcd.io"
 FROM_CHART = {"sourceRef": {"fluxHelmChart": {"name": "web", "namespace": "charts"}}}
@@ -27,7 +30,7 @@ async def report(capsys, spec, *rbac, paths=(), values=None):
     objects = {"/components": [component(spec=spec)], **CHART, **dict(paths)}
     for item in rbac:
         objects.setdefault(f"/{item['kind'].lower()}s", []).append(item)
-    await plan(Cluster(objects), (COMPONENT,), Releases(None, values or {}, ACCESS_POLICIES))
+    await plan(Cluster(objects), (COMPONENT,), Releases(None, values or {}))
     return [line.strip() for line in capsys.readouterr().out.splitlines() if "read by" in line or "printf" in line]
 
 
@@ -70,3 +73,21 @@ async def test_the_command_grants_one_input_to_those_who_lose_it(capsys):
 )
 async def test_nobody_loses_an_input_that_is_guarded_already_or_needs_no_guard(capsys, options):
     assert await report(capsys, INPUTS, SECRET_WRITER, binding("blog", "writer", "ann"), **options) == []
+
+
+async def test_a_dry_run_also_names_them_for_an_installation_of_another_tool():
+    cluster = Cluster(
+        {
+            f"/compositecontrollers/{COMPONENT.main_kind}": {"metadata": {}},
+            "/version": {"gitVersion": "v1.33.0"},
+            "/components": [component(spec=INPUTS)],
+            "/clusterroles": [SECRET_WRITER],
+            "/rolebindings": [binding("blog", "writer", "ann")],
+        }
+    )
+    cluster.allowed = [None]  # a review of one's own access names no user
+    request = Request((COMPONENT,), Choices({}, registry="registry.example"), "", None, 0, dry_run=True)
+    lines = []
+    with pytest.raises(CommandError, match="without a Helm release"):
+        await Installer(cluster, Releases(None, None), request, lines.append).run()
+    assert "  Secret blog/values, read by blog/web: User ann (RoleBinding blog/writer)" in lines

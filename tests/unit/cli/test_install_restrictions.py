@@ -18,7 +18,7 @@ from hooks.cli.installation.releases.installations import forget_changed_restric
 from hooks.cli.installation.releases.values import Choices, choose_values
 from hooks.cli.objects.object_client import CommandError
 from tests.unit.cli.install_fakes import EXPORT, HELM_RELEASE, OWNED_BY_HELM, FakeHelm
-from tests.unit.cli.restriction_plans import ACCESS_POLICIES, Cluster, Releases, component, namespace, plan, refusal
+from tests.unit.cli.restriction_plans import Cluster, Releases, component, namespace, plan, refusal
 from tests.unit.cli.stored_cluster import CRD, StoredCluster
 
 STRICT = {"strict": True}
@@ -132,11 +132,9 @@ TEAM_OBJECTS = {
 }
 
 
-async def test_a_team_gets_the_cloud_role_once_and_only_if_it_is_still_the_administrator():
-    installer, values = await plan(Cluster(TEAM_OBJECTS), helm=Releases(KEY, TWO_TEAMS))
-    assert installer._cloud_accounts == [("blog", "deployer")]
-    again = Releases(values[ARUBA], values[COMPONENT], ACCESS_POLICIES)
-    installer, _ = await plan(Cluster(TEAM_OBJECTS), helm=again, restrict_to=("blog", "new"), **STRICT)
+async def test_an_upgrade_gives_the_cloud_role_only_to_a_new_team():
+    helm = Releases(KEY, TWO_TEAMS)
+    installer, _ = await plan(Cluster(TEAM_OBJECTS), helm=helm, restrict_to=("blog", "new"), **STRICT)
     assert installer._cloud_accounts == [("new", "deployer")]
 
 
@@ -146,17 +144,9 @@ async def test_a_new_aruba_operator_gives_the_cloud_role_only_to_the_named_teams
     assert installer._cloud_accounts == [(team, "deployer") for team in named]
 
 
-async def test_an_upgrade_names_the_binding_for_an_account_that_would_lose_the_cloud_kinds():
-    web = component("narrow", entry("arubacloud.com", "Project", "narrow"))
-    text = await refusal(Cluster({**TEAM_OBJECTS, "/components": [web]}), helm=Releases(KEY, TWO_TEAMS))
-    assert "kubectl -n narrow create rolebinding deployer-cloud --clusterrole=" in text
-    bound_by_install = component("blog", entry("arubacloud.com", "Project"))
-    await plan(Cluster({**TEAM_OBJECTS, "/components": [bound_by_install]}), helm=Releases(KEY, TWO_TEAMS))
-
-
 async def test_strict_names_the_binding_for_a_default_account_without_the_cloud_kinds():
     objects = {**TEAM_OBJECTS, "/components": [component("blog", entry("arubacloud.com", "Project"))]}
-    text = await refusal(Cluster(objects), helm=Releases(KEY, {}, ACCESS_POLICIES), **STRICT)
+    text = await refusal(Cluster(objects), helm=Releases(KEY, {}), **STRICT)
     assert "kubectl -n blog create rolebinding deployer-cloud --clusterrole=" in text
 
 

@@ -15,7 +15,7 @@ from hooks.cli.installation.operators import ARUBA, COMPONENT
 from hooks.cli.installation.recorded_restrictions import RESTRICTIONS, recorded_restrictions
 from hooks.cli.installation.releases.helm import render_chart
 from tests.manifests.chart.rendering import HOOK_TOKEN, IMAGE, MINIMAL_VALUES, merged, nested, vault
-from tests.support.releases import BEFORE_ACCESS_POLICIES, extract_release
+from tests.support.releases import LATEST_RELEASE, extract_release
 from tests.support.time import LoopClock
 from tests.unit.cli.chart_lookups import render_against
 from tests.unit.cli.install_fakes import OWNED_BY_HELM
@@ -23,14 +23,13 @@ from tests.unit.cli.installed import COMPOSITE_CONTROLLERS, CRDS, DEPLOYMENTS, I
 
 VAULT = vault(auth="kubernetes", role="aruba")
 STRICT_COMPONENTS = yaml.safe_load((COMPONENT.folder / "values-strict.yaml").read_text())
-NO_POLICIES = "warn the access policies"
 
 
 @pytest.fixture
 def older(tmp_path):
     """The schemas of a release's charts, which lack one value in each section of restrictions."""
     schemas = [f"helm/{chart.name}/values.schema.json" for chart in (ARUBA, COMPONENT)]
-    extract_release(BEFORE_ACCESS_POLICIES, tmp_path, *schemas)
+    extract_release(LATEST_RELEASE, tmp_path, *schemas)
     removed = [("settings", "confirm-deletion"), ("options", "artifactServers")]
     for file, (section, name) in zip(schemas, removed, strict=True):
         schema = json.loads((tmp_path / file).read_text())
@@ -69,14 +68,13 @@ async def going_back(cluster, chart, checkout):
 async def test_going_back_names_each_strict_value_that_the_older_chart_refuses(older, has_release):
     cluster = installed(COMPONENT, merged(STRICT_COMPONENTS, IMAGE, HOOK_TOKEN), has_release=has_release)
     dropped = {text.partition(":")[0] for text in await going_back(cluster, COMPONENT, older)}
-    assert dropped == {NO_POLICIES, "fail options.artifactServers"}
+    assert dropped == {"fail options.artifactServers"}
 
 
-async def test_going_back_warns_only_if_the_older_chart_has_no_access_policies(older):
+async def test_going_back_keeps_the_values_that_the_older_chart_accepts(older):
     cluster = installed(ARUBA, merged(VAULT, nested("settings.cloud-overrides", {"VPC": {}})))
-    assert await going_back(cluster, ARUBA, older) == {NO_POLICIES}
     kept = "ok the older version keeps the restrictions of the Aruba operator"
-    assert await going_back(cluster, ARUBA, ARUBA.folder.parent.parent) == {kept}
+    assert await going_back(cluster, ARUBA, older) == {kept}
 
 
 @pytest.mark.parametrize("has_release", [True, False])
@@ -84,7 +82,7 @@ async def test_going_back_names_the_confirmation_of_deletions(older, has_release
     cluster = installed(
         ARUBA, merged(MINIMAL_VALUES, nested("settings.confirm-deletion", True)), has_release=has_release
     )
-    assert await going_back(cluster, ARUBA, older) == {NO_POLICIES, "fail settings.confirm-deletion: true"}
+    assert await going_back(cluster, ARUBA, older) == {"fail settings.confirm-deletion: true"}
     assert recorded_restrictions(cluster.paths[f"{CRDS}/{ARUBA.main_kind}"])["settings"] == {"confirm-deletion": True}
 
 

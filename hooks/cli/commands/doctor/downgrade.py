@@ -3,19 +3,15 @@
 from collections.abc import AsyncIterator, Iterator, Sequence
 from typing import Any
 
-from hooks.aruba.engine.read.resize import WAITING_FOR_TURN
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
-from hooks.cli.connection.cluster import ApiClient, meta, path_name
-from hooks.cli.inspection.finding import Finding, fail, not_checked, ok, warn
-from hooks.cli.inspection.protections import find_unpruned_data
+from hooks.cli.connection.cluster import ApiClient, meta
+from hooks.cli.inspection.finding import Finding, fail, not_checked, ok
 from hooks.cli.objects.consents import is_waiting
 from hooks.cli.objects.views import ObjectKey, parse_object
 from hooks.common.advice.remedies import CONFIRM
-from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
-from hooks.common.text import list_first
 
 
 def shares_any_crd(crds: Sequence[Raw], older: Sequence[Raw]) -> bool:
@@ -41,51 +37,20 @@ async def check_downgrade(cluster: ApiClient, crds: Sequence[Raw], older: Sequen
             findings.append(not_checked(f"{kind} objects", items))
             continue
         findings += (finding for item in items or () for finding in _check_object(item, crd, old, catalog))
-        if old:
-            findings += check_encrypted_revisions(old, items or ())
     for finding in findings or [ok("the older version can read all objects")]:
         yield finding
 
 
 def _check_object(item: Raw, crd: Raw, old: Raw | None, catalog: Catalog) -> Iterator[Finding]:
+    """No schema shows in which cases the older version asks, so each open question counts."""
     key = ObjectKey(crd["spec"]["names"]["kind"], meta(item)["namespace"], meta(item)["name"], crd["spec"]["group"])
     if (key.is_component or catalog.get(key.kind)) and is_waiting(parse_object(catalog, key, item)):
         yield fail(f"{key} waits for a confirmation, which the older version may skip", key.advise(CONFIRM))
-    elif condition_of(item.get("status"), "Ready").get("reason") == WAITING_FOR_TURN:
-        fix = "wait until the servers of its Project are replaced, or revert the edit"
-        yield fail(f"{key} waits for its turn, but the older version replaces all servers at once", fix)
-    elif key.is_component and (pending := list_first(list(map(str, find_unpruned_data(item))))):
-        fix = "wait until the Component has pruned them or handed them over, or restore their manifests"
-        yield fail(f"{key} still keeps removed objects, which the older version may delete at once: {pending}", fix)
     if old is None:
         fix = "release or delete it first: the older version neither manages nor protects it"
         yield fail(f"the older version does not know {key}", fix)
-    elif _loses_gate(item, old):
-        fix = "remove spec.release and approve that change first, which also applies a waiting release"
-        yield fail(f"{key} has a gate, but the older version applies each change at once", fix)
     elif errors := list(_find_incompatibilities(item.get("spec"), _schema(crd, "spec"), _schema(old, "spec"), "spec")):
         yield fail(f"{key}: in the older version, {'; '.join(errors)}", "change the object before you downgrade")
-
-
-def _loses_gate(item: Raw, old: Raw) -> bool:
-    """The rules in the status remain in effect until somebody has approved their removal."""
-    return bool(dig(item, "status", "gate", "rules")) and not dig(_schema(old, "spec"), "properties", "release")
-
-
-def check_encrypted_revisions(old: Raw, items: Sequence[Raw]) -> Iterator[Finding]:
-    """A version whose CRD does not know encrypted revisions takes them for missing ones."""
-    if dig(_schema(old, "status"), "properties", "history", "items", "properties", "encrypted"):
-        return
-    for item in items:
-        entries = [entry for entry in dig(item, "status", "history") or () if entry.get("encrypted")]
-        numbers = [number for entry in entries for number in (*entry.get("sameAs", ()), entry["revision"])]
-        name = f"Component {path_name(item)}"
-        if (in_use := dig(item, "status", "operation", "rollback", "to")) in numbers:
-            text = f"{name} is rolled back to revision {in_use}, which the older version cannot decrypt"
-            yield fail(text, "revert or correct its source before you downgrade")
-        elif numbers:
-            text = f"{name}: the older version cannot roll back to its encrypted revisions"
-            yield warn(text, "revert the source instead of a rollback")
 
 
 def _crds_by_name(files: Sequence[Raw]) -> dict[str, Raw]:

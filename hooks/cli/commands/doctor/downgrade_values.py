@@ -15,7 +15,6 @@ from hooks.cli.inspection.protections import ValuePair, as_text, find_dropped_pr
 from hooks.cli.inspection.settings_sources import GO_OPERATOR_NAMES, read_sources
 from hooks.cli.installation.operators import OperatorChart, import_operator_module
 from hooks.cli.installation.recorded_restrictions import recorded_restrictions
-from hooks.cli.installation.removed_values import without_removed
 from hooks.cli.installation.setup import OperatorSetup, find_setup
 from hooks.cli.installation.setup.detection import find_webhooks_workload
 from hooks.cli.installation.workloads import list_workloads
@@ -45,7 +44,7 @@ async def check_dropped_values(cluster: ApiClient, chart: OperatorChart, checkou
         values = await _read_values(cluster, setup)
     except (CommandError, ValueError) as error:
         return [warn(f"{subject} not checked: {error}")]
-    findings = [*_check_values(chart, values, older), *_check_access_policies(chart, checkout)]
+    findings = list(_check_values(chart, values, older))
     findings += await _check_held_objects(cluster, chart, values, older)
     return findings or [ok(f"the older version keeps {subject}")]
 
@@ -84,19 +83,13 @@ async def _check_held_objects(cluster: ApiClient, chart: OperatorChart, values: 
     return findings
 
 
-def _check_access_policies(chart: OperatorChart, checkout: Path) -> Iterator[Finding]:
-    if not (checkout / "helm" / chart.name / "templates/access.yaml").is_file():
-        text = f"going back drops the access policies, so the {chart.title} no longer checks its users' permissions"
-        yield warn(text, "if teams share the cluster, use the strict values of the older version, with their consents")
-
-
 async def _read_values(cluster: ApiClient, setup: OperatorSetup) -> Raw:
     """Returns the values in effect. Without a Helm release, these are the settings and the recorded restrictions."""
     path = f"{CRD_API}/customresourcedefinitions/{setup.chart.main_kind}"
     crd = require(await cluster.get(path), f"cannot read the CRD {setup.chart.main_kind}")
     # A chart that does not install the CRDs leaves the record of an earlier release unchanged.
     is_outdated = setup.release is not None and not setup.manages_crds
-    recorded = {} if is_outdated else without_removed(recorded_restrictions(crd) or {})
+    recorded = {} if is_outdated else recorded_restrictions(crd) or {}
     values = merge_values(recorded, await _read_settings(cluster, setup))
     return merge_values(values, setup.release.values) if setup.release else values
 

@@ -54,11 +54,6 @@ def check_change_is_requested(change: ImageChange, operator: str, choices: Choic
     )
 
 
-def may_be_first_build(installation: ChartInstallation, values: Raw) -> bool:
-    """Whether the values that named the build are lost, so that the default tag may be that of an older build."""
-    return installation.has_lost_values and bool(dig(values, "image", "repository")) and not _pin_of(values)
-
-
 def describe_kept_image(previous: Raw, values: Raw, choices: Choices, *, is_same_version: bool) -> str:
     """Returns a note if the Pods may keep their old code although the chart is upgraded, or else an empty string.
 

@@ -8,19 +8,14 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import NamedTuple
 
 from hooks.aruba.credentials.credential import Credential
-from hooks.cli.commands.install import consents, metacontroller, secret_access, team_namespaces
+from hooks.cli.commands.install import metacontroller, secret_access, team_namespaces
 from hooks.cli.commands.install.api_key import choose_key, from_secret, to_secret
-from hooks.cli.commands.install.images import (
-    check_change_is_requested,
-    describe_kept_image,
-    find_image_changes,
-    may_be_first_build,
-)
+from hooks.cli.commands.install.images import check_change_is_requested, describe_kept_image, find_image_changes
+from hooks.cli.commands.install.input_editors import describe_input_editors
 from hooks.cli.commands.install.manifests import cloud_binding, operator_namespace, team_objects
 from hooks.cli.commands.install.restrictions import (
     ValueChange,
     check_dropped_protections,
-    check_nothing_waits,
     check_restrictions,
     find_cloud_accounts,
 )
@@ -53,7 +48,6 @@ from hooks.cli.installation.releases.values import (
     split_choices,
     with_team_options,
 )
-from hooks.cli.installation.removed_values import without_removed
 from hooks.cli.installation.setup import find_workload_setup
 from hooks.cli.installation.workloads import Workload, list_workloads
 from hooks.cli.objects.object_client import CommandError
@@ -123,7 +117,7 @@ class Installer:
         if not isinstance(workloads, list):
             raise CommandError(f"cannot list the workloads: {workloads.text if workloads else 'they are not served'}")
         if request.dry_run and any(item.foreign for item in chosen):
-            await self._report_foreign_upgrade(chosen, workloads)
+            await self._report_foreign_upgrade(chosen)
         charts = [item.chart for item in chosen]
         chosen_by = dict(zip(charts, split_choices(request.choices, charts), strict=True))
         targets: list[PlannedInstallation] = []
@@ -142,7 +136,7 @@ class Installer:
             ]
             if not chooses_metacontroller(choices.values):
                 values = await self._with_metacontroller(PlannedInstallation(item, values), others, workloads)
-            await self._check_lost_values(item, values)
+            self._report_recovered_values(item)
             if item.chart.has_team_accounts and choices.restrict_to:
                 protected = _operator_namespaces(PlannedInstallation(item, values), found)
                 check_namespaces(values["rbac"]["namespaces"], protected)
@@ -151,12 +145,13 @@ class Installer:
             targets.append(PlannedInstallation(item, values))
         return await self._check_together(targets, chosen_by, found, workloads)
 
-    async def _report_foreign_upgrade(self, chosen: Sequence[ChartInstallation], workloads: list[Workload]) -> None:
+    async def _report_foreign_upgrade(self, chosen: Sequence[ChartInstallation]) -> None:
         """Shows what an upgrade needs to those who upgrade with another tool."""
         settings, _ = await read_installed_settings(self._cluster)
-        account = settings.get("COMPONENT_DEFAULT_SERVICE_ACCOUNT", "")
-        for line in await consents.check_upgrade(self._cluster, chosen, workloads, account):
-            self._report(line)
+        has_components = any(item.chart is COMPONENT for item in chosen)
+        if has_components and not settings.get("COMPONENT_DEFAULT_SERVICE_ACCOUNT"):
+            for line in await describe_input_editors(self._cluster):
+                self._report(line)
 
     async def _check_together(
         self,
@@ -174,9 +169,8 @@ class Installer:
         objects = [obj for found in rendered.values() for obj in found]
         created = [*objects, *(cloud_binding(*account) for account in self._cloud_accounts)]
         await check_restrictions(self._cluster, changes, request.choices, created)
-        account = changes[COMPONENT].after["options"]["defaultServiceAccount"]
-        installations = [item for item, _ in targets]
-        upgrade_report = await consents.check_upgrade(self._cluster, installations, workloads, account, created)
+        guards_inputs = COMPONENT in planned and not changes[COMPONENT].after["options"]["defaultServiceAccount"]
+        upgrade_report = await describe_input_editors(self._cluster, created) if guards_inputs else []
         for item, values in targets:
             protected = _operator_namespaces(PlannedInstallation(item, values), found)
             secret_access.check_secret_namespaces(request.choices.databases_in, protected)
@@ -184,22 +178,18 @@ class Installer:
             await team_namespaces.check_namespaces_usable(self._cluster, listed, request.choices.restrict_to)
         await metacontroller.check_crd(self._cluster)
         notes = await check_dropped_protections(self._cluster, changes)
-        for target in targets:
-            chart = target.installation.chart
-            notes += await self._check_images(target, chosen_by[chart], rendered[chart], workloads)
+        for item, _ in targets:
+            notes += self._check_images(item, chosen_by[item.chart], rendered[item.chart], workloads)
         for note in notes:
             self._report(f"{'Would' if request.dry_run else 'This will'} {note}")
         for line in upgrade_report:
             self._report(line)
         return [await self._with_memory(target, chosen_by[target.installation.chart], objects) for target in targets]
 
-    async def _check_images(
-        self, target: PlannedInstallation, choices: Choices, rendered: list[Raw], workloads: list[Workload]
+    def _check_images(
+        self, installation: ChartInstallation, choices: Choices, rendered: list[Raw], workloads: list[Workload]
     ) -> list[str]:
         """Returns the changes of images. A new version of the command, or --force-conflicts, asks for them too."""
-        installation, values = target
-        if may_be_first_build(installation, values):
-            await check_nothing_waits(self._cluster, installation.chart)
         changes = list(find_image_changes(installation, rendered, workloads))
         is_same_version = installation.version == chart_metadata(installation.chart)["version"]
         for change in changes if is_same_version and not self._request.force_conflicts else ():
@@ -223,18 +213,14 @@ class Installer:
         self._report(f"Metacontroller needs {estimate}: raising {changes}")
         return target._replace(values=merge_values(values, {"metacontroller": raised}))
 
-    async def _check_lost_values(self, installation: ChartInstallation, values: Raw) -> None:
-        """Keeps a reinstallation from lifting restrictions. Without a record of them, it looks for their traces."""
+    def _report_recovered_values(self, installation: ChartInstallation) -> None:
+        """Says what a reinstallation takes from the CRDs, after `helm uninstall` has deleted the values."""
         if not installation.has_lost_values:
             return
         if installation.kept_groups:
             self._report(f"The groups of kinds that have CRDs stay enabled: {', '.join(installation.kept_groups)}")
-        if without_removed(installation.restrictions or {}):
+        if installation.restrictions:
             self._report(f"The {installation.chart.title} keeps the restrictions of its earlier release")
-        if installation.restrictions is not None:
-            return
-        if installation.chart.has_team_accounts and dig(values, "options", "defaultServiceAccount") is None:
-            await team_namespaces.check_no_restriction_is_lost(self._cluster)
 
     def _report_changes(self, installation: ChartInstallation, values: Raw) -> None:
         verb = "upgrade" if installation.release else "install"

@@ -12,12 +12,11 @@ from hooks.cli.commands.install.stopped_components import (
     find_stopped_components,
 )
 from hooks.cli.connection.cluster import ApiClient
-from hooks.cli.inspection.protections import ValuePair, find_dropped_protections, list_objects_of
+from hooks.cli.inspection.protections import ValuePair, find_dropped_protections
 from hooks.cli.installation.operators import ARUBA, COMPONENT, OperatorChart
 from hooks.cli.installation.releases.helm import effective_values
 from hooks.cli.installation.releases.installations import ChartInstallation
 from hooks.cli.installation.releases.values import Choices
-from hooks.cli.objects.consents import is_waiting
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 from hooks.component.model.names import GROUP as COMPONENT_GROUP
@@ -45,8 +44,7 @@ class ValueChange(NamedTuple):
         before = effective_values(installation.chart, installation.values)
         after = before if planned is None else effective_values(installation.chart, planned)
         was_installed = installation.release is not None
-        had_roles = (was_installed or installation.owns_crds) and before["rbac"]["aggregate"]
-        had_cloud_role = had_roles and not installation.gives_cloud_to_edit
+        had_cloud_role = (was_installed or installation.owns_crds) and before["rbac"]["aggregate"]
         return cls(before, after, planned is not None, was_installed, installation.has_crds, had_cloud_role)
 
     @property
@@ -60,8 +58,8 @@ Changes = Mapping[OperatorChart, ValueChange]
 async def find_cloud_accounts(cluster: ApiClient, changes: Changes, restrict_to: Sequence[str]) -> list[Account]:
     """Returns the default ServiceAccounts that need a binding for cloud objects, because admin lacks those kinds.
 
-    An administrator may have removed that binding. A Namespace that was allowed before therefore gets it only when it
-    loses the cloud kinds of the role admin, or when it is named while the Aruba operator is added.
+    An administrator may have removed that binding. A Namespace that was allowed before therefore gets it only when the
+    chart begins to create that role for existing cloud kinds, or when it is named while the Aruba operator is added.
     """
     aruba, component = changes[ARUBA], changes[COMPONENT]
     if not (aruba.is_present and aruba.after["rbac"]["aggregate"]):
@@ -109,11 +107,3 @@ async def check_dropped_protections(cluster: ApiClient, changes: Changes) -> lis
     if released:
         raise StopsObjectsError("these values", released, "would let waiting deletions continue")
     return notes
-
-
-async def check_nothing_waits(cluster: ApiClient, chart: OperatorChart) -> None:
-    """Raises `StopsObjectsError` if objects wait for a confirmation that an unknown build might not ask for."""
-    if names := tuple(str(obj.key) for obj in await list_objects_of(cluster, chart) if is_waiting(obj)):
-        cause = "they wait for a confirmation, and the tag of the last image was deleted with the Helm release"
-        waiting = Stopped(names, cause, "Pass the tag of your newest build in --image-tag")
-        raise StopsObjectsError("the default tag", [waiting], "may name an older build that does not ask")

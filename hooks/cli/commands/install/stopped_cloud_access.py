@@ -23,13 +23,8 @@ def find_components_without_cloud_role(components: Iterable[Raw], rbac: Rbac, de
         namespace, account = meta(item)["namespace"], dig(item, "spec", "serviceAccountName") or default_account
         inventory = () if dig(item, "spec", "kubeConfig") or not account else dig(item, "status", "inventory") or ()
         for target in sorted({entry["namespace"] for entry in inventory if entry.get("group") == GROUP}):
-            if not has_cloud_role(rbac, Grantee.account(namespace, account), target):
+            if not rbac.find_grants(Grantee.account(namespace, account), WRITE_CLOUD, target):
                 step = BIND_CLOUD_ROLE.advise(target=target, namespace=namespace, account=account, role=CLOUD_ROLE)
                 cause = f"the ServiceAccount {account} could no longer write cloud objects in {target}"
                 found.append(Stopped((f"Component {path_name(item)}",), cause, step))
     return found
-
-
-def has_cloud_role(rbac: Rbac, grantee: Grantee, namespace: str) -> bool:
-    """The roles edit and admin do not count, because an upgrade takes the cloud kinds out of them."""
-    return any(not grant.is_of_editors for grant in rbac.find_grants(grantee, WRITE_CLOUD, namespace))

@@ -4,11 +4,9 @@ from collections.abc import Sequence
 
 from hooks.cli.connection.cluster import ApiClient, meta, path_name
 from hooks.cli.inspection.rbac import RBAC_API
-from hooks.cli.installation.operators import DEPLOYER
 from hooks.cli.installation.releases import api
 from hooks.cli.objects.object_client import CommandError
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.model.names import API_VERSION
 
 _CONTENT_FIELDS = frozenset({"f:rules", "f:subjects", "f:roleRef"})
 
@@ -33,22 +31,6 @@ async def check_namespaces_usable(cluster: ApiClient, listed: Sequence[str], cre
     else:
         steps.append("To replace it, set the Component operator's value rbac.namespaces to another Namespace")
     raise CommandError(f"the value rbac.namespaces lists the Namespace {problem}. {'. '.join(steps)}")
-
-
-async def check_no_restriction_is_lost(cluster: ApiClient) -> None:
-    """Raises `CommandError` if a Namespace with Components has the ServiceAccount that `--restrict-to` creates.
-
-    `helm uninstall` deletes the values. Without them, a new release would give those Components all permissions.
-    """
-    components = await api.read_all(cluster, f"/apis/{API_VERSION}/components")
-    namespaces = sorted({meta(item)["namespace"] for item in components})
-    if teams := [name for name in namespaces if await has_account(cluster, name, DEPLOYER)]:
-        options = " ".join(f"--restrict-to {name}" for name in teams)
-        raise CommandError(
-            f"the Namespace {teams[0]} has Components and the ServiceAccount {DEPLOYER}, so an earlier release may "
-            f"have restricted them. Its values are gone. To restrict them again, add {options}. To give all Components "
-            "the permissions of a cluster administrator, add --set component.options.defaultServiceAccount="
-        )
 
 
 async def is_administrator(cluster: ApiClient, namespace: str, account: str) -> bool:

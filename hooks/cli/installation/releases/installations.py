@@ -17,7 +17,6 @@ from hooks.cli.installation.operators import OperatorChart
 from hooks.cli.installation.recorded_restrictions import RESTRICTIONS, recorded_restrictions
 from hooks.cli.installation.releases import api
 from hooks.cli.installation.releases.helm import Helm, Release, effective_values, has_webhooks
-from hooks.cli.installation.removed_values import find_removed, find_removed_restrictions
 from hooks.cli.installation.setup.detection import decode_release, is_uninstalled, release_of
 from hooks.cli.objects.object_client import CommandError
 from hooks.common.kube_types.objects import Raw, dig
@@ -49,14 +48,6 @@ class ChartInstallation(NamedTuple):
     """The values that restrict users, as the chart has recorded them in its CRD. They outlast `helm uninstall`."""
     kept_groups: tuple[str, ...] = ()
     """The groups of kinds whose CRDs `helm uninstall` has left."""
-    predates_policies: bool = False
-    """Whether the last release that has run here had no access policies."""
-
-    @property
-    def gives_cloud_to_edit(self) -> bool:
-        """Whether the roles edit and admin have included the cloud kinds so far."""
-        switches = (dig(self.values, "rbac", name) for name in ("aggregate", "aggregateToEdit"))
-        return self.predates_policies and self.chart.has_api_key and False not in switches
 
     @property
     def values(self) -> Raw:
@@ -92,7 +83,6 @@ async def find_installation(cluster: ApiClient, helm: Helm, chart: OperatorChart
         owner = release_of(crd) or (owner if namespace in ("", owner[1]) else new_owner)
         release = await helm.read(*owner)
     found = ChartInstallation(chart, *owner, has_crds=crd is not None, owns_crds=release_of(crd) == owner)
-    found = found._replace(predates_policies=_predates_policies(found, controller, crd, release))
     if foreign := _find_other_manager(found, controller, release):
         values = release.values if release else _read_restrictions(chart, crd)
         return found._replace(foreign=foreign, saved_values=values if controller else None)
@@ -150,21 +140,6 @@ async def unlock_release(cluster: ApiClient, installation: ChartInstallation, re
     await cluster.patch(api.secret_path(namespace, name), {"metadata": metadata, "data": data}, api.MANAGER)
 
 
-def _predates_policies(
-    found: ChartInstallation, controller: Raw | None, crd: Raw | None, release: Release | None
-) -> bool:
-    """Asks the release or the record in the CRD. The live policy may be missing because somebody has deleted it."""
-    if release:
-        policy = f"access.{found.chart.group}"
-        has_policy = any(meta(item).get("name") == policy for item in release.objects)
-        has_failed_upgrade = bool(find_removed_restrictions(release.values))
-        return has_webhooks(release) and (has_failed_upgrade or not has_policy)
-    if not (controller or found.owns_crds):
-        return False
-    recorded = _read_restrictions(found.chart, crd)
-    return recorded is None or any(find_removed(recorded))
-
-
 def _find_other_manager(found: ChartInstallation, controller: Raw | None, release: Release | None) -> str:
     title = found.chart.title
     if release and not (release.chart == found.chart.name and has_webhooks(release)):
@@ -180,7 +155,7 @@ def _find_other_manager(found: ChartInstallation, controller: Raw | None, releas
 
 
 def _read_restrictions(chart: OperatorChart, crd: Raw | None) -> Raw | None:
-    """Returns the recorded values that differ from the chart's defaults. Older charts have recorded none."""
+    """Returns the recorded values that differ from the chart's defaults. None means that there is no record."""
     try:
         recorded = recorded_restrictions(crd)
     except ValueError as error:

@@ -7,7 +7,6 @@ from hooks.cli.inspection.memory import HEADROOM, MemoryEstimate
 from hooks.cli.inspection.protections import TEAM_OPTIONS
 from hooks.cli.installation.operators import API_KEY_SECRET, CHARTS, DEPLOYER, OperatorChart
 from hooks.cli.installation.releases.strict import with_strict
-from hooks.cli.installation.removed_values import without_removed
 from hooks.cli.objects.object_client import CommandError
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.quantities import parse_quantity
@@ -60,7 +59,6 @@ def choose_values(
     An installed release keeps its Metacontroller and gets no defaults, so that an upgrade changes no setting.
     `--registry` keeps the tag and the digest within one version, so that repeating it undoes no upgrade.
     """
-    previous = without_removed(previous)
     if not installed and isinstance(previous.get("metacontroller"), dict):
         rest = {key: value for key, value in previous["metacontroller"].items() if key not in _METACONTROLLER_CHOICE}
         previous = previous | {"metacontroller": rest}

@@ -4,6 +4,7 @@ import json
 import shlex
 from collections.abc import Sequence
 
+from hooks.cli.commands.install.stopped_cloud_access import read_planned_rbac
 from hooks.cli.connection.cluster import ADMISSION_API, ApiClient, path_name
 from hooks.cli.inspection.rbac import RBAC_GROUP, Access, Grant, Rbac, role_binding
 from hooks.cli.installation.releases import api
@@ -23,7 +24,21 @@ _INTRODUCTION = (
 )
 
 
-async def find_unguarded_inputs(cluster: ApiClient) -> dict[Key, list[str]]:
+async def describe_input_editors(cluster: ApiClient, planned: Sequence[Raw] = ()) -> list[str]:
+    """Returns who loses which input, each with the command that grants it. The installation creates `planned`."""
+    readers = await _find_unguarded_inputs(cluster)
+    if not readers:
+        return []
+    rbac = await read_planned_rbac(cluster, planned)
+    lines = []
+    for key in sorted(readers):
+        if editors := _find_editors(key, rbac):
+            lines.append(f"  {key}, read by {list_first(readers[key])}: {', '.join(sorted(set(map(str, editors))))}")
+            lines.append(f"    {_grant_command(key, editors)}")
+    return [*_INTRODUCTION, *lines] if lines else []
+
+
+async def _find_unguarded_inputs(cluster: ApiClient) -> dict[Key, list[str]]:
     """Returns the inputs that the installation begins to guard, each with the Components that read it."""
     components = await api.read_all(cluster, f"/apis/{API_VERSION}/components")
     if not components or await api.read(cluster, f"{ADMISSION_API}/validatingadmissionpolicies/{INPUTS_POLICY}"):
@@ -47,19 +62,6 @@ async def _read(cluster: ApiClient, key: Key) -> Raw | None:
     if not version:
         return None
     return await api.read(cluster, path_of(f"/apis/{version}", INPUT_PLURALS[key[:2]], key.namespace, key.name))
-
-
-def describe_input_editors(readers: dict[Key, list[str]], rbac: Rbac) -> list[str]:
-    """Returns who loses which input, each with the command that grants it.
-
-    These are commands, so that nobody applies them unawares with the manifests that replace the consents.
-    """
-    lines = []
-    for key in sorted(readers):
-        if editors := _find_editors(key, rbac):
-            lines.append(f"  {key}, read by {list_first(readers[key])}: {', '.join(sorted(set(map(str, editors))))}")
-            lines.append(f"    {_grant_command(key, editors)}")
-    return [*_INTRODUCTION, *lines] if lines else []
 
 
 def _find_editors(key: Key, rbac: Rbac) -> list[Grant]:
