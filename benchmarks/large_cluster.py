@@ -14,7 +14,7 @@ import yaml
 
 from benchmarks.figures import Figure
 from benchmarks.process import peak_memory
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.inspection.memory import MemoryEstimate, estimate_memory
 from hooks.common.clock import SystemClock
 from hooks.common.kube_types.quantities import parse_quantity
@@ -70,7 +70,7 @@ async def _restart(env: InstallEnvironment, name: str) -> list[Figure]:
     """)
     pod = json.loads(await env.sh("kubectl -n component-system get pod metacontroller-0 -o json"))
     limit = float(parse_quantity(pod["spec"]["containers"][0]["resources"]["limits"]["memory"]) or 0) / MIB
-    cluster = ApiClient(env.kube, SystemClock())
+    cluster = CommandClient(env.kube, SystemClock())
     estimate = await estimate_memory(cluster)
     assert isinstance(estimate, MemoryEstimate), estimate
     return [

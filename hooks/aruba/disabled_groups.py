@@ -8,13 +8,13 @@ from collections.abc import Collection
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.common.deadline import own_deadline
-from hooks.kube import KubeClient
+from hooks.kube.own_kinds import OwnKinds
 
 TIMEOUT = 5.0
 """Time limit in seconds for all requests. The process serves nothing meanwhile."""
 
 
-async def find_groups_in_use(catalog: Catalog, enabled: Collection[str], kube: KubeClient) -> dict[str, str]:
+async def find_groups_in_use(catalog: Catalog, enabled: Collection[str], kube: OwnKinds) -> dict[str, str]:
     """Returns a warning by group. Only objects with a phase count, because the operator has reconciled them."""
     disabled = [kind for kind in catalog if kind.group and kind.group not in enabled]
     with own_deadline(kube, TIMEOUT):
@@ -27,6 +27,6 @@ async def find_groups_in_use(catalog: Catalog, enabled: Collection[str], kube: K
     }
 
 
-async def _is_in_use(kind: Kind, kube: KubeClient) -> bool:
+async def _is_in_use(kind: Kind, kube: OwnKinds) -> bool:
     listed = await kube.list_objects(kind.names.plural, "")
     return isinstance(listed, list) and any((item.get("status") or {}).get("phase") for item in listed)

@@ -29,6 +29,7 @@ from hooks.common.http import AsyncClient
 from hooks.common.settings import SettingsWatcher
 from hooks.common.telemetry import Telemetry
 from hooks.kube import KubeClient
+from hooks.kube.own_kinds import OwnKinds
 from hooks.server import OPEN_ACCESS, AccessPolicy, assembly, startup
 
 T = TypeVar("T")
@@ -51,7 +52,7 @@ async def start(
 ) -> assembly.OperatorApp:
     """Assembles the operator for the groups of kinds that are enabled, and for those that still have objects."""
     enabled, kinds = assembly.settings_reader(settings)().kind_groups, discover()
-    client = KubeClient(kube, clock, GROUP, VERSION, NAME, summarize=partial(summarize, kinds))
+    client = OwnKinds(KubeClient(kube, clock, NAME), GROUP, VERSION, summarize=partial(summarize, kinds))
     in_use = await find_groups_in_use(kinds, enabled, client)
     with_notes = access._replace(notes=lambda: (*access.notes(), *in_use.values()))
     catalog = kinds.only({*enabled, *in_use})
@@ -81,7 +82,8 @@ def assemble(  # noqa: PLR0913 - the assembly gets every port by name
     current = read_settings()
     catalog = catalog or discover(current.kind_groups)
     monitoring = PeerMonitor(catalog, telemetry, clock, read_settings)
-    kube_port = KubeClient(kube, clock, GROUP, VERSION, NAME, monitoring.record_kubernetes, partial(summarize, catalog))
+    client = KubeClient(kube, clock, NAME, monitoring.record_kubernetes)
+    kube_port = OwnKinds(client, GROUP, VERSION, partial(summarize, catalog))
     limits = ClientLimits(rate=current.rate_limit / current.replicas)
     credentials = credential_source(read_settings, clock, monitoring.record_vault, vault)
     cloud_port = CloudClient(

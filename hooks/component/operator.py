@@ -42,7 +42,7 @@ from hooks.component.settings import Settings
 from hooks.component.sources.resolve import SourceResolver
 from hooks.kube import KubeClient
 from hooks.kube.config import untrusted_client
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.own_kinds import OwnKinds
 from hooks.server import OPEN_ACCESS, AccessPolicy, PeerHealth, assembly, startup
 
 METRICS = "component"
@@ -84,8 +84,8 @@ def assemble(  # noqa: PLR0913 - tests replace each part
         counters.count_request(verb)
         api_health.record_response(status)
 
-    kube_client = KubeClient(kube, clock, GROUP, VERSION, SAP_OPERATOR_NAME, on_response, summarize_component)
-    client = DynamicClient(kube, clock, SAP_OPERATOR_NAME, on_response)
+    client = KubeClient(kube, clock, SAP_OPERATOR_NAME, on_response)
+    own_kinds = OwnKinds(client, GROUP, VERSION, summarize_component)
     current = assembly.settings_reader(settings)
     sources = SourceResolver(
         client,
@@ -105,7 +105,7 @@ def assemble(  # noqa: PLR0913 - tests replace each part
         return current().events == "all"
 
     component_events = ComponentEventRecorder(client.transport, notifications, counters, all_events)
-    dependent_events = DependentEventRecorder(kube_client, counters, redactor, all_events)
+    dependent_events = DependentEventRecorder(own_kinds, counters, redactor, all_events)
     recorder = Recorder(counters, component_events, dependent_events, redactor)
     monitor, states = RenderMonitor(renderer), StateCollector(client)
     for collector in (monitor, states, RemoteMonitor(remotes)):
@@ -120,21 +120,21 @@ def assemble(  # noqa: PLR0913 - tests replace each part
         await remotes.close_unused(keep=0)
         await renderer.pool.aclose()
 
-    clusters = ClusterResolver(client, kube_client, remotes, current)
-    search = ComponentSearch(client, kube_client, current)
+    clusters = ClusterResolver(client, own_kinds, remotes, current)
+    search = ComponentSearch(client, own_kinds, current)
     dependencies = DependencyChecker(search)
     key = RandomKey(client, current().namespace)
     history = HistoryStore(client, key)
     ports = Ports(
         client,
-        kube_client,
+        own_kinds,
         PassSteps(
             dependencies.read, clusters.resolve, sources.resolve, renderer.render, history.write, recorder.listener
         ),
         sources,
         clusters,
         search,
-        LabelWriter(client, kube_client, telemetry.log),
+        LabelWriter(client, own_kinds, telemetry.log),
         dependencies,
         current,
         CascadeDetector(client),
@@ -147,7 +147,7 @@ def assemble(  # noqa: PLR0913 - tests replace each part
     return assembly.assemble_app(
         [build_controllers(ports, recorder)],
         settings,
-        kube=kube_client,
+        kube=own_kinds,
         clock=clock,
         telemetry=telemetry,
         access=access,

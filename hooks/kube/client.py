@@ -1,234 +1,319 @@
-"""Sends the Kubernetes API requests of a pass. Objects are plain JSON.
+"""Reads and writes objects of any kind. Every refusal is a value, never an exception.
 
-The client is also a `Clock` that follows the API server's time. Failures are returned, not raised.
+Writes return `Stale` if the live object is not the one that the caller has read, and nothing was changed then.
+A `KubeFailure` is permanent if the API server will refuse the same request again.
 """
 
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
-from datetime import datetime
-from functools import partial
-from typing import Any, TypeVar
+from collections.abc import Awaitable, Callable
+from contextlib import suppress
+from copy import copy
+from functools import lru_cache, partial
+from typing import Any, Unpack
+from urllib.parse import quote
+
+from cachetools import LRUCache
 
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient, Response
-from hooks.common.kube_types.objects import Changes, FencedObject, Raw, dig
-from hooks.common.kube_types.results import KubeFailure, Patched, Stale
-from hooks.common.kube_types.secrets import SecretValue, secret_value_of
-from hooks.kube.coalescing import ReadCoalescer
-from hooks.kube.events import EventSender
-from hooks.kube.lists import KindLister, ListResult
+from hooks.common.http.responses import MemoryAllowance
+from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.kube.discovery import CACHE_TTL, Discovery
+from hooks.kube.interface import ListQuery, ListResult, Patch, ReadResult, SearchQuery, WriteResult
 from hooks.kube.responses import (
     is_not_found,
     is_precondition_failed,
     json_body,
+    to_body,
     to_failure,
     to_object,
-    to_patched,
     to_stale,
+    to_write_result,
 )
-from hooks.kube.secrets import SecretClient
-from hooks.kube.transport import JSON, JSON_PATCH, MERGE_PATCH, KubeTransport, Observe, path_of
+from hooks.kube.rest import METADATA_LIST, PAGE, RestClient
+from hooks.kube.transport import JSON, JSON_PATCH, MERGE_PATCH, Observe
 
-METADATA_ONLY = {"Accept": "application/json;g=meta.k8s.io;v=v1;as=PartialObjectMetadata,application/json"}
-CRD_API = "/apis/apiextensions.k8s.io/v1"
+SMALL_PAGE = 100
+APPLY_PATCH = "application/apply-patch+yaml"
 
-PATCH_TEST_FAILURES = (400, 404, 409, 413, 415, 422)
-"""Responses to a JSON patch after which a read and a merge patch may succeed, or say better what is wrong."""
+SEARCH_BYTES = 16 * 2**20
+"""Memory for the result of `search`. The cache has no pages, so a larger result is listed in the ordinary way."""
+STATUS_BYTES = 2**21
+"""Memory for the statuses that `list_with_status` keeps."""
 
-Result = TypeVar("Result")
+_quote_segment = lru_cache(1024)(partial(quote, safe=":"))
+_CRDS = ApiResource("apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", False)
+
+Interceptor = Callable[[ApiResource, str, str, Raw | None], Awaitable[Raw | None]]
+"""Takes the kind, Namespace and name of a `get` and its result, and returns the result for the caller."""
 
 
-class KubeClient:
-    """Reads and writes objects of one API group. `component` is the source of Events and the field manager.
+class KubeClient(RestClient):
+    """Reads and writes objects of any kind. `manager` is the field manager of all writes."""
 
-    `summarize` gets a plural and a listed object, and returns the parts of it that the operator reads.
-    """
+    is_preview = False
+    """It predicts what an operator would do, with the permissions of a user, who may see less than that operator."""
 
     def __init__(
         self,
         client: AsyncClient,
         clock: Clock,
-        group: str,
-        version: str,
-        component: str,
+        manager: str,
         observe: Observe | None = None,
-        summarize: Callable[[str, Raw], Raw] = lambda _plural, raw: raw,
+        allowance: MemoryAllowance | None = None,
     ) -> None:
-        self._transport = KubeTransport(client, clock, observe)
-        self._clock = clock
-        self._group = group
-        self._prefix = f"/apis/{group}/{version}"
-        self._component = component
-        self._events = EventSender(self._transport, component)
-        self.secrets = SecretClient(self._transport, component)
-        self._cluster_id: str | None = None
-        self._coalescer: ReadCoalescer[Raw | KubeFailure | None] = ReadCoalescer(clock)
-        self._summarize = summarize
-        self._listers: dict[str, KindLister] = {}
+        super().__init__(client, clock, manager, observe, allowance)
+        self._own_transport = self.transport
+        self._discovery = Discovery()
+        self._crd_annotations: dict[str, tuple[float, dict[str, str] | KubeFailure]] = {}
+        self._crd_lock = asyncio.Lock()
+        self._interceptor: Interceptor | None = None
+        self._statuses: LRUCache[tuple[str, str], Raw] = LRUCache(STATUS_BYTES, lambda status: len(repr(status)))
 
-    def now(self) -> datetime:
-        """Returns the API server's time."""
-        return self._transport.time.now()
+    def impersonating(self, user: str) -> KubeClient:
+        """Returns a client with the permissions of this user. It shares the discovery cache with this client."""
+        other = copy(self)
+        other.transport = self.transport.impersonating(user)
+        return other
 
-    def monotonic(self) -> float:
-        """Returns seconds that never decrease."""
-        return self._clock.monotonic()
+    def as_itself(self) -> KubeClient:
+        """Returns this client without impersonation."""
+        other = copy(self)
+        other.transport = self._own_transport
+        return other
 
-    async def sleep(self, seconds: float) -> None:
-        await self._transport.time.sleep(seconds)
+    def as_manager(self, manager: str) -> KubeClient:
+        """Returns a client that writes as another field manager."""
+        other = copy(self)
+        other.manager = manager
+        return other
 
-    async def patch_metadata(
-        self, target: FencedObject, annotations: Changes, labels: Changes
-    ) -> Patched | Stale | KubeFailure:
-        """Merges annotations and labels (None removes), if the object still has this uid and resourceVersion."""
-        parts = (("annotations", annotations), ("labels", labels))
-        changes = {key: dict(changed) for key, changed in parts if changed}
-        return await self._patch(target, changes)
+    def intercepting(self, interceptor: Interceptor) -> KubeClient:
+        """Returns a client that passes the result of each successful `get` through this function."""
+        other = copy(self)
+        other._interceptor = interceptor  # noqa: SLF001 - the same class
+        return other
 
-    async def patch_if_equal(self, plural: str, expected_object: Raw, metadata: Raw) -> Patched | KubeFailure | None:
-        """Sets fields of the metadata with a JSON patch, whose tests compare the object in the same transaction."""
-        meta = expected_object["metadata"]
-        expected = {f"/metadata/{name}": value for name, value in meta.items()}
-        expected |= {f"/{name}": value for name, value in expected_object.items() if name != "metadata"}
-        operations = [{"op": "test", "path": path, "value": value} for path, value in expected.items()]
-        operations += [{"op": "add", "path": f"/metadata/{name}", "value": value} for name, value in metadata.items()]
-        target, query = (plural, meta["namespace"] or "", meta["name"]), {"fieldManager": self._component}
-        response = await self._request("PATCH", target, query=query, content=operations, media=JSON_PATCH)
-        if isinstance(response, KubeFailure):
-            return response
-        if response.status_code == 200:
-            return to_patched(response)
-        return None if response.status_code in PATCH_TEST_FAILURES else to_failure(response)
+    async def crd_annotations(self, name: str, fresh: bool = False) -> dict[str, str] | KubeFailure:
+        """Returns the values of one annotation by the names of the CRDs. They are cached as long as the served kinds.
 
-    async def set_finalizers(self, target: FencedObject, finalizers: list[str]) -> Patched | Stale | KubeFailure:
-        """Replaces the finalizers, if the object still has this uid and resourceVersion."""
-        return await self._patch(target, {"finalizers": finalizers})
+        It does not impersonate, because few users may read CRDs. Concurrent callers share one request.
+        """
+        oldest = self.transport.time.monotonic() - (0 if fresh else CACHE_TTL)
+        async with self._crd_lock:
+            if name not in self._crd_annotations or self._crd_annotations[name][0] < oldest:
+                began, crds = self.transport.time.monotonic(), await self.as_itself().search(_CRDS)
+                if isinstance(crds, KubeFailure) and not crds.permanent:
+                    return crds
+                metadata = () if isinstance(crds, KubeFailure) else (crd["metadata"] for crd in crds)
+                values = ((meta["name"], (meta.get("annotations") or {}).get(name)) for meta in metadata)
+                found = {crd: value for crd, value in values if value is not None}
+                self._crd_annotations[name] = began, crds if isinstance(crds, KubeFailure) else found
+            return self._crd_annotations[name][1]
 
-    async def _patch(self, target: FencedObject, changes: Mapping[str, Any]) -> Patched | Stale | KubeFailure:
-        """Merges into the metadata. The API server checks uid and resourceVersion (protocol §4.3)."""
-        content = {"metadata": {"uid": target.uid, "resourceVersion": target.resource_version, **changes}}
-        query = {"fieldManager": self._component}
-        response = await self._request("PATCH", target[:3], query=query, content=content, media=MERGE_PATCH)
-        if isinstance(response, KubeFailure):
-            return response
-        if response.status_code == 200:
-            return to_patched(response)
-        is_stale = is_not_found(response) or is_precondition_failed(response)
-        return to_stale(response) if is_stale else to_failure(response)
+    async def resources(self, fresh: bool = False) -> ApiResources | KubeFailure:
+        """Returns the kinds that the API server serves. `fresh` asks it in any case."""
+        return await self._discovery.resources(self.transport, fresh)
 
-    async def get_object(self, plural: str, namespace: str, name: str) -> Raw | KubeFailure | None:
+    async def version(self) -> Raw | KubeFailure:
+        """Returns the version of the API server."""
+        response = await self.send("GET", "/version", resource="discovery")
+        return response if isinstance(response, KubeFailure) else to_body(response)
+
+    async def get(self, resource: ApiResource, namespace: str, name: str) -> ReadResult:
         """Returns the live object, or None if it does not exist."""
-        return to_object(await self._request("GET", (plural, namespace, name)))
-
-    async def get_shared(self, plural: str, namespace: str, name: str) -> Raw | KubeFailure | None:
-        """Returns the live object, with one request for all passes that ask at about the same time."""
-        return await self._get(self._prefix, (plural, namespace, name))
-
-    async def gather(self, calls: Iterable[Awaitable[Result]]) -> list[Result]:
-        """Makes the calls concurrently."""
-        return list(await asyncio.gather(*calls))
-
-    async def list_objects(self, plural: str, selector: str) -> ListResult:
-        """Returns all objects of a kind in all namespaces that match the label selector, if there is one."""
-        if plural not in self._listers:
-            self._listers[plural] = self._new_lister(plural, "")
-        return await self._listers[plural].read(selector)
-
-    async def list_in_namespace(self, plural: str, namespace: str, selector: str) -> ListResult:
-        """Like `list_objects`, for one namespace."""
-        return await self._new_lister(plural, namespace).read(selector)
-
-    def _new_lister(self, plural: str, namespace: str) -> KindLister:
-        path = path_of(self._prefix, plural, namespace)
-        return KindLister(self._transport, self._clock, path, plural, partial(self._summarize, plural))
-
-    async def create(self, plural: str, obj: Raw) -> Stale | KubeFailure | None:
-        """Creates an object. Returns `Stale` if its name is taken."""
-        target, query = (plural, obj["metadata"]["namespace"], None), {"fieldManager": self._component}
-        response = await self._request("POST", target, query=query, content=obj, media=JSON)
-        if isinstance(response, KubeFailure):
-            return response
-        if response.is_success:
-            return None
-        return to_stale(response) if response.status_code == 409 else to_failure(response)
-
-    async def delete(self, plural: str, namespace: str, name: str, uid: str) -> Stale | KubeFailure | None:
-        """Deletes one object, if it still has this uid. Returns None also if it no longer exists."""
-        options = {"apiVersion": "v1", "kind": "DeleteOptions", "preconditions": {"uid": uid}}
-        response = await self._request("DELETE", (plural, namespace, name), content=options)
-        if isinstance(response, KubeFailure):
-            return response
-        if response.status_code in {200, 202} or is_not_found(response):
-            return None
-        return to_stale(response) if is_precondition_failed(response) else to_failure(response)
-
-    async def get_namespace(self, name: str) -> Raw | KubeFailure | None:
-        """Returns the live Namespace, None if it does not exist."""
-        return await self._get("/api/v1", ("namespaces", "", name))
-
-    async def secret_value(
-        self, namespace: str, name: str, key: str, secret_types: tuple[str, ...]
-    ) -> SecretValue | KubeFailure | None:
-        """Returns one value of a Secret, with UID and version; None unless it has this key and one of the types."""
-        found = await self._get("/api/v1", ("secrets", namespace, name))
-        return secret_value_of(found, key, secret_types) if isinstance(found, dict) else found
-
-    async def create_secret(self, secret: Raw) -> Raw | Stale | KubeFailure:
-        return await self.secrets.create(secret)
-
-    async def cluster_id(self) -> str | KubeFailure:
-        """Returns the UID of the Namespace kube-system, the usual ID of a cluster; empty if it may not be read."""
-        if self._cluster_id is None:
-            found = await self.get_namespace("kube-system")
-            if isinstance(found, KubeFailure) and not found.permanent:
-                return found
-            meta = dig(found, "metadata")
-            self._cluster_id = str((meta or {}).get("uid") or "")
-        return self._cluster_id
-
-    async def plurals(self) -> frozenset[str]:
-        """Returns the kinds of the group that the API server is known to serve. This needs no permission."""
-        response = await self._transport.request("GET", self._prefix, resource="discovery")
-        found = {} if isinstance(response, KubeFailure) else json_body(response)
-        return frozenset(resource["name"] for resource in found.get("resources") or ())
-
-    async def is_crd_deleting(self, plural: str) -> bool | KubeFailure:
-        """Returns whether the CustomResourceDefinition is deleted or being deleted, and its objects with it."""
-        crd_name = f"{plural}.{self._group}"
-        found = await self._get(CRD_API, ("customresourcedefinitions", "", crd_name), METADATA_ONLY)
-        if isinstance(found, KubeFailure):
+        found = to_object(await self._request("GET", resource, namespace, name))
+        if self._interceptor is None or isinstance(found, KubeFailure):
             return found
-        return found is None or bool((found.get("metadata") or {}).get("deletionTimestamp"))
+        return await self._interceptor(resource, namespace, name, found)
 
-    async def _get(
-        self, prefix: str, target: tuple[str, str, str], headers: Mapping[str, str] | None = None
-    ) -> Raw | KubeFailure | None:
-        try:
-            path = path_of(prefix, *target)
-        except ValueError:
-            return None  # no object can have this name
+    async def get_cached(self, resource: ApiResource, namespace: str, name: str) -> ReadResult:
+        """Returns the object from the API server's cache, which is cheaper than `get`, but may be outdated."""
+        response = await self._request("GET", resource, namespace, name, query={"resourceVersion": "0"})
+        return to_object(response)
 
-        async def read(_queries: Sequence[str]) -> Raw | KubeFailure | None:
-            return to_object(await self._transport.request("GET", path, resource=target[0], headers=headers))
+    async def list(self, resource: ApiResource, **query: Unpack[ListQuery]) -> ListResult:
+        """Returns the objects that match the query."""
+        found: list[Raw] = []
+        namespace, summary, limit = query.get("namespace", ""), query.get("summary"), query.get("limit")
+        size = SMALL_PAGE if summary else PAGE
+        params = {"limit": str(min(size, limit or size)), **_selector_params(query)}
+        headers = {"Accept": METADATA_LIST} if query.get("metadata_only") else {}
+        while True:
+            response = await self._request("GET", resource, namespace, None, query=params, headers=headers)
+            if isinstance(response, KubeFailure):
+                return response
+            if response.status_code == 400 and params.pop("fieldSelector", ""):
+                continue  # Kubernetes 1.30 cannot select by this field
+            page = json_body(response)
+            if response.status_code != 200 or "items" not in page:
+                return to_failure(response)
+            found += _items_of(page, resource, summary)
+            token = (page.get("metadata") or {}).get("continue")
+            if not token or (limit is not None and len(found) >= limit):
+                return found
+            params["continue"] = str(token)
 
-        return await self._coalescer.join(path, read)
+    async def search(self, resource: ApiResource, since: str = "0", **query: Unpack[SearchQuery]) -> ListResult:
+        """Is like `list`, but reads the API server's cache. Without `summary`, it returns only the metadata.
 
-    def record_event(self, raw: Raw, kind: str, warning: bool, reason: str, message: str, occasion: str = "") -> None:
-        """Records an Event in the background, so that it never delays or fails a pass."""
-        self._events.record(raw, kind, warning, reason, message, occasion)
+        The result may be outdated, but not older than the resourceVersion `since` of an object of this kind. For an
+        ordinary list, some API servers read and decode all objects from etcd, however few of them match.
+        """
+        namespace, summary = query.get("namespace", ""), query.get("summary")
+        params = {"resourceVersion": since, "resourceVersionMatch": "NotOlderThan", **_selector_params(query)}
+        limited, headers = copy(self), {} if summary else {"Accept": METADATA_LIST}
+        limited.transport = self.transport.with_allowance(MemoryAllowance(SEARCH_BYTES))
+        response = await limited._request("GET", resource, namespace, None, query=params, headers=headers)  # noqa: SLF001 - the same class
+        if isinstance(response, Response) and response.status_code == 429:
+            return to_failure(response)
+        if isinstance(response, Response) and response.status_code == 200 and "items" in (page := json_body(response)):
+            return _items_of(page, resource, summary)
+        return await self.list(resource, metadata_only=not summary, **query)
 
-    async def drain(self) -> None:
-        """Sends the queued Events until the deadline and drops the rest."""
-        await self._events.drain()
+    async def list_with_status(self, resource: ApiResource, selector: str) -> ListResult:
+        """Lists large objects that rarely change, with at least their metadata and status.
+
+        They are only read whole if one has a new resourceVersion.
+        """
+        if self._statuses:
+            found = await self.list(resource, selector=selector, metadata_only=True)
+            if isinstance(found, KubeFailure):
+                return found
+            if all(_version_key(item) in self._statuses for item in found):
+                return [{"status": self._statuses[_version_key(item)], **item} for item in found]
+        found = await self.list(resource, selector=selector)
+        for item in () if isinstance(found, KubeFailure) else found:
+            with suppress(ValueError):  # it is too large to keep
+                self._statuses[_version_key(item)] = item.get("status") or {}
+        return found
+
+    async def apply(self, resource: ApiResource, obj: Raw) -> WriteResult:
+        """Applies the object server-side and takes over fields of other managers.
+
+        `metadata.resourceVersion` fences the write; `ABSENT_VERSION` creates the object or gives `Stale`.
+        """
+        return await self._write(APPLY_PATCH, resource, obj, obj, force="true")
+
+    async def try_apply(self, resource: ApiResource, obj: Raw) -> WriteResult:
+        """Returns what `apply` would make of the object, and changes nothing."""
+        return await self._write(APPLY_PATCH, resource, obj, obj, force="true", dryRun="All")
+
+    async def create(self, resource: ApiResource, obj: Raw) -> WriteResult:
+        """Creates the object. `Stale` means that it already exists. An unknown field is refused, as by `apply`."""
+        return await self._post(resource, obj)
+
+    async def try_create(self, resource: ApiResource, obj: Raw) -> WriteResult:
+        """Creates the object as a dry run. The API server reports an existing object only after its other checks."""
+        return await self._post(resource, obj, dryRun="All")
+
+    async def _post(self, resource: ApiResource, obj: Raw, **extra: str) -> WriteResult:
+        namespace = obj["metadata"].get("namespace", "")
+        query = {"fieldManager": self.manager, "fieldValidation": "Strict", **extra}
+        response = await self._request("POST", resource, namespace, None, query=query, content=obj)
+        return to_write_result(response, resource.plural)
+
+    async def replace(self, resource: ApiResource, obj: Raw) -> WriteResult:
+        """Replaces the live object, if it still has the given `metadata.resourceVersion`."""
+        return await self._write(JSON, resource, obj, obj, fieldValidation="Strict")
+
+    async def try_replace(self, resource: ApiResource, obj: Raw) -> WriteResult:
+        """Returns what `replace` would make of the object, and changes nothing."""
+        return await self._write(JSON, resource, obj, obj, fieldValidation="Strict", dryRun="All")
+
+    async def try_set(self, resource: ApiResource, obj: Raw) -> WriteResult:
+        """Returns the live object with the top-level fields of `obj`, after defaulting and admission. Changes nothing.
+
+        Unlike `try_replace`, it needs only the permission to patch.
+        """
+        change = [{"op": "add", "path": f"/{name}", "value": value} for name, value in obj.items()]
+        return await self._write(JSON_PATCH, resource, obj, change, dryRun="All")
+
+    async def patch(self, resource: ApiResource, obj: Raw, change: Patch) -> WriteResult:
+        """Changes the live object that `obj` names: by a merge patch, or by a list of JSON patch operations.
+
+        `metadata.resourceVersion` in the merge patch, or a test of it in the JSON patch, fences the write.
+        """
+        media = MERGE_PATCH if isinstance(change, dict) else JSON_PATCH
+        return await self._write(media, resource, obj, change)
+
+    async def patch_status(self, resource: ApiResource, obj: Raw, status: Raw) -> WriteResult:
+        """Merges these fields into the status of the live object that `obj` names."""
+        return await self._write(MERGE_PATCH, resource, obj, {"status": status}, suffix="/status")
+
+    async def try_patch(self, resource: ApiResource, obj: Raw, change: Raw) -> WriteResult:
+        """Returns what a merge patch would make of the object, and changes nothing."""
+        return await self._write(MERGE_PATCH, resource, obj, change, dryRun="All")
+
+    async def try_delete(self, resource: ApiResource, obj: Raw) -> WriteResult | None:
+        """Deletes the object as a dry run."""
+        return await self._delete(resource, obj, dryRun=["All"])
+
+    async def delete(self, resource: ApiResource, obj: Raw, orphan: bool = False) -> WriteResult | None:
+        """Deletes exactly the object that was read: with its uid and resourceVersion.
+
+        Returns None if it is gone, or the object if it waits for finalizers. Its dependents are deleted later, unless
+        `orphan` is set.
+        """
+        return await self._delete(resource, obj, propagationPolicy="Orphan" if orphan else "Background")
+
+    async def _delete(self, resource: ApiResource, obj: Raw, **extra: Any) -> WriteResult | None:
+        meta = obj["metadata"]
+        options = {
+            "apiVersion": "v1",
+            "kind": "DeleteOptions",
+            "preconditions": {"uid": meta["uid"], "resourceVersion": meta["resourceVersion"]},
+            **extra,
+        }
+        response = await self._request(
+            "DELETE", resource, meta.get("namespace", ""), meta["name"], content=options, media=JSON
+        )
+        if isinstance(response, KubeFailure):
+            return response
+        # For some kinds, such as ServiceAccount, the response is the object although it is gone.
+        is_deleted = response.is_success and "deletionTimestamp" not in json_body(response).get("metadata", {})
+        if is_not_found(response) or is_deleted:
+            return None
+        return to_stale(response) if is_precondition_failed(response) else to_write_result(response, resource.plural)
+
+    async def _write(
+        self, media: str, resource: ApiResource, obj: Raw, content: Patch, suffix: str = "", **params: str
+    ) -> WriteResult:
+        """Sends a PUT if the media type is plain JSON, and else a PATCH, to the object that `obj` names."""
+        method, meta = "PUT" if media == JSON else "PATCH", obj["metadata"]
+        request = {"query": {"fieldManager": self.manager, **params}, "content": content, "media": media}
+        namespace = meta.get("namespace", "")
+        response = await self._request(method, resource, namespace, meta["name"], suffix, **request)
+        return to_write_result(response, resource.plural)
 
     async def _request(
-        self, method: str, target: tuple[str, str, str | None], **request: Any
+        self, method: str, resource: ApiResource, namespace: str, name: str | None, suffix: str = "", **request: Any
     ) -> Response | KubeFailure:
-        plural, namespace, name = target
-        try:
-            path = path_of(self._prefix, plural, namespace, name)
-        except ValueError as error:
-            return KubeFailure(str(error))
-        return await self._transport.request(method, path, resource=plural, **request)
+        root = f"/apis/{resource.group}/{resource.version}" if resource.group else f"/api/{resource.version}"
+        parts = [*(("namespaces", namespace) if namespace else ()), resource.plural, *(() if name is None else (name,))]
+        if any(part in ("", ".", "..") or "/" in part for part in parts):  # such a part would lead to another path
+            return KubeFailure(f"{name!r} in {namespace!r} is not a valid object name", permanent=True)
+        path = "/".join([root, *map(_quote_segment, parts)]) + suffix
+        return await self.request(method, path, resource=resource.plural, **request)
+
+
+def _selector_params(query: SearchQuery) -> dict[str, str]:
+    """Leaves out the fields whose value would need escapes, such as the names of some Roles."""
+    fields = query.get("fields") or {}
+    tests = (f"{path}={value}" for path, value in fields.items() if set(value).isdisjoint("\\,="))
+    params = {"labelSelector": query.get("selector", ""), "fieldSelector": ",".join(tests)}
+    return {name: text for name, text in params.items() if text}
+
+
+def _items_of(page: Raw, resource: ApiResource, summary: Callable[[Raw], Raw] | None) -> list[Raw]:
+    """The items of a list have neither kind nor apiVersion. An empty list of metadata has the items null."""
+    items = (summary(item) if summary else item for item in page["items"] or ())
+    return [{**item, "apiVersion": resource.api_version, "kind": resource.kind} for item in items]
+
+
+def _version_key(obj: Raw) -> tuple[str, str]:
+    return obj["metadata"].get("uid", ""), obj["metadata"].get("resourceVersion", "")

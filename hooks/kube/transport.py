@@ -89,7 +89,7 @@ class KubeTransport:
         method: str,
         path: str,
         *,
-        resource: str,
+        resource: str = "",
         query: Mapping[str, str] | None = None,
         content: Mapping[str, Any] | Sequence[Any] | None = None,
         media: str = JSON,

@@ -15,7 +15,7 @@ from hooks.common.telemetry import Telemetry
 from hooks.common.telemetry.log import create_logger, redirect_loggers
 from hooks.common.telemetry.metrics import Metrics
 from hooks.common.webhook_api.controller import Controller
-from hooks.kube import KubeClient
+from hooks.kube.own_kinds import OwnKinds
 from hooks.server import OPEN_ACCESS, AccessPolicy, HealthChecks, InFlightLimiter, ServerLimits, build_webhook_app
 from hooks.server.health import HealthSource
 
@@ -42,7 +42,7 @@ def assemble_app(
     groups: Iterable[Mapping[str, Controller]],
     settings: SettingsWatcher[S] | S,
     *,
-    kube: KubeClient,
+    kube: OwnKinds,
     clock: Clock,
     telemetry: Telemetry,
     peers: Mapping[str, HealthSource],

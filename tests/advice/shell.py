@@ -21,7 +21,7 @@ from http.server import BaseHTTPRequestHandler
 from pathlib import Path
 
 from hooks.aruba.kinds import discover
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.objects.object_client import ObjectClient
 from hooks.cli.usage import usage_of
 from hooks.common.http import AsyncClient
@@ -65,7 +65,7 @@ async def run_line(line: str, client: AsyncClient) -> None:
     usage_of(name).add_arguments(parser)
     parser.set_defaults(program=f"kubectl {plugin}")
     args = parser.parse_args(words)
-    objects = ObjectClient(ApiClient(client, LoopClock()), discover(), getattr(args, "timeout", None) or 0.0)
+    objects = ObjectClient(CommandClient(client, LoopClock()), discover(), getattr(args, "timeout", None) or 0.0)
     assert await entry_point(name)(objects, "" if args.all_namespaces else args.namespace or "default", args) == 0, line
 
 

@@ -20,7 +20,7 @@ from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.names import UPDATE_POLICY
 from hooks.component.model.status import Key
 from hooks.component.names import FLUX_API_VERSION, NAMESPACE, operator_names
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube import KubeClient
 from hooks.manifests import all_controllers
 from hooks.manifests.controllers import SecretLocation, WebhookAuth
 from tests.e2e.components import install_components
@@ -63,7 +63,7 @@ async def test_an_update_that_arrives_after_the_deletion_creates_nothing(policy:
     role = role._replace(key=Key.of(body), body=body)
     async with cluster.client() as kube:
         clock = SystemClock()
-        client, deadline = DynamicClient(kube, clock, "component-operator.cs.sap.com"), Deadline(clock.monotonic() + 60)
+        client, deadline = KubeClient(kube, clock, "component-operator.cs.sap.com"), Deadline(clock.monotonic() + 60)
         served = await client.resources(deadline)
         owner, create_namespaces = owner_id("cluster", "default", "app"), False
         writer = DependentWriter(client, served, owner, create_namespaces, clock, deadline, Advisor(), default_kinds())

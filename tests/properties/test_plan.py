@@ -23,7 +23,7 @@ from hooks.aruba.planning import FinalStatus, PlannedAction, ShadowCloud, simula
 from hooks.aruba.planning.simulation import ShadowClock
 from hooks.aruba.settings import Settings
 from hooks.cli.connection.cloud import RetryingCloud
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.previews.cloud import copy_objects
 from hooks.cli.previews.cloud_report import build_report
 from hooks.common.clock import Random, seeded_random
@@ -66,7 +66,7 @@ async def make_plan(system: System, manifests: list[Object]) -> Plan:
     catalog = discover()
     settings = Settings.load({}, {}, system.environ).settings
     assert settings is not None
-    objects = await copy_objects(catalog, ApiClient(system.kube, system.clock), manifests)
+    objects = await copy_objects(catalog, CommandClient(system.kube, system.clock), manifests)
     time = ShadowClock(system.clock.now())  # the plan's own simulated time
     keys = [objects.apply(item, format_time(time.now())) for item in manifests]
     async with RetryingCloud(settings, AsyncClient(transport=system.net), system.clock, "", lambda text: None) as cloud:

@@ -8,7 +8,7 @@ from importlib import import_module
 from typing import Any
 
 from hooks.aruba.kinds import discover
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.objects.object_client import ObjectClient
 from hooks.cli.usage import usage_of
 from hooks.common.http import Response
@@ -37,7 +37,7 @@ ENTRY_POINTS = {  # for each command, its function in the module hooks.cli.<comm
 async def run_command(system: System, line: str, before: BeforeWrite | None = None) -> int:
     """Returns the exit code. `before` sees method and arguments of each write, and may answer in the server's place."""
 
-    class InterceptingClient(ApiClient):
+    class InterceptingClient(CommandClient):
         async def request(self, method: str, path: str, **options: Any) -> Response | KubeFailure:
             response = await before(method, options) if before and method != "GET" else None
             return response or await super().request(method, path, **options)

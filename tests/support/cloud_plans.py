@@ -6,7 +6,7 @@ import json
 
 from hooks.aruba.settings import Settings
 from hooks.cli.connection.cloud import RetryingCloud
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.previews.cloud import plan_aruba
 from hooks.cli.previews.output import exit_code
 from hooks.common.http import AsyncClient
@@ -18,7 +18,7 @@ async def plan_report(system, *items, delete=False, prune=None, namespace="defau
     manifests = read_objects({"a.yaml": json.dumps({"kind": "List", "items": items})})
     async with RetryingCloud(settings, AsyncClient(transport=system.net), system.clock, "", lambda text: None) as cloud:
         return await plan_aruba(
-            manifests, ApiClient(system.kube, system.clock, namespace), cloud, settings, delete=delete, prune=prune
+            manifests, CommandClient(system.kube, system.clock, namespace), cloud, settings, delete=delete, prune=prune
         )
 
 

@@ -9,6 +9,7 @@ from hooks.common.kube_types.results import Patched, Stale
 from hooks.common.reconcile.fencing import patch_if_fresh
 from hooks.common.webhook_api.requests import Parent
 from hooks.kube import KubeClient
+from hooks.kube.own_kinds import OwnKinds
 from tests.support.manifests import vpc
 
 FORGED_METADATA = (
@@ -27,7 +28,7 @@ FORGED_METADATA = (
 async def check_conditional_patch(client: AsyncClient, clock: Clock) -> None:
     """Checks that a patch based on a forged object fails, and that one based on the live object takes one request."""
     verbs: list[str] = []
-    kube = KubeClient(client, clock, GROUP, VERSION, "test", lambda verb, *_: verbs.append(verb))
+    kube = OwnKinds(KubeClient(client, clock, "test", lambda verb, *_: verbs.append(verb)), GROUP, VERSION)
     item, path = vpc(), f"/apis/{API_VERSION}/namespaces/default/vpcs"
     item["metadata"] = {"name": "compared", "annotations": {"example.com/stays": "yes", "example.com/goes": "yes"}}
     raw = (await client.post(path, json=item)).raise_for_status().json()

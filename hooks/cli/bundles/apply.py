@@ -19,7 +19,7 @@ from hooks.cli.bundles.writes import (
     send_write,
 )
 from hooks.cli.components.deployed import GIT_REPOSITORY, note_appliers, waits_for_users
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.parsing.documents import merge_values
@@ -43,7 +43,7 @@ class LiveDeployment(NamedTuple):
 
 
 async def read_live(
-    bundle: Bundle, namespace: str, cluster: ApiClient, templates_chosen: bool, notify: Notify
+    bundle: Bundle, namespace: str, cluster: CommandClient, templates_chosen: bool, notify: Notify
 ) -> LiveDeployment:
     """Returns what the last run has left, if the bundle may replace it. Raises `DeployError`.
 
@@ -68,7 +68,7 @@ def preview_bundle(bundle: Bundle, live: LiveDeployment) -> list[Raw]:
     return [item for item in objects if item]
 
 
-async def apply_bundle(bundle: Bundle, live: LiveDeployment, cluster: ApiClient, notify: Notify) -> Raw:
+async def apply_bundle(bundle: Bundle, live: LiveDeployment, cluster: CommandClient, notify: Notify) -> Raw:
     """Writes the objects, unless they have changed since `live`. Returns the stored Component. Raises `DeployError`."""
     namespace, source, component = live
     desired = _desired_component(bundle, namespace, component)
@@ -86,7 +86,7 @@ def _with_integer_keys(write: WriteRequest, live: Raw | None, desired: Raw) -> W
     return write.with_metadata(live, "annotations", INTEGER_VALUES, keys)
 
 
-async def create_namespace(namespace: str, cluster: ApiClient) -> None:
+async def create_namespace(namespace: str, cluster: CommandClient) -> None:
     """Ignores a refusal: the Namespace may exist, and the next write says so if it does not."""
     content = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}}
     with suppress(DeployError):
@@ -108,7 +108,7 @@ def _desired_component(bundle: Bundle, namespace: str, live: Raw | None) -> Raw:
 
 
 async def _write_with_repository(
-    bundle: Bundle, namespace: str, cluster: ApiClient, live: Raw | None, component_write: WriteRequest
+    bundle: Bundle, namespace: str, cluster: CommandClient, live: Raw | None, component_write: WriteRequest
 ) -> Raw:
     """Writes the GitRepository first. While Flux fetches another ref, the operator applies no change."""
     desired, request = bundle.objects(namespace)[0], format_precise(cluster.now())
@@ -129,7 +129,7 @@ async def _write_with_repository(
 async def _write_with_blueprint(
     bundle: Bundle,
     namespace: str,
-    cluster: ApiClient,
+    cluster: CommandClient,
     blueprint: Raw | None,
     component: Raw | None,
     component_write: WriteRequest,
@@ -169,7 +169,7 @@ async def _write_with_blueprint(
 class _FilesSecretWriter:
     """Writes the Secret with the secret files. The Blueprint owns it, so Kubernetes deletes both together."""
 
-    def __init__(self, bundle: Bundle, namespace: str, cluster: ApiClient) -> None:
+    def __init__(self, bundle: Bundle, namespace: str, cluster: CommandClient) -> None:
         self._desired = bundle.secret(namespace)
         self._cluster = cluster
         self._name = secret_files.secret_name(bundle.name)

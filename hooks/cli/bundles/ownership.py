@@ -3,13 +3,13 @@
 from hooks.cli.bundles.bundle import Bundle
 from hooks.cli.bundles.writes import DeployError, get_named
 from hooks.cli.components.deployed import is_deployed, source_kind, waits_for_users
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.model.resources import BLUEPRINT
 
 
 async def check_ownership(
-    bundle: Bundle, namespace: str, cluster: ApiClient, source: Raw | None, component: Raw | None
+    bundle: Bundle, namespace: str, cluster: CommandClient, source: Raw | None, component: Raw | None
 ) -> None:
     """Raises `DeployError`. A Component may change between a Blueprint and a GitRepository of this command."""
     name, kind = bundle.name, bundle.source_kind

@@ -6,7 +6,7 @@ a merge patch would drop a value that is null.
 
 from typing import NamedTuple
 
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.installation.setup.detection import runs_local_mode
 from hooks.cli.installation.setup.remedies import INSTALL, RUN_BOTH_LOCALLY
 from hooks.cli.objects.object_client import CommandError
@@ -56,7 +56,7 @@ def collection_path(resource: ApiResource, namespace: str) -> str:
         raise DeployError(f"{namespace!r} is not a valid namespace: specify a namespace with -n") from None
 
 
-async def get_named(cluster: ApiClient, resource: ApiResource, namespace: str, name: str) -> Raw | None:
+async def get_named(cluster: CommandClient, resource: ApiResource, namespace: str, name: str) -> Raw | None:
     return await get_object(cluster, f"{collection_path(resource, namespace)}/{name}")
 
 
@@ -80,15 +80,15 @@ def build_release(update: WriteRequest, live: Raw) -> WriteRequest:
     return update._replace(content=[*unchanged, {"op": "remove", "path": "/metadata/finalizers"}])
 
 
-async def request_retry(cluster: ApiClient, path: str) -> None:
+async def request_retry(cluster: CommandClient, path: str) -> None:
     """Sets the annotation of the command `reconcile` on a Component. Raises `DeployError`."""
     patch = {"metadata": {"annotations": {RECONCILE_AT: format_precise(cluster.now())}}}
-    response = await cluster.patch(path, patch, FIELD_MANAGER)
+    response = await cluster.patch_path(path, patch, FIELD_MANAGER)
     if isinstance(response, KubeFailure):
         raise DeployError(f"cannot ask the operator to try again: {response.text}")
 
 
-async def get_object(cluster: ApiClient, path: str) -> Raw | None:
+async def get_object(cluster: CommandClient, path: str) -> Raw | None:
     response = await cluster.request("GET", path)
     if isinstance(response, KubeFailure):
         raise DeployError(f"{response.text}. Is {cluster.server} the right cluster?")
@@ -107,7 +107,7 @@ async def get_object(cluster: ApiClient, path: str) -> Raw | None:
     return json_body(response) if response.is_success else None
 
 
-async def send_write(cluster: ApiClient, write: WriteRequest, **query: str) -> Raw:
+async def send_write(cluster: CommandClient, write: WriteRequest, **query: str) -> Raw:
     method, media = ("POST", JSON) if isinstance(write.content, dict) else ("PATCH", JSON_PATCH)
     query |= {"fieldManager": FIELD_MANAGER, "fieldValidation": "Strict"}
     response = await cluster.request(method, write.path, query=query, content=write.content, media=media)

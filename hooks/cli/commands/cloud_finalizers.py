@@ -13,7 +13,7 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.connection.cluster import ARUBA_API, ApiClient, meta, with_cluster
+from hooks.cli.connection.cluster import ARUBA_API, CommandClient, meta, with_cluster
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.installation.controllers import CONTROLLERS, delete_controllers, is_in_group
 from hooks.cli.installation.operators import ARUBA
@@ -38,7 +38,7 @@ def run(args: Namespace) -> int:
     return with_cluster("finalizers", args, lambda cluster: release_all(cluster, kinds, paths, args))
 
 
-async def release_all(cluster: ApiClient, kinds: list[Kind], paths: list[tuple[str, str]], args: Namespace) -> int:
+async def release_all(cluster: CommandClient, kinds: list[Kind], paths: list[tuple[str, str]], args: Namespace) -> int:
     selected = kinds if args.kind else list(await cluster.served_kinds(discover()))
     print(PREAMBLE)
     operators = {kind.names.kind: await find_active_operators(cluster, kind) for kind in selected}
@@ -100,7 +100,7 @@ def _name_targets(kind: Kind, paths: list[tuple[str, str]], default_namespace: s
 
 
 async def _list_targets(
-    cluster: ApiClient, kinds: list[Kind], namespace: str
+    cluster: CommandClient, kinds: list[Kind], namespace: str
 ) -> tuple[dict[str, ReleaseTarget], dict[str, ReleaseResult]]:
     """Returns all objects by their titles, and prints and returns a result for each kind that cannot be listed."""
     targets: dict[str, ReleaseTarget] = {}
@@ -125,14 +125,14 @@ def _controller_name(kind: Kind) -> str:
     return f"{kind.names.plural}.{GROUP}"
 
 
-async def _read_controllers(cluster: ApiClient, kind: Kind | None) -> list[Raw]:
+async def _read_controllers(cluster: CommandClient, kind: Kind | None) -> list[Raw]:
     """Returns the controllers of one kind or of all. `find_active_operators` reports if they cannot be listed."""
     listed = await cluster.list_items(CONTROLLERS, slim=True)
     own = [item for item in listed if is_in_group(item, ARUBA)] if isinstance(listed, list) else []
     return [item for item in own if kind is None or meta(item)["name"] == _controller_name(kind)]
 
 
-async def _delete_controllers(cluster: ApiClient, controllers: list[Raw], *, is_applied: bool) -> None:
+async def _delete_controllers(cluster: CommandClient, controllers: list[Raw], *, is_applied: bool) -> None:
     if is_applied:
         await delete_controllers(cluster, controllers)
         return
@@ -141,7 +141,7 @@ async def _delete_controllers(cluster: ApiClient, controllers: list[Raw], *, is_
 
 
 async def _release_and_print(
-    cluster: ApiClient, title: str, target: ReleaseTarget, *, is_applied: bool
+    cluster: CommandClient, title: str, target: ReleaseTarget, *, is_applied: bool
 ) -> ReleaseResult:
     report = await release_object(cluster, target, apply=is_applied)
     print(f"{title}: {report.text}")

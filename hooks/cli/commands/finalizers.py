@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from types import MappingProxyType
 
 from hooks.cli.commands import cloud_finalizers
-from hooks.cli.connection.cluster import ApiClient, with_cluster
+from hooks.cli.connection.cluster import CommandClient, with_cluster
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.installation.setup.remedies import DELETE_COMPONENTS, KEEP_OPERATOR, REMOVE_FINALIZERS
 from hooks.cli.objects.arguments import report_errors
@@ -35,7 +35,7 @@ def run(args: Namespace) -> int:
             "finalizers", "--namespace and --force are only for cloud objects: add KIND NAME or --cloud"
         )
 
-    async def report(cluster: ApiClient) -> int:
+    async def report(cluster: CommandClient) -> int:
         problem = await process_finalizers(cluster, remove=args.remove, hand_back=args.hand_back, environ=os.environ)
         if _HOOK_VARIABLES[-1] not in os.environ:  # the reader of the hook's log has another kubeconfig
             problem = for_cluster(problem, args)
@@ -47,7 +47,7 @@ def run(args: Namespace) -> int:
 
 
 async def process_finalizers(
-    cluster: ApiClient, *, remove: bool, hand_back: bool = False, environ: Mapping[str, str] = MappingProxyType({})
+    cluster: CommandClient, *, remove: bool, hand_back: bool = False, environ: Mapping[str, str] = MappingProxyType({})
 ) -> Message:
     """Returns why objects may still have the finalizer, or an empty message."""
     try:
@@ -62,7 +62,7 @@ async def process_finalizers(
     return Message()
 
 
-async def _describe_held(cluster: ApiClient, environ: Mapping[str, str]) -> Message:
+async def _describe_held(cluster: CommandClient, environ: Mapping[str, str]) -> Message:
     held = [str(obj) for obj in await components.list_objects(cluster) if obj.has_our_finalizer]
     if not held:
         return Message()

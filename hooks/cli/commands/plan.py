@@ -18,7 +18,7 @@ import uvloop
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.names import NAME
 from hooks.cli.checkout.inputs import read_named_files, run_kustomize
-from hooks.cli.connection.cluster import ApiClient, open_client
+from hooks.cli.connection.cluster import CommandClient, open_client
 from hooks.cli.installation.operators import check_installed
 from hooks.cli.machine.host import Host, this_host
 from hooks.cli.machine.interrupts import interruptible
@@ -43,7 +43,7 @@ _ADD_PRUNE = (
 )
 _NAME_COMPONENT = "if the Component is defined elsewhere, pass its manifest with `-f FILE --files FOLDER`"
 
-Connect = Callable[[str], AbstractAsyncContextManager[ApiClient]]
+Connect = Callable[[str], AbstractAsyncContextManager[CommandClient]]
 """Opens the cluster with a user agent. It is called late, so that a mistake in the files needs no kubeconfig."""
 
 
@@ -52,10 +52,10 @@ def run(args: Namespace) -> int:
 
 
 @asynccontextmanager
-async def _connect(args: Namespace, user_agent: str) -> AsyncIterator[ApiClient]:
+async def _connect(args: Namespace, user_agent: str) -> AsyncIterator[CommandClient]:
     client, namespace = open_client(args, user_agent, lean=True)
     async with client:
-        yield ApiClient(client, SystemClock(), args.namespace or namespace)
+        yield CommandClient(client, SystemClock(), args.namespace or namespace)
 
 
 async def print_plan(args: Namespace, connect: Connect, host: Host) -> int:

@@ -3,7 +3,7 @@
 from argparse import Namespace
 
 from hooks.cli import remedies
-from hooks.cli.connection.cluster import ApiClient, meta
+from hooks.cli.connection.cluster import CommandClient, meta
 from hooks.cli.installation.setup.remedies import READ_LOG
 from hooks.cli.objects.arguments import run_with_objects
 from hooks.cli.objects.component_lookup import annotate_component, component_path, find_component
@@ -69,14 +69,14 @@ def _require_ready(raw: Raw) -> Component:
     return component
 
 
-async def _wait_for_result(cluster: ApiClient, component: Component, request: str, limit: float) -> Component:
+async def _wait_for_result(cluster: CommandClient, component: Component, request: str, limit: float) -> Component:
     """Returns the Component when it has the result, or as it is after the timeout."""
     deadline, live = cluster.clock.monotonic() + limit, component
     while not (_has_accepted(live, request) and live.status.tests and live.status.tests.result):
         if cluster.clock.monotonic() >= deadline:
             break
         await cluster.clock.sleep(POLL_INTERVAL)
-        raw = await cluster.get(component_path(component.namespace, component.name))
+        raw = await cluster.get_path(component_path(component.namespace, component.name))
         if raw is None or (isinstance(raw, KubeFailure) and raw.permanent):
             raise CommandError(f"cannot follow the Component: {raw.text if raw else 'it was deleted'}")
         if isinstance(raw, dict) and isinstance(found := read_component(raw), Component):
@@ -108,7 +108,7 @@ def _describe_run(item: Item) -> str:
     return "not started" if item.phase is Phase.SCHEDULED_FOR_APPLICATION else "not finished"
 
 
-async def _print_logs(cluster: ApiClient, component: Component, item: Item, tail: int) -> None:
+async def _print_logs(cluster: CommandClient, component: Component, item: Item, tail: int) -> None:
     if component.spec and component.spec.kubeConfig:
         subject = Subject(item.key.object_name, cluster="the target cluster")
         print(*wrap_message(Message("", (READ_LOG.advise(subject, flags=()),))), sep="\n")
@@ -125,10 +125,10 @@ async def _print_logs(cluster: ApiClient, component: Component, item: Item, tail
                 print(prefix + "".join(char if char.isprintable() or char == "\t" else "?" for char in line))
 
 
-async def _find_pods(cluster: ApiClient, item: Item) -> list[Raw] | KubeFailure:
+async def _find_pods(cluster: CommandClient, item: Item) -> list[Raw] | KubeFailure:
     """Returns the test's Pod, or the newest Pod of its Job."""
     if item.key[:2] == POD:
-        found = await cluster.get(path_of("/api/v1", "pods", item.namespace, item.name))
+        found = await cluster.get_path(path_of("/api/v1", "pods", item.namespace, item.name))
         return found if isinstance(found, KubeFailure) else [found] if found else []
     listed = await cluster.list_items(path_of("/api/v1", "pods", item.namespace), f"job-name={item.name}") or []
     if isinstance(listed, KubeFailure):
@@ -136,14 +136,14 @@ async def _find_pods(cluster: ApiClient, item: Item) -> list[Raw] | KubeFailure:
     return sorted(listed, key=lambda pod: meta(pod).get("creationTimestamp", ""))[-1:]
 
 
-async def _read_log(cluster: ApiClient, namespace: str, pod: str, container: str, tail: int) -> list[str]:
+async def _read_log(cluster: CommandClient, namespace: str, pod: str, container: str, tail: int) -> list[str]:
     query = {"container": container, "tailLines": str(tail), "limitBytes": str(MAX_LOG_BYTES)}
     log = await cluster.send("GET", f"{path_of('/api/v1', 'pods', namespace, pod)}/log", query=query)
     return [f"Its log cannot be read: {log.text}"] if isinstance(log, KubeFailure) else log.text.splitlines()
 
 
-async def _withdraw(cluster: ApiClient, component: Component, request: str) -> None:
+async def _withdraw(cluster: CommandClient, component: Component, request: str) -> None:
     """Removes the annotation, unless somebody else has set it since."""
-    raw = await cluster.get(component_path(component.namespace, component.name))
+    raw = await cluster.get_path(component_path(component.namespace, component.name))
     if isinstance(raw, dict) and dig(raw, "metadata", "annotations", TEST_AT) == request:
         await annotate_component(cluster, component, TEST_AT, None)

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from hooks.aruba.model.phases import GROUP as ARUBA_GROUP
 from hooks.cli.commands.install import requested_charts, run_with_helm
-from hooks.cli.connection.cluster import ApiClient, cluster_access, meta, with_cluster
+from hooks.cli.connection.cluster import CommandClient, cluster_access, meta, with_cluster
 from hooks.cli.installation.controllers import CLEANUP_FINALIZER, is_kept_by_helm, read_controllers
 from hooks.cli.installation.operators import CHARTS
 from hooks.cli.installation.releases import api
@@ -38,7 +38,7 @@ def run(args: Namespace) -> int:
 def _run(args: Namespace) -> int:
     found: list[ChartInstallation] = []
 
-    async def preview(cluster: ApiClient) -> int:
+    async def preview(cluster: CommandClient) -> int:
         found.extend(await _find_installed(cluster, args))
         for item in found:
             _describe(item, "This would uninstall the {what}. These would be kept:")
@@ -54,7 +54,7 @@ def _run(args: Namespace) -> int:
     return with_cluster("uninstall", args, lambda cluster: _uninstall(cluster, args))
 
 
-async def _find_installed(cluster: ApiClient, args: Namespace) -> list[ChartInstallation]:
+async def _find_installed(cluster: CommandClient, args: Namespace) -> list[ChartInstallation]:
     """Returns what to uninstall, in order, and writes nothing. Raises `CommandError` if it must not be removed."""
     from hooks.cli.installation.releases.helm import Helm  # noqa: PLC0415
     from hooks.cli.installation.releases.installations import find_installation  # noqa: PLC0415
@@ -75,7 +75,7 @@ async def _find_installed(cluster: ApiClient, args: Namespace) -> list[ChartInst
     return installed
 
 
-async def _uninstall(cluster: ApiClient, args: Namespace) -> int:
+async def _uninstall(cluster: CommandClient, args: Namespace) -> int:
     from hooks.cli.installation.releases.helm import Helm  # noqa: PLC0415 - they need the extra
     from hooks.cli.installation.releases.installations import save_values  # noqa: PLC0415
 
@@ -100,7 +100,7 @@ def _describe(item: ChartInstallation, heading: str) -> None:
     print_message(f"  - the chart's values, in the Secret {item.namespace}/{item.values_secret}")
 
 
-async def _stop_webhooks(cluster: ApiClient, installation: ChartInstallation) -> None:
+async def _stop_webhooks(cluster: CommandClient, installation: ChartInstallation) -> None:
     """Deletes the webhooks' Deployment and waits for its Pods. Helm would remove their permissions while they run.
 
     A pass without permissions would leave an error in the status of a healthy object. If this step fails, Helm deletes
@@ -111,11 +111,11 @@ async def _stop_webhooks(cluster: ApiClient, installation: ChartInstallation) ->
         path = api.object_path(deployment)
         await cluster.request("DELETE", path, query={"propagationPolicy": "Foreground"})
         end = cluster.clock.monotonic() + STOP_TIMEOUT
-        while isinstance(await cluster.get(path), dict) and cluster.clock.monotonic() < end:
+        while isinstance(await cluster.get_path(path), dict) and cluster.clock.monotonic() < end:
             await cluster.clock.sleep(POLL_INTERVAL)
 
 
-async def _check_safe(cluster: ApiClient, installed: list[ChartInstallation]) -> None:
+async def _check_safe(cluster: CommandClient, installed: list[ChartInstallation]) -> None:
     """Raises `CommandError` if Helm would delete data, or a Metacontroller that something else needs."""
     for installation in installed:
         items = installation.release.objects if installation.release else []
@@ -133,7 +133,9 @@ async def _check_safe(cluster: ApiClient, installed: list[ChartInstallation]) ->
         )
 
 
-async def _check_finalizers_are_kept(cluster: ApiClient, installation: ChartInstallation, deleted: list[Raw]) -> None:
+async def _check_finalizers_are_kept(
+    cluster: CommandClient, installation: ChartInstallation, deleted: list[Raw]
+) -> None:
     """Raises `CommandError` if Helm would delete a controller whose objects Metacontroller would then release."""
     names = {meta(item).get("name") for item in deleted if item["kind"] == "CompositeController"}
     for controller in map(meta, await read_controllers(cluster, installation.chart)):

@@ -1,6 +1,6 @@
 """Reads the rendered NOTES.txt of a Component's chart. Notes can contain passwords, so only its release has them."""
 
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.objects.object_client import CommandError, require
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import printable
@@ -8,11 +8,11 @@ from hooks.component.stored import read_record, read_stored_notes, release_secre
 from hooks.kube.transport import path_of
 
 
-async def read_notes(cluster: ApiClient, component: Raw) -> str:
+async def read_notes(cluster: CommandClient, component: Raw) -> str:
     """Returns the notes, or an empty text if there are none. Raises `CommandError` if they cannot be read."""
     meta = component["metadata"]
     name = release_secret_name(meta["name"])
-    found = await cluster.get(path_of("/api/v1", "secrets", meta["namespace"], name))
+    found = await cluster.get_path(path_of("/api/v1", "secrets", meta["namespace"], name))
     secret = require(found, f"cannot read the chart's notes in the Secret {name}")
     record = read_record(secret)
     if record is None or record.uid != meta["uid"]:

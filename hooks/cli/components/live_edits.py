@@ -13,7 +13,7 @@ from hooks.cli import remedies
 from hooks.cli.components.edit_fate import AUTOSCALED, Fate, cannot_apply, fate_of_deletion, fate_of_edit
 from hooks.cli.components.owned_objects import OwnedObjectReader
 from hooks.cli.components.revisions import current_revision, read_revision
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.objects.views import ObjectKey, parse_component
 from hooks.common.advice import Advice
 from hooks.common.advice.details import advice_as_json
@@ -37,7 +37,7 @@ from hooks.component.model.kinds import HPA, JOB, has_ttl, is_custom
 from hooks.component.model.names import DIGEST, MOVED, SAP_OPERATOR_NAME
 from hooks.component.model.status import Item, Key, Phase
 from hooks.component.stored import StoredManifests
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube import KubeClient
 
 MAX_SHOWN = 20
 _WRITTEN_PHASES = (Phase.CREATING, Phase.UPDATING, Phase.READY)
@@ -122,7 +122,7 @@ class LiveEdits(NamedTuple):
         return {"edits": [edit.as_json() for edit in self.edits], "unknown": list(self.unknown)} | advice
 
 
-async def find_live_edits(cluster: ApiClient, component: Raw) -> LiveEdits:
+async def find_live_edits(cluster: CommandClient, component: Raw) -> LiveEdits:
     """Returns the live edits of a Component. For several Components, one `LiveEditFinder` needs fewer requests."""
     return await LiveEditFinder(cluster).find(component)
 
@@ -130,7 +130,7 @@ async def find_live_edits(cluster: ApiClient, component: Raw) -> LiveEdits:
 class LiveEditFinder:
     """Needs one list of metadata for each kind and Namespace, and one request for each history and edited object."""
 
-    def __init__(self, cluster: ApiClient, *, reads_history: bool = True) -> None:
+    def __init__(self, cluster: CommandClient, *, reads_history: bool = True) -> None:
         self._cluster = cluster
         self._reader = OwnedObjectReader(cluster)
         self._reads_history = reads_history
@@ -171,7 +171,7 @@ class LiveEditFinder:
 
     async def _read_kinds(self, items: list[Item]) -> None:
         if not self._has_read_kinds and any(is_custom(item.key) for item in items):
-            client = DynamicClient(self._cluster.client, self._cluster.clock, SAP_OPERATOR_NAME)
+            client = KubeClient(self._cluster.client, self._cluster.clock, SAP_OPERATOR_NAME)
             served = ApiResources(await self._reader.served_kinds())
             found = await or_failure(read_kinds(served, client))
             self._kinds, self._has_read_kinds = self._kinds if isinstance(found, KubeFailure) else found, True

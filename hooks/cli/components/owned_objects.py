@@ -2,15 +2,14 @@
 
 from collections import Counter
 
-from hooks.cli.connection.cluster import ApiClient, meta, path_if_served
+from hooks.cli.connection.cluster import CommandClient, meta, path_if_served
 from hooks.cli.objects.cached_reader import MAX_NAMESPACED_REQUESTS
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Key
-from hooks.kube.client import METADATA_ONLY
-from hooks.kube.dynamic import METADATA_LIST
+from hooks.kube.rest import METADATA_LIST, METADATA_ONLY
 
 MAX_GETS_WITHOUT_LIST = 10
 """Objects of one kind that are read one by one, if the user may not list the kind."""
@@ -19,7 +18,7 @@ MAX_GETS_WITHOUT_LIST = 10
 class OwnedObjectReader:
     """Lists each kind once for each Namespace, by the owner label. Its results are not renewed."""
 
-    def __init__(self, cluster: ApiClient) -> None:
+    def __init__(self, cluster: CommandClient) -> None:
         self._cluster = cluster
         self._resources: ApiResources | KubeFailure | None = None
         self._lists: dict[str, dict[tuple[str, str], Raw] | KubeFailure] = {}
@@ -39,12 +38,12 @@ class OwnedObjectReader:
         elif found := listed.get((key.namespace, key.name)):
             return found
         path = await self._path(key, version, key.namespace, key.name)  # the object may only have lost the label
-        return await self._cluster.get(path, METADATA_ONLY) if isinstance(path, str) else path
+        return await self._cluster.get_path(path, METADATA_ONLY) if isinstance(path, str) else path
 
     async def read(self, key: Key, version: str) -> Raw | KubeFailure | None:
         """Returns the whole object."""
         path = await self._path(key, version, key.namespace, key.name)
-        return await self._cluster.get(path) if isinstance(path, str) else path
+        return await self._cluster.get_path(path) if isinstance(path, str) else path
 
     async def list_kind(self, kind: tuple[str, str], namespace: str) -> list[Raw] | None:
         """Returns the whole objects of a group and kind, with any owner, or None if they cannot be read."""
@@ -59,7 +58,7 @@ class OwnedObjectReader:
         return [] if isinstance(resources, KubeFailure) else list(resources)
 
     async def _discover(self) -> ApiResources | KubeFailure:
-        self._resources = self._resources or await self._cluster.discover_resources()
+        self._resources = self._resources or await self._cluster.resources(fresh=True)
         return self._resources
 
     async def _list(self, key: Key, version: str, namespace: str) -> dict[tuple[str, str], Raw] | KubeFailure:

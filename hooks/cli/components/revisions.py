@@ -2,7 +2,7 @@
 
 from base64 import b64decode
 
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.inspection.component_settings import read_installed_settings
 from hooks.cli.objects.object_client import CommandError
 from hooks.common.kube_types.objects import Raw, dig
@@ -54,12 +54,12 @@ def current_revision(component: Component) -> Revision | None:
 
 
 async def read_revision(
-    cluster: ApiClient, component: Component, entry: Revision
+    cluster: CommandClient, component: Component, entry: Revision
 ) -> StoredManifests | Fault | KubeFailure:
     """Reads the manifests of a revision from its Secret. The Component's redactor learns the secrets in them."""
     if not entry.secret:
         return refused(f"revision {entry.revision} was not stored: {entry.message}")
-    found = await cluster.get(path_of("/api/v1", "secrets", component.namespace, entry.secret))
+    found = await cluster.get_path(path_of("/api/v1", "secrets", component.namespace, entry.secret))
     if isinstance(found, KubeFailure):
         return found
     key = await _read_key(cluster) if is_sealed(found) else None
@@ -71,17 +71,17 @@ async def read_revision(
     return unpack_manifests(packed, component.redactor) if isinstance(packed, bytes) else packed
 
 
-async def _read_key(cluster: ApiClient) -> bytes | KubeFailure | None:
+async def _read_key(cluster: CommandClient) -> bytes | KubeFailure | None:
     variables, _ = await read_installed_settings(cluster)
     settings = SettingsWatcher(Settings, None, None, {**variables, **cluster.host.environ}).current or Settings()
-    found = await cluster.get(path_of("/api/v1", "secrets", settings.namespace, KEY_SECRET))
+    found = await cluster.get_path(path_of("/api/v1", "secrets", settings.namespace, KEY_SECRET))
     return b64decode(dig(found, "data", "key") or "") if isinstance(found, dict) else found
 
 
-async def read_revision_values(cluster: ApiClient, component: Component, entry: Revision) -> dict[str, str] | None:
+async def read_revision_values(cluster: CommandClient, component: Component, entry: Revision) -> dict[str, str] | None:
     """Returns the digests of a revision's values, or None if they are not stored or cannot be read."""
     path = entry.secret and path_of("/api/v1", "secrets", component.namespace, entry.secret)
-    found = await cluster.get(path) if path else None
+    found = await cluster.get_path(path) if path else None
     if not isinstance(found, dict) or not isinstance(verified_content(found, entry), bytes):
         return None
     return read_value_digests(found)

@@ -16,7 +16,7 @@ from hooks.component.model.status import Key
 from hooks.component.sources import flux
 from hooks.component.sources.blueprints import revision_of
 from hooks.component.sources.flux_origins import FLUX_GROUPS, origins_of
-from hooks.kube.client import METADATA_ONLY
+from hooks.kube.rest import METADATA_ONLY
 
 
 class SourceClient:
@@ -53,7 +53,7 @@ class SourceClient:
         change = {"metadata": {"annotations": {flux.FETCH_REQUEST: format_precise(self._cluster.now())}}}
         path = await self._path(key)
         assert isinstance(path, str), "the source was just read"
-        result = await self._cluster.patch(path, change, FIELD_MANAGER)
+        result = await self._cluster.patch_path(path, change, FIELD_MANAGER)
         return "" if isinstance(result, Patched) else f"cannot ask Flux to fetch {key}: {result.text}"
 
     async def _require(self, key: ObjectKey) -> Raw:
@@ -66,10 +66,10 @@ class SourceClient:
         """Reads only the metadata of a Blueprint, because its files can be large."""
         path = await self._path(key)
         headers = None if key.group in FLUX_GROUPS else METADATA_ONLY
-        return await self._cluster.get(path, headers) if isinstance(path, str) else path
+        return await self._cluster.get_path(path, headers) if isinstance(path, str) else path
 
     async def _path(self, key: ObjectKey) -> str | KubeFailure | None:
-        resources = self._resources or await self._cluster.discover_resources()
+        resources = self._resources or await self._cluster.resources(fresh=True)
         if isinstance(resources, KubeFailure):
             return resources
         self._resources = resources

@@ -1,7 +1,6 @@
 """Access to the Kubernetes API for all commands.
 
-Unlike the webhooks, commands read objects of any kind and find the kubeconfig as kubectl does. Methods of `ApiClient`
-return None for a 404 and `KubeFailure` for other errors.
+Unlike the webhooks, commands find the kubeconfig as kubectl does.
 """
 
 from __future__ import annotations
@@ -10,9 +9,7 @@ import asyncio
 import os
 import sys
 from argparse import Namespace
-from collections.abc import Awaitable, Callable, Iterable, Mapping
-from datetime import datetime
-from typing import Any
+from collections.abc import Awaitable, Callable, Iterable
 
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
@@ -24,113 +21,42 @@ from hooks.cli.machine.host import Host, this_host
 from hooks.cli.output.formatting import report_failure
 from hooks.cli.output.progress import ProgressLine
 from hooks.common.clock import Clock, SystemClock
-from hooks.common.http import AsyncClient, InvalidURL, Response
+from hooks.common.http import AsyncClient, InvalidURL
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw, dict_at, dig
-from hooks.common.kube_types.results import KubeFailure, Patched, Stale
-from hooks.kube.discovery import Discovery
+from hooks.common.kube_types.results import KubeFailure
+from hooks.kube import KubeClient
 from hooks.kube.kubeconfig import Impersonation, KubeconfigError
-from hooks.kube.responses import is_precondition_failed, json_body, to_failure, to_object, to_stale
-from hooks.kube.transport import JSON, MERGE_PATCH, path_of
+from hooks.kube.transport import path_of
 
 ARUBA_API = f"/apis/{API_VERSION}"
 METACONTROLLER_API = "/apis/metacontroller.k8s.io/v1alpha1"
 ADMISSION_API = "/apis/admissionregistration.k8s.io/v1"
 CRD_API = "/apis/apiextensions.k8s.io/v1"
-PAGE_SIZE = "500"
 PROGRESS_LABEL = "Objects read"
 
 
-class ApiClient:
-    """Sends requests to any path. `namespace` is that of the kubeconfig's context. `progress` counts what it reads.
+class CommandClient(KubeClient):
+    """The `KubeClient` of a command. It repeats a request after 429, and counts what it reads in `progress`.
 
-    `host` has what a preview needs besides the cluster. Other clients of the same cluster build on `client`, so that
-    they also repeat a request after 429.
+    `namespace` is that of the kubeconfig's context, and `host` has what a preview needs besides the cluster. Watches
+    and previews use the connections of `client`, which repeats requests too.
     """
 
+    transport_class = RepeatingTransport
+
     def __init__(self, client: AsyncClient, clock: Clock, namespace: str = "default", host: Host | None = None) -> None:
+        super().__init__(client, clock, NAME)
         self.host = host or this_host()
         self.progress = ProgressLine()
+        self.count_read = lambda objects: self.progress.count(PROGRESS_LABEL, objects)
         self.namespace = namespace
         self.client = RepeatingClient(client, clock)
-        self._transport = RepeatingTransport(client, clock, None)
-        self.clock = clock
         self.server = str(client.base_url).rstrip("/")
-
-    def now(self) -> datetime:
-        """Returns the API server's time."""
-        return self._transport.time.now()
-
-    async def request(self, method: str, path: str, **options: Any) -> Response | KubeFailure:
-        """Sends a request and returns the response with any status."""
-        return await self._transport.request(method, path, resource="", **options)
-
-    async def send(self, method: str, path: str, **options: Any) -> Response | KubeFailure:
-        """Like `request`, but a response without success is a failure too, whose `code` is the HTTP status."""
-        response = await self.request(method, path, **options)
-        return response if isinstance(response, KubeFailure) or response.is_success else to_failure(response)
-
-    async def discover_resources(self) -> ApiResources | KubeFailure:
-        """Returns the kinds that the API server serves."""
-        return await Discovery().resources(self._transport)
-
-    async def get(self, path: str, headers: Mapping[str, str] | None = None) -> Raw | KubeFailure | None:
-        """Returns the JSON at a path, or None for a 404: the object does not exist, or its kind is not served."""
-        response = await self.request("GET", path, headers=headers)
-        self.progress.count(PROGRESS_LABEL)
-        if isinstance(response, KubeFailure):
-            return response
-        if response.status_code == 404:
-            return None
-        return to_object(response, parser=None)
-
-    async def list_items(
-        self, path: str, selector: str = "", headers: Mapping[str, str] | None = None, *, slim: bool = False
-    ) -> list[Raw] | KubeFailure | None:
-        """Returns all objects of a collection, or None if the API server does not serve it.
-
-        `slim`: their `managedFields` say only who wrote which part and when, which saves much of the memory.
-        """
-        found: list[Raw] = []
-        query = {"limit": PAGE_SIZE} | ({"labelSelector": selector} if selector else {})
-        while True:
-            response = await self.request("GET", path, query=query, headers=headers)
-            if isinstance(response, KubeFailure):
-                return response
-            if response.status_code != 200:
-                return None if response.status_code == 404 else to_failure(response)
-            page = json_body(response)
-            if not page:
-                return KubeFailure("the Kubernetes API answered 200 without a list")
-            items = [item for item in page.get("items") or () if isinstance(item, dict)]
-            found += map(_strip_managed_fields, items) if slim else items
-            self.progress.count(PROGRESS_LABEL, len(items))
-            token = (page.get("metadata") or {}).get("continue")
-            if not token:
-                return found
-            query["continue"] = str(token)
-
-    async def post(self, path: str, content: Mapping[str, Any]) -> Raw | KubeFailure | None:
-        """Sends a review and returns the response, or None if the API server does not serve such reviews."""
-        response = await self.send("POST", path, content=content, media=JSON)
-        if isinstance(response, KubeFailure):
-            return None if response.code == 404 else response
-        return json_body(response)
-
-    async def patch(self, path: str, change: Mapping[str, Any], manager: str) -> Patched | Stale | KubeFailure:
-        """Sends a merge patch. `change` carries uid and resourceVersion, so that it applies to no other version."""
-        query = {"fieldManager": manager}
-        response = await self.request("PATCH", path, query=query, content=change, media=MERGE_PATCH)
-        if isinstance(response, KubeFailure):
-            return response
-        if response.status_code == 200:
-            return Patched(json_body(response))
-        is_stale = response.status_code == 404 or is_precondition_failed(response)
-        return to_stale(response) if is_stale else to_failure(response)
 
     async def served_kinds(self, catalog: Catalog) -> Catalog:
         """Returns the catalog without the groups that have no CRD. Listing such a kind would return 403, not 404."""
-        found = await self.get(ARUBA_API) if catalog.groups else None
+        found = await self.get_path(ARUBA_API) if catalog.groups else None
         if isinstance(found, KubeFailure):
             return catalog
         names = {dig(resource, "kind") for resource in dig(found, "resources") or ()}
@@ -144,12 +70,6 @@ class ApiClient:
         paths = [path_of(ARUBA_API, kind.names.plural, namespace) for kind in kind_list]
         found = await asyncio.gather(*(self.list_items(path, slim=slim) for path in paths))
         return {kind.names.kind: items for kind, items in zip(kind_list, found, strict=True)}
-
-
-def _strip_managed_fields(item: Raw) -> Raw:
-    for manager in meta(item).get("managedFields") or ():
-        manager["fieldsV1"] = {part: {} for part in manager.get("fieldsV1") or ()}
-    return item
 
 
 def meta(item: Raw) -> Raw:
@@ -196,13 +116,13 @@ def open_client(args: Namespace, user_agent: str = NAME, *, lean: bool = False) 
     return access.client(user_agent, lean=lean), access.namespace
 
 
-def with_cluster(command: str, args: Namespace, action: Callable[[ApiClient], Awaitable[int]]) -> int:
+def with_cluster(command: str, args: Namespace, action: Callable[[CommandClient], Awaitable[int]]) -> int:
     """Runs `action` and returns its exit code; 2, with one line on stderr, if the kubeconfig is not usable."""
 
     async def run_action() -> int:
         client, namespace = open_client(args)
         async with client:
-            return await action(ApiClient(client, SystemClock(), namespace))
+            return await action(CommandClient(client, SystemClock(), namespace))
 
     try:
         code = asyncio.run(run_action())

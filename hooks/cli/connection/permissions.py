@@ -10,7 +10,7 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.connection.published_settings import read_published_settings
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw, dig
@@ -78,14 +78,14 @@ class TeamPermissions(NamedTuple):
         return next((item for item in self.resources if (item.kind.lower(), item.group) == (kind, group)), None)
 
 
-async def read_team_permissions(cluster: ApiClient, namespace: str) -> TeamPermissions | None:
+async def read_team_permissions(cluster: CommandClient, namespace: str) -> TeamPermissions | None:
     """Returns None if the installation has no teams, or if the API server cannot list the user's permissions."""
     published = await read_published_settings(cluster) if namespace else None
     name = dig(published, "COMPONENT_DEFAULT_SERVICE_ACCOUNT")
     user_rules = await _read_rules(cluster, namespace) if name else None
     if user_rules is None:
         return None
-    resources = await cluster.discover_resources()
+    resources = await cluster.resources(fresh=True)
     if isinstance(resources, KubeFailure):
         return None
     account = f"system:serviceaccount:{namespace}:{name}"
@@ -93,7 +93,7 @@ async def read_team_permissions(cluster: ApiClient, namespace: str) -> TeamPermi
     return TeamPermissions(namespace, resources, user_rules, account, account_rules or ())
 
 
-async def explain_refusal(cluster: ApiClient, write: Write, failure: KubeFailure) -> str:
+async def explain_refusal(cluster: CommandClient, write: Write, failure: KubeFailure) -> str:
     """Returns the text of a failed write. If a permission is missing, it also says who can run the command."""
     if failure.code != 403:
         return failure.text
@@ -107,7 +107,7 @@ async def explain_refusal(cluster: ApiClient, write: Write, failure: KubeFailure
     return f"you have no permission to {write.verb} it. {step}"
 
 
-async def _read_rules(cluster: ApiClient, namespace: str, account: str = "") -> list[Raw] | None:
+async def _read_rules(cluster: CommandClient, namespace: str, account: str = "") -> list[Raw] | None:
     """Returns the rules of the user or of an account, or None if they are not known completely."""
     review = {
         "apiVersion": "authorization.k8s.io/v1",

@@ -2,7 +2,7 @@
 
 import json
 
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.common.kube_types.objects import dig
 
 SETTINGS_ROLE = "component-operator-settings"
@@ -10,9 +10,9 @@ _PATH = f"/apis/rbac.authorization.k8s.io/v1/clusterroles/{SETTINGS_ROLE}"
 _ANNOTATION = "component-operator.cs.sap.com/settings"
 
 
-async def read_published_settings(cluster: ApiClient) -> dict[str, str | None] | None:
+async def read_published_settings(cluster: CommandClient) -> dict[str, str | None] | None:
     """Returns the settings by their variables, or None if none are published. A value that is None is unknown."""
-    role = await cluster.get(_PATH)
+    role = await cluster.get_path(_PATH)
     try:
         published = json.loads(dig(role, "metadata", "annotations", _ANNOTATION) or "")
     except ValueError:

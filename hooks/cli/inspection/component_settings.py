@@ -1,6 +1,6 @@
 """Reads the settings with which the Component operator is installed, for `doctor` and the previews."""
 
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.connection.published_settings import read_published_settings
 from hooks.cli.inspection.finding import Finding, fail, ok, skip, warn
 from hooks.cli.inspection.settings_sources import read_sources
@@ -18,7 +18,7 @@ _ASSUMES_DEFAULTS = (
 )
 
 
-async def check_settings(cluster: ApiClient, setup: OperatorSetup) -> tuple[Settings | None, list[Finding]]:
+async def check_settings(cluster: CommandClient, setup: OperatorSetup) -> tuple[Settings | None, list[Finding]]:
     """Returns the operator's settings if they are readable and valid, and findings about them."""
     if setup.method is InstallMethod.LOCAL and setup.workload is None:
         return None, [skip("settings not checked: local mode uses its own settings")]
@@ -43,7 +43,7 @@ async def check_settings(cluster: ApiClient, setup: OperatorSetup) -> tuple[Sett
     return loaded.settings, findings or [ok(f"settings of {workload} are valid")]
 
 
-async def read_installed_settings(cluster: ApiClient) -> tuple[dict[str, str], list[str]]:
+async def read_installed_settings(cluster: CommandClient) -> tuple[dict[str, str], list[str]]:
     """Returns the settings as environment variables, and notes about those that stay unknown."""
     workloads = await list_workloads(cluster)
     is_refused = isinstance(workloads, KubeFailure)

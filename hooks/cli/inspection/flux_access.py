@@ -4,7 +4,7 @@ A problem is only a warning, because not every network plugin enforces the polic
 kinds of a network plugin are not checked.
 """
 
-from hooks.cli.connection.cluster import ApiClient, meta
+from hooks.cli.connection.cluster import CommandClient, meta
 from hooks.cli.inspection.finding import Finding, not_checked, ok, warn
 from hooks.cli.inspection.network_policies import Connection, admits, isolates
 from hooks.cli.inspection.remedies import ADMIT_TO_FLUX
@@ -20,10 +20,10 @@ SUBJECT = "NetworkPolicies of Flux's source controller"
 
 
 async def check_flux_access(
-    cluster: ApiClient, workloads: list[Workload] | KubeFailure | None, operator: Workload | None
+    cluster: CommandClient, workloads: list[Workload] | KubeFailure | None, operator: Workload | None
 ) -> list[Finding]:
     """Returns one finding for each source controller, and none in a cluster without Flux."""
-    if await cluster.get(f"/apis/{FLUX_API_VERSION}") is None:
+    if await cluster.get_path(f"/apis/{FLUX_API_VERSION}") is None:
         return []
     if isinstance(workloads, KubeFailure):
         return [not_checked(SUBJECT, workloads)]
@@ -36,7 +36,7 @@ def _is_source_controller(workload: Workload) -> bool:
     return any(workload.labels.get(label) in ARTIFACT_SERVERS for label in ("app.kubernetes.io/component", "app"))
 
 
-async def _check_controller(cluster: ApiClient, controller: Workload, operator: Workload | None) -> Finding:
+async def _check_controller(cluster: CommandClient, controller: Workload, operator: Workload | None) -> Finding:
     name = f"Flux's source controller ({controller})"
     subject = f"NetworkPolicies of {name}"
     listed = await cluster.list_items(f"/apis/networking.k8s.io/v1/namespaces/{controller.namespace}/networkpolicies")
@@ -53,7 +53,7 @@ async def _check_controller(cluster: ApiClient, controller: Workload, operator: 
         fix = "make sure that they admit the operator on the port for artifacts"
         return warn(f"{subject} not checked: it has no container port named {ARTIFACT_PORT}", fix)
 
-    namespace = await cluster.get(f"/api/v1/namespaces/{operator.namespace}")
+    namespace = await cluster.get_path(f"/api/v1/namespaces/{operator.namespace}")
     labels = dict_at(namespace, "metadata", "labels") if isinstance(namespace, dict) else None
     connection = Connection(operator.namespace, labels, operator.labels, controller.namespace, port, ARTIFACT_PORT)
     is_admitted = admits(policies, connection)

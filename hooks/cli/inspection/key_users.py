@@ -5,7 +5,7 @@
 
 from collections.abc import Iterator
 
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.inspection.finding import Finding, not_checked, ok, warn
 from hooks.cli.inspection.rbac import CLOUD_ROLE, RBAC_GROUP, WRITE_CLOUD, Grantee, Rbac, read_rbac
 from hooks.cli.inspection.teams import GUIDE, TOPIC
@@ -14,7 +14,7 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 
 
-async def check_key_users(cluster: ApiClient, namespace: str) -> list[Finding]:
+async def check_key_users(cluster: CommandClient, namespace: str) -> list[Finding]:
     rbac = await read_rbac(cluster)
     if isinstance(rbac, KubeFailure):
         return [not_checked("who can use the API key", rbac)._replace(topic=TOPIC)]

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from math import ceil
 from typing import NamedTuple
 
-from hooks.cli.connection.cluster import METACONTROLLER_API, ApiClient, meta
+from hooks.cli.connection.cluster import METACONTROLLER_API, CommandClient, meta
 from hooks.cli.inspection.finding import Finding, not_checked, ok, warn
 from hooks.cli.installation.setup import OperatorSetup
 from hooks.cli.installation.workloads import Workload
@@ -18,7 +18,7 @@ from hooks.common.kube_types.quantities import parse_quantity
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.model.names import OBJECT_NAME
-from hooks.kube.dynamic import METADATA_LIST
+from hooks.kube.rest import METADATA_LIST
 from hooks.kube.transport import path_of
 
 MIB, GIB = 2**20, 2**30
@@ -83,7 +83,7 @@ class MemoryEstimate(NamedTuple):
         return f"{text}, mostly to cache the cluster's {self.sizes[largest].objects:,} {largest.plural}"
 
 
-async def check_memory(cluster: ApiClient, metacontroller: Workload, setup: OperatorSetup) -> Finding:
+async def check_memory(cluster: CommandClient, metacontroller: Workload, setup: OperatorSetup) -> Finding:
     subject, limit = f"Metacontroller ({metacontroller})", memory_limit(metacontroller)
     if limit is None:
         return ok(f"{subject} has no memory limit")
@@ -108,7 +108,7 @@ def memory_limit(workload: Workload) -> float | None:
     return float(limit) if limit else None
 
 
-async def estimate_memory(cluster: ApiClient, planned: Iterable[Raw] = ()) -> MemoryEstimate | KubeFailure:
+async def estimate_memory(cluster: CommandClient, planned: Iterable[Raw] = ()) -> MemoryEstimate | KubeFailure:
     """Estimates for the controllers of the cluster, together with those among the `planned` objects."""
     controllers = [item for item in planned if item["kind"] in ("CompositeController", "DecoratorController")]
     for plural in ("compositecontrollers", "decoratorcontrollers"):
@@ -136,9 +136,9 @@ def _cached_kinds(controller: Raw) -> Iterator[CachedKind]:
         yield SECRETS
 
 
-async def _measure(cluster: ApiClient, kind: CachedKind) -> KindSize | KubeFailure:
+async def _measure(cluster: CommandClient, kind: CachedKind) -> KindSize | KubeFailure:
     """Counts the objects, and reads an evenly spread sample. The first page would have only the first Namespaces."""
-    first = await cluster.get(f"{kind.path()}?limit={SAMPLE_SIZE}")
+    first = await cluster.get_path(f"{kind.path()}?limit={SAMPLE_SIZE}")
     if isinstance(first, KubeFailure):
         return first
     if not dig(first, "metadata", "continue"):
@@ -147,7 +147,9 @@ async def _measure(cluster: ApiClient, kind: CachedKind) -> KindSize | KubeFailu
     if isinstance(listed, KubeFailure):
         return listed
     chosen = (meta(listed[index * len(listed) // SAMPLE_SIZE]) for index in range(SAMPLE_SIZE) if listed)
-    sample = await run_concurrently(cluster.get(kind.path(item.get("namespace", ""), item["name"])) for item in chosen)
+    sample = await run_concurrently(
+        cluster.get_path(kind.path(item.get("namespace", ""), item["name"])) for item in chosen
+    )
     failure = next((item for item in sample if isinstance(item, KubeFailure)), None)
     return failure or _extrapolate([item for item in sample if isinstance(item, dict)], len(listed))
 

@@ -3,7 +3,7 @@
 import re
 from typing import NamedTuple
 
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.inspection.finding import Finding, fail, not_checked, ok, skip, warn
 from hooks.cli.inspection.memory import check_memory
 from hooks.cli.installation.operators import parse_version
@@ -28,7 +28,7 @@ class MetacontrollerReport(NamedTuple):
 
 
 async def check_metacontroller(
-    cluster: ApiClient, workloads: list[Workload] | KubeFailure | None, setup: OperatorSetup
+    cluster: CommandClient, workloads: list[Workload] | KubeFailure | None, setup: OperatorSetup
 ) -> MetacontrollerReport:
     """Finds Metacontroller by its usual names. Not finding it is only a warning: it may run under another name."""
     candidates = list(filter(is_metacontroller, workloads)) if isinstance(workloads, list) else []

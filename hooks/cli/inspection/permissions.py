@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from itertools import product
 from typing import Any, NamedTuple
 
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.inspection.finding import Finding, fail, not_checked, ok
 from hooks.cli.installation.setup import Step
 from hooks.common.kube_types.objects import dig
@@ -42,7 +42,7 @@ def permissions_in(objects: Iterable[dict[str, Any]]) -> list[Permission]:
 
 
 async def check_permissions(
-    cluster: ApiClient, subject: str, account: tuple[str, str], required: Sequence[Permission], fix: Step
+    cluster: CommandClient, subject: str, account: tuple[str, str], required: Sequence[Permission], fix: Step
 ) -> list[Finding]:
     """Reports which of the required permissions a service account (namespace, name) lacks."""
     label = f"service account {'/'.join(account)} of {subject}"
@@ -58,7 +58,7 @@ async def check_permissions(
 
 
 async def review_access(
-    cluster: ApiClient, account: tuple[str, str], permission: Permission
+    cluster: CommandClient, account: tuple[str, str], permission: Permission
 ) -> bool | KubeFailure | None:
     """Asks whether a service account has a permission. None: the API server does not serve reviews."""
     namespace, name = account

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import ALLOW_DELETE, DELETE_POLICY, PROTECTION
-from hooks.cli.connection.cluster import ApiClient, meta
+from hooks.cli.connection.cluster import CommandClient, meta
 from hooks.cli.installation.operators import OperatorChart
 from hooks.cli.objects.object_client import require
 from hooks.cli.objects.views import ObjectView, parse_cloud_object, parse_component
@@ -73,7 +73,7 @@ class DroppedProtection(NamedTuple):
 
 
 async def find_dropped_protections(
-    cluster: ApiClient, chart: OperatorChart, change: ValuePair
+    cluster: CommandClient, chart: OperatorChart, change: ValuePair
 ) -> list[DroppedProtection]:
     """Raises `CommandError` if the objects cannot be listed."""
     weakened = [item for item in (_OF_COMPONENTS if chart.has_team_accounts else _OF_CLOUD) if item.is_weakened(change)]
@@ -86,7 +86,7 @@ async def find_dropped_protections(
     ]
 
 
-async def _list_objects_of(cluster: ApiClient, chart: OperatorChart) -> list[ObjectView]:
+async def _list_objects_of(cluster: CommandClient, chart: OperatorChart) -> list[ObjectView]:
     """Returns the Components or the cloud objects of all Namespaces."""
     if chart.has_team_accounts:
         items = await cluster.list_items(f"/apis/{API_VERSION}/components", slim=True)

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple, Self
 
 from hooks.aruba.model.phases import GROUP as CLOUD_GROUP
-from hooks.cli.connection.cluster import ApiClient, meta, path_name
+from hooks.cli.connection.cluster import CommandClient, meta, path_name
 from hooks.cli.installation.operators import CHARTS
 from hooks.cli.installation.setup.detection import PART_OF
 from hooks.common.kube_types.objects import Raw, dig
@@ -157,7 +157,7 @@ def _is_administrator_or_operator(grant: Grant) -> bool:
     return EVERYTHING.is_in(grant.role) or (is_of_chart and bool(grant.grantee.namespace))
 
 
-async def read_rbac(cluster: ApiClient) -> Rbac | KubeFailure:
+async def read_rbac(cluster: CommandClient) -> Rbac | KubeFailure:
     objects = []
     for kind in _KINDS:
         listed = await cluster.list_items(f"{RBAC_API}/{kind.lower()}s", slim=True)

@@ -8,7 +8,7 @@ import binascii
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, NamedTuple
 
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.inspection.finding import Finding, fail, not_checked, warn
 from hooks.cli.installation.setup import Step
 from hooks.cli.installation.workloads import Workload
@@ -57,7 +57,7 @@ class SettingsSources(NamedTuple):
 
 
 async def read_sources(
-    cluster: ApiClient,
+    cluster: CommandClient,
     namespace: str,
     workload: Workload | None,
     prefix: str = "ARUBA_",
@@ -76,7 +76,7 @@ async def read_sources(
     data: dict[str, dict[str, str]] = {"ConfigMap": {}, "Secret": {}}
     read_names, unread, findings, secret_unreadable = [], [], [], False
     for source in mounted or tuple(MountedObject(kind, name) for name in default_names for kind in data):
-        raw = await cluster.get(f"/api/v1/namespaces/{namespace}/{source.kind.lower()}s/{source.name}")
+        raw = await cluster.get_path(f"/api/v1/namespaces/{namespace}/{source.kind.lower()}s/{source.name}")
         name = f"{source.kind} {namespace}/{source.name}"
         is_unread = isinstance(raw, KubeFailure) or (raw is None and mounted)
         unread += [name] if source.kind == "ConfigMap" and is_unread else []

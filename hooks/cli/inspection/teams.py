@@ -6,7 +6,7 @@
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from hooks.cli.connection.cluster import ApiClient, meta
+from hooks.cli.connection.cluster import CommandClient, meta
 from hooks.cli.inspection import remedies
 from hooks.cli.inspection.finding import Finding, not_checked, ok, warn
 from hooks.cli.inspection.rbac import GROUPS_OF_ALL, SYSTEM_NAMESPACES, Grant, Grantee, Rbac, read_rbac
@@ -46,7 +46,7 @@ class Input(NamedTuple):
 
 
 async def check_teams(
-    cluster: ApiClient, default_account: str, operator: tuple[str, str], components: Sequence[Raw]
+    cluster: CommandClient, default_account: str, operator: tuple[str, str], components: Sequence[Raw]
 ) -> list[Finding]:
     """Reads the setup of a cluster, and describes it."""
     rbac, quotas = await read_rbac(cluster), await cluster.list_items("/api/v1/resourcequotas", slim=True)

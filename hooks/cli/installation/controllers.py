@@ -7,7 +7,7 @@ keep the controllers, and only the command `finalizers` deletes them.
 
 from collections.abc import Iterable, Sequence
 
-from hooks.cli.connection.cluster import METACONTROLLER_API, ApiClient, meta
+from hooks.cli.connection.cluster import METACONTROLLER_API, CommandClient, meta
 from hooks.cli.installation.operators import OperatorChart
 from hooks.cli.installation.releases import api
 from hooks.cli.installation.webhooks import called_service
@@ -32,17 +32,17 @@ def is_kept_by_helm(item: Raw) -> bool:
     return bool(dig(item, "metadata", "annotations", "helm.sh/resource-policy") == "keep")
 
 
-async def read_controllers(cluster: ApiClient, chart: OperatorChart) -> list[Raw]:
+async def read_controllers(cluster: CommandClient, chart: OperatorChart) -> list[Raw]:
     return [item for item in await api.read_all(cluster, CONTROLLERS) if is_in_group(item, chart)]
 
 
-async def has_lost_service(cluster: ApiClient, controller: Raw) -> bool:
+async def has_lost_service(cluster: CommandClient, controller: Raw) -> bool:
     """Whether a controller calls a Service that certainly does not exist, as it does after an uninstallation."""
     service = called_service(controller)
-    return service is not None and await cluster.get(service.api_path) is None
+    return service is not None and await cluster.get_path(service.api_path) is None
 
 
-async def delete_controllers(cluster: ApiClient, controllers: Sequence[Raw]) -> None:
+async def delete_controllers(cluster: CommandClient, controllers: Sequence[Raw]) -> None:
     """Deletes controllers, whether or not Metacontroller runs. Their objects may or may not lose the finalizer."""
     for controller in controllers:
         name = meta(controller)["name"]
@@ -53,7 +53,7 @@ async def delete_controllers(cluster: ApiClient, controllers: Sequence[Raw]) -> 
         await cluster.clock.sleep(STOP_SECONDS)
 
 
-async def finish_deletions(cluster: ApiClient, controllers: Iterable[Raw]) -> None:
+async def finish_deletions(cluster: CommandClient, controllers: Iterable[Raw]) -> None:
     """Removes the controllers that are being deleted, so that an installation can create them again.
 
     Helm would update such a controller without an error. The next Metacontroller would then release its objects, and
@@ -64,7 +64,7 @@ async def finish_deletions(cluster: ApiClient, controllers: Iterable[Raw]) -> No
             await _remove_cleanup_finalizer(cluster, controller)
 
 
-async def adopt_controllers(cluster: ApiClient, controllers: Iterable[Raw], release: str, namespace: str) -> None:
+async def adopt_controllers(cluster: CommandClient, controllers: Iterable[Raw], release: str, namespace: str) -> None:
     """Gives the controllers of an earlier installation to a new Helm release, whichever tool has applied them.
 
     It also removes a field of the spec, which Helm then restores. Only a change of the spec makes a running
@@ -76,12 +76,12 @@ async def adopt_controllers(cluster: ApiClient, controllers: Iterable[Raw], rele
     for controller in controllers:
         name = meta(controller)["name"]
         change = {"metadata": metadata, "spec": {"resyncPeriodSeconds": None}}
-        result = await cluster.patch(f"{CONTROLLERS}/{name}", change, api.MANAGER)
+        result = await cluster.patch_path(f"{CONTROLLERS}/{name}", change, api.MANAGER)
         if isinstance(result, KubeFailure):
             raise CommandError(f"cannot adopt the CompositeController {name}: {result.text}. Run the command again")
 
 
-async def _remove_cleanup_finalizer(cluster: ApiClient, controller: Raw) -> None:
+async def _remove_cleanup_finalizer(cluster: CommandClient, controller: Raw) -> None:
     path = f"{CONTROLLERS}/{meta(controller)['name']}"
     await api.change_finalizers(
         cluster, path, controller, lambda names: [name for name in names if name != CLEANUP_FINALIZER]

@@ -3,7 +3,7 @@
 import re
 from typing import NamedTuple
 
-from hooks.cli.connection.cluster import ApiClient, meta, path_name
+from hooks.cli.connection.cluster import CommandClient, meta, path_name
 from hooks.cli.installation.operators import OperatorChart
 from hooks.common.advice import Subject
 from hooks.common.kube_types.objects import Raw, dig
@@ -71,7 +71,7 @@ class Workload(NamedTuple):
         return f"{self.kind} {self.namespaced_name}"
 
 
-async def list_workloads(cluster: ApiClient) -> list[Workload] | KubeFailure | None:
+async def list_workloads(cluster: CommandClient) -> list[Workload] | KubeFailure | None:
     """Returns all workloads, or None if the API server does not serve these kinds, as in local mode."""
     found: list[Workload] = []
     for kind in ("Deployment", "StatefulSet"):

@@ -5,12 +5,12 @@ from collections.abc import Callable, Iterator
 from datetime import datetime
 from typing import Generic, TypeVar
 
-from hooks.cli.connection.cluster import PAGE_SIZE
 from hooks.cli.live_page.heartbeat import describe_failed_request
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient, HTTPError, Response
 from hooks.common.kube_types.objects import Raw
 from hooks.kube.responses import to_failure
+from hooks.kube.rest import PAGE
 from hooks.kube.transport import path_of
 
 WATCH_TIMEOUT = 60
@@ -90,7 +90,7 @@ class Informer(Generic[T]):
 
     async def _list(self, kube: AsyncClient) -> None:
         found: dict[str, T] = {}
-        query = self._query | {"limit": PAGE_SIZE}
+        query = self._query | {"limit": str(PAGE)}
         while (response := await kube.get(self._path, params=query, timeout=30)).status_code == 200:
             page = response.json()
             found |= {item["metadata"]["uid"]: self._transform(item) for item in page["items"] or ()}

@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Any
 
 from hooks.aruba.kinds import discover
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.live_page.heartbeat import INTERVAL, Heartbeat
 from hooks.cli.live_page.informer import RETRY_DELAY, Informer, retry_delays
 from hooks.common.clock import Clock
@@ -39,7 +39,7 @@ class Mirror:
         self._reconnect = reconnect
         self._heartbeat = Heartbeat(clock, namespace)
         self._without_crd: set[Informer[Any]] = set()
-        self.cluster = ApiClient(kube, clock)
+        self.cluster = CommandClient(kube, clock)
         self.served_kinds = discover()
 
     @property
@@ -92,7 +92,7 @@ class Mirror:
     async def _replace_client(self) -> None:
         if kube := self._reconnect():
             await self.cluster.client.aclose()
-            self.cluster = ApiClient(kube, self._clock)
+            self.cluster = CommandClient(kube, self._clock)
 
     async def _poll_crds(self) -> None:
         """Tracks the kinds without a CRD. Listing them is forbidden for most users, which is no problem to report."""
@@ -103,7 +103,7 @@ class Mirror:
             await self._clock.sleep(delay)
 
     async def _find_missing_crds(self, api: str) -> None:
-        found = await self.cluster.get(api)
+        found = await self.cluster.get_path(api)
         if isinstance(found, KubeFailure):
             return
         served = {dig(resource, "name") for resource in dig(found, "resources") or ()}

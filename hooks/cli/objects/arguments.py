@@ -10,7 +10,7 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.groups import missing_group_hint
 from hooks.aruba.model.phases import GROUP
 from hooks.aruba.schedules.model import SCHEDULE, SCHEDULE_GROUP, has_schedules
-from hooks.cli.connection.cluster import ARUBA_API, ApiClient, with_cluster
+from hooks.cli.connection.cluster import ARUBA_API, CommandClient, with_cluster
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.connection.permissions import read_team_permissions
 from hooks.cli.objects.component_lookup import is_component_kind, unknown_name
@@ -37,7 +37,7 @@ def run_with_objects(
     With `only_components`, the client knows no cloud kinds, whose declarations take long to import.
     """
 
-    async def run_action(cluster: ApiClient) -> int:
+    async def run_action(cluster: CommandClient) -> int:
         namespace = "" if args.all_namespaces else args.namespace or cluster.namespace
         try:
             path_of(ARUBA_API, "projects", namespace)

@@ -13,8 +13,7 @@ from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.model.resources import COMPONENT
-from hooks.kube.client import METADATA_ONLY
-from hooks.kube.dynamic import METADATA_LIST
+from hooks.kube.rest import METADATA_LIST, METADATA_ONLY
 
 MAX_SINGLE_GETS = 3
 """Objects of one collection that are read one by one. After that, the collection is listed."""
@@ -84,7 +83,7 @@ class CachedReader:
         """Lists the kinds of one operator. Checks a 403 against discovery, because it can mean that no CRD exists."""
         found = await asyncio.gather(*map(self.list_collection, collections))
         is_forbidden = all(isinstance(items, KubeFailure) and items.permanent for items in found)
-        if is_forbidden and await self._cluster.get(f"/apis/{version}") is None:
+        if is_forbidden and await self._cluster.get_path(f"/apis/{version}") is None:
             return {}
         return {key.kind: items for key, items in zip(collections, found, strict=True)}
 
@@ -112,7 +111,7 @@ class CachedReader:
         self._request_counts[everywhere] += bool(key.namespace)
         path = await self._resolve_path(key) if key.name else None
         headers = METADATA_ONLY if _is_metadata_only(key) else None
-        found = await self._cluster.get(path, headers) if isinstance(path, str) else path
+        found = await self._cluster.get_path(path, headers) if isinstance(path, str) else path
         self._gets[key] = found
         return found
 
@@ -140,7 +139,7 @@ class CachedReader:
                 return self.objects.path(key)
             except ValueError:
                 return None
-        resources = self._resources = self._resources or await self._cluster.discover_resources()
+        resources = self._resources = self._resources or await self._cluster.resources(fresh=True)
         if isinstance(resources, KubeFailure):
             return resources
         resource = resources.find(key.group, key.kind)

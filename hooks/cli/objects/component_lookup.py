@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from difflib import get_close_matches
 
 from hooks.cli import remedies
-from hooks.cli.connection.cluster import ApiClient, meta
+from hooks.cli.connection.cluster import CommandClient, meta
 from hooks.cli.installation.setup.detection import runs_local_mode
 from hooks.cli.installation.setup.remedies import RUN_BOTH_LOCALLY
 from hooks.cli.objects.object_client import FIELD_MANAGER, CommandError, require
@@ -37,11 +37,13 @@ def parse_component_name(arguments: Sequence[str], *, must_be_valid: bool = Fals
     return name
 
 
-async def find_component(cluster: ApiClient, arguments: Sequence[str], namespace: str) -> Raw:
+async def find_component(cluster: CommandClient, arguments: Sequence[str], namespace: str) -> Raw:
     """Returns the one Component that the arguments name. An empty namespace means all. Raises `CommandError`."""
     name = parse_component_name(arguments)
     if namespace and OBJECT_NAME.fullmatch(name):  # the permission to list is not needed
-        found = require(await cluster.get(component_path(namespace, name)), f"cannot read Component {namespace}/{name}")
+        found = require(
+            await cluster.get_path(component_path(namespace, name)), f"cannot read Component {namespace}/{name}"
+        )
         if found is not None:
             return found
     listed = await cluster.list_items(component_path(namespace))
@@ -64,10 +66,10 @@ async def find_component(cluster: ApiClient, arguments: Sequence[str], namespace
     return {"apiVersion": COMPONENT.api_version, "kind": COMPONENT.kind, **matches[0]}
 
 
-async def annotate_component(cluster: ApiClient, component: Component, name: str, value: str | None) -> None:
+async def annotate_component(cluster: CommandClient, component: Component, name: str, value: str | None) -> None:
     """Sets or removes an annotation, unless the Component was replaced."""
     change = {"metadata": {"uid": component.uid, "annotations": {name: value}}}
-    result = await cluster.patch(component_path(component.namespace, component.name), change, FIELD_MANAGER)
+    result = await cluster.patch_path(component_path(component.namespace, component.name), change, FIELD_MANAGER)
     if not isinstance(result, Patched):
         raise CommandError(f"cannot annotate the Component: {result.text}")
 

@@ -9,7 +9,7 @@ from hooks.aruba.model.failure import Cause
 from hooks.aruba.model.phases import GROUP
 from hooks.aruba.schedules.model import SCHEDULE, has_schedules
 from hooks.cli import remedies
-from hooks.cli.connection.cluster import ARUBA_API, ApiClient
+from hooks.cli.connection.cluster import ARUBA_API, CommandClient
 from hooks.cli.connection.permissions import Write, explain_refusal
 from hooks.cli.objects.views import ObjectKey, ObjectView, OwnerIndex, parse_object
 from hooks.common.advice import Advice, Message
@@ -55,7 +55,7 @@ def require(result: Result | KubeFailure, problem: str) -> Result:
 class ObjectClient:
     """Reads and patches the objects of one cluster. `timeout` limits each wait for the operator, in seconds."""
 
-    def __init__(self, cluster: ApiClient, catalog: Catalog, timeout: float) -> None:
+    def __init__(self, cluster: CommandClient, catalog: Catalog, timeout: float) -> None:
         self.cluster = cluster
         self.catalog = catalog
         self.timeout = timeout
@@ -88,7 +88,7 @@ class ObjectClient:
             path = self.path(key)
         except ValueError:  # a reference with a name that no object can have
             return None
-        raw = require(await self.cluster.get(path), f"cannot read {key}")
+        raw = require(await self.cluster.get_path(path), f"cannot read {key}")
         return None if raw is None else parse_object(self.catalog, key, raw)
 
     async def patch_metadata(self, obj: ObjectView, metadata: Callable[[ObjectView], Raw]) -> None:
@@ -101,7 +101,7 @@ class ObjectClient:
             if live is None or live.uid != obj.uid or not (desired := change(live)):
                 return
             preconditions = {"uid": obj.uid, "resourceVersion": live.raw["metadata"]["resourceVersion"]}
-            response = await self.cluster.patch(
+            response = await self.cluster.patch_path(
                 self.path(obj.key), desired | {"metadata": desired["metadata"] | preconditions}, manager
             )
             if isinstance(response, KubeFailure):

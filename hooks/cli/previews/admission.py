@@ -11,7 +11,7 @@ import re
 from collections.abc import AsyncIterator, Collection, Sequence
 
 from hooks.aruba.planning.shadow_cluster import ShadowObjects, last_applied
-from hooks.cli.connection.cluster import ARUBA_API, ApiClient, path_name
+from hooks.cli.connection.cluster import ARUBA_API, CommandClient, path_name
 from hooks.cli.previews.manifests import CannotPlan, RefusedManifest
 from hooks.common.http import Response
 from hooks.common.kube_types.objects import Raw, dig
@@ -25,7 +25,12 @@ _QUOTED = r'"((?:[^"\\]|\\.)*)"'
 
 
 async def check_admission(
-    cluster: ApiClient, objects: ShadowObjects, manifests: Sequence[Raw], namespaces: Collection[str], *, delete: bool
+    cluster: CommandClient,
+    objects: ShadowObjects,
+    manifests: Sequence[Raw],
+    namespaces: Collection[str],
+    *,
+    delete: bool,
 ) -> tuple[list[str], list[RefusedManifest]]:
     """Returns notes and refusals. `namespaces` are created by the same files."""
     notes, refusals = [], []
@@ -51,7 +56,7 @@ async def check_admission(
 
 
 async def _run_dry_runs(
-    cluster: ApiClient, objects: ShadowObjects, manifests: Sequence[Raw], namespaces: Collection[str], delete: bool
+    cluster: CommandClient, objects: ShadowObjects, manifests: Sequence[Raw], namespaces: Collection[str], delete: bool
 ) -> AsyncIterator[tuple[Raw, Response | str | None]]:
     """Yields each manifest with the response, the reason why it is unchecked, or None if nothing is to be deleted."""
 
@@ -79,7 +84,9 @@ async def _run_dry_runs(
             yield item, response
 
 
-async def _dry_run(cluster: ApiClient, plural: str, obj: Raw, live: Raw | None, delete: bool) -> Response | KubeFailure:
+async def _dry_run(
+    cluster: CommandClient, plural: str, obj: Raw, live: Raw | None, delete: bool
+) -> Response | KubeFailure:
     path = path_of(ARUBA_API, plural, obj["metadata"]["namespace"], obj["metadata"]["name"] if live else None)
     query = {"dryRun": "All", "fieldValidation": "Strict"}
     if delete:

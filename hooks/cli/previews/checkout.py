@@ -15,7 +15,7 @@ from hooks.cli.checkout.folder import open_checkout, open_commit
 from hooks.cli.checkout.roots import Child, Roots, read_roots, with_namespace
 from hooks.cli.checkout.source_folder import SourceFolder
 from hooks.cli.checkout.sources import OwnSources, source_of
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.objects.component_lookup import component_path
 from hooks.cli.previews.manifests import CannotPlan
 from hooks.cli.usage.render import KUBE_VERSION
@@ -122,7 +122,7 @@ async def read_checkout(folder: Path, top: Path | None, namespace: str, worker: 
     return found
 
 
-async def is_applied_by_component(cluster: ApiClient, checkout: CheckoutRoots, notes: list[str]) -> bool:
+async def is_applied_by_component(cluster: CommandClient, checkout: CheckoutRoots, notes: list[str]) -> bool:
     """Says whether a Component in the cluster is known to apply the checkout.
 
     A failed list only adds a note, because a user with only cloud objects need not have access to Components.

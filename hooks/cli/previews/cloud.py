@@ -25,7 +25,7 @@ from hooks.aruba.planning.simulation import FinalStatus, PlannedAction, PlanVerb
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.aruba.settings import Settings
 from hooks.cli.connection.cloud import RetryingCloud, with_key_hints
-from hooks.cli.connection.cluster import ApiClient, path_name
+from hooks.cli.connection.cluster import CommandClient, path_name
 from hooks.cli.objects.cached_reader import MAX_NAMESPACED_REQUESTS
 from hooks.cli.output.formatting import terminal_width
 from hooks.cli.previews.admission import check_admission
@@ -93,7 +93,7 @@ class _NoCloud(NamedTuple):
 
 
 async def plan_files(
-    cluster: ApiClient,
+    cluster: CommandClient,
     settings: Settings,
     documents: list[tuple[str, Raw]],
     notes: list[str],
@@ -107,7 +107,7 @@ async def plan_files(
         )
 
 
-async def check_rendered(rendered: RenderedObjects, args: Namespace, cluster: ApiClient) -> PlanReport:
+async def check_rendered(rendered: RenderedObjects, args: Namespace, cluster: CommandClient) -> PlanReport:
     """Returns the plan for the cloud objects of Components. What cannot be checked is a note, not an error."""
     try:
         return await _plan_rendered(rendered, args, cluster)
@@ -121,7 +121,7 @@ async def check_rendered(rendered: RenderedObjects, args: Namespace, cluster: Ap
         return report._replace(summary=summary, has_changes=True, highlights=[unknown])
 
 
-async def _plan_rendered(rendered: RenderedObjects, args: Namespace, cluster: ApiClient) -> PlanReport:
+async def _plan_rendered(rendered: RenderedObjects, args: Namespace, cluster: CommandClient) -> PlanReport:
     try:
         settings = read_settings(args, cluster.host.environ)
     except CannotPlan as error:
@@ -130,7 +130,7 @@ async def _plan_rendered(rendered: RenderedObjects, args: Namespace, cluster: Ap
         return await plan_aruba([], cluster, cloud, settings, delete=False, rendered=rendered)
 
 
-async def find_unchanged_warnings(live: Sequence[Raw], args: Namespace, cluster: ApiClient) -> list[ObjectWarning]:
+async def find_unchanged_warnings(live: Sequence[Raw], args: Namespace, cluster: CommandClient) -> list[ObjectWarning]:
     """Returns the warnings of cloud objects that no Component would write.
 
     They come from the status. With an API key, unmanaged contents are looked up too, because the status is minutes old.
@@ -144,7 +144,7 @@ async def find_unchanged_warnings(live: Sequence[Raw], args: Namespace, cluster:
     return list(read_warnings(current.values()))
 
 
-async def _refresh_status(items: list[Raw], cluster: ApiClient, settings: Settings) -> list[Raw]:
+async def _refresh_status(items: list[Raw], cluster: CommandClient, settings: Settings) -> list[Raw]:
     """Returns these objects as their next passes would leave them, or none if the cloud cannot be read.
 
     Unlike in a plan, the objects that refer to them get no passes.
@@ -160,7 +160,7 @@ async def _refresh_status(items: list[Raw], cluster: ApiClient, settings: Settin
 
 
 async def plan_writes(
-    cluster: ApiClient, applied: Iterable[Raw], deleted: Iterable[Raw], args: Namespace
+    cluster: CommandClient, applied: Iterable[Raw], deleted: Iterable[Raw], args: Namespace
 ) -> PlanReport | None:
     """Returns what these writes of a Component do in the cloud, or None if they do not concern it.
 
@@ -189,7 +189,7 @@ def read_settings(args: Namespace, environ: Mapping[str, str]) -> Settings:
 
 
 @asynccontextmanager
-async def _open_cloud(cluster: ApiClient, settings: Settings) -> AsyncIterator[RetryingCloud]:
+async def _open_cloud(cluster: CommandClient, settings: Settings) -> AsyncIterator[RetryingCloud]:
     async with cluster.host.open_http() as http, RetryingCloud(settings, http, cluster.clock, "", log) as cloud:
         with cluster.progress.display():
             yield cloud
@@ -204,7 +204,7 @@ def _is_certain(outcome: FinalStatus, objects: ShadowObjects, catalog: Catalog) 
 
 async def plan_aruba(
     documents: list[tuple[str, Raw]],
-    cluster: ApiClient,
+    cluster: CommandClient,
     cloud: CloudReaders,
     settings: Settings,
     earlier_notes: Sequence[str] = (),
@@ -237,7 +237,7 @@ async def plan_aruba(
 
 async def simulate_manifests(
     documents: list[tuple[str, Raw]],
-    cluster: ApiClient,
+    cluster: CommandClient,
     cloud: CloudReaders,
     settings: Settings,
     *,
@@ -343,7 +343,7 @@ def _check_cloud_reads(
         raise _UnreadableCloud(f"cannot read the cloud: {failures[0].text}", certain, refusals)
 
 
-async def _find_kinds(cluster: ApiClient, manifests: list[Raw]) -> tuple[Catalog, list[str]]:
+async def _find_kinds(cluster: CommandClient, manifests: list[Raw]) -> tuple[Catalog, list[str]]:
     """Returns the served kinds with those that the files need, as if their groups were enabled, and the latter."""
     served = await cluster.served_kinds(all_kinds := discover())
     unserved = sorted({item["kind"] for item in manifests if served.get(item["kind"]) is None} - {SCHEDULE.kind})
@@ -398,7 +398,7 @@ def _warn_of_rejections(manifests: list[Raw], planned: list[PlannedAction], obje
 
 
 async def copy_objects(
-    catalog: Catalog, cluster: ApiClient, manifests: list[Raw], note: Callable[[str], None] = lambda _: None
+    catalog: Catalog, cluster: CommandClient, manifests: list[Raw], note: Callable[[str], None] = lambda _: None
 ) -> ShadowObjects:
     """Copies the objects of the cluster. Kinds that are not installed yet have none."""
     served = await cluster.served_kinds(catalog)
@@ -412,11 +412,11 @@ async def copy_objects(
     listed = await cluster.list_items("/api/v1/namespaces") if len(namespaces) > MAX_NAMESPACED_REQUESTS else None
     if isinstance(listed, list):
         return ShadowObjects(catalog, found, {path_name(raw): raw for raw in listed})
-    by_name = {name: await cluster.get(f"/api/v1/namespaces/{name}") for name in sorted(namespaces)}
+    by_name = {name: await cluster.get_path(f"/api/v1/namespaces/{name}") for name in sorted(namespaces)}
     return ShadowObjects(catalog, found, {name: raw for name, raw in by_name.items() if isinstance(raw, dict)})
 
 
-async def _list_objects(catalog: Catalog, cluster: ApiClient, namespace: str) -> list[Raw] | KubeFailure:
+async def _list_objects(catalog: Catalog, cluster: CommandClient, namespace: str) -> list[Raw] | KubeFailure:
     found: list[Raw] = []
     for name, items in (await cluster.list_kinds(catalog, namespace, slim=True)).items():
         if isinstance(items, KubeFailure):
@@ -426,7 +426,7 @@ async def _list_objects(catalog: Catalog, cluster: ApiClient, namespace: str) ->
 
 
 async def _list_related_namespaces(
-    catalog: Catalog, cluster: ApiClient, manifests: list[Raw]
+    catalog: Catalog, cluster: CommandClient, manifests: list[Raw]
 ) -> list[Raw] | KubeFailure:
     """Lists the Namespaces of the manifests, and all that objects refer to. Otherwise targets would seem missing."""
     found: list[Raw] = []

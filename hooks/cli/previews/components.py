@@ -12,7 +12,7 @@ from hooks.aruba.planning.suspension import is_reported_suspended
 from hooks.cli.charts.downloads import ChartDownloads
 from hooks.cli.checkout.source_folder import SourceFolder
 from hooks.cli.components.live_edits import LiveEditFinder, LiveEdits
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.connection.permissions import read_team_permissions
 from hooks.cli.connection.throttling import RepeatingClient
 from hooks.cli.inspection.component_settings import read_installed_settings
@@ -62,7 +62,7 @@ _COMPARES_ONLY_SUSPENDED = (
 
 
 async def plan_components(
-    cluster: ApiClient, inputs: Documents | CheckoutRoots, warnings: Sequence[str], args: Namespace
+    cluster: CommandClient, inputs: Documents | CheckoutRoots, warnings: Sequence[str], args: Namespace
 ) -> tuple[PlanReport, RenderedObjects, Documents]:
     """Returns the plan, the cloud objects that Components would write, and the objects that the user applies.
 
@@ -162,7 +162,7 @@ def _describe_files(local: LocalFiles | None, documents: Documents) -> Iterator[
 
 @asynccontextmanager
 async def open_planner(
-    cluster: ApiClient,
+    cluster: CommandClient,
     worker: Worker,
     config_dir: Path | None = None,
     secret_dir: Path | None = None,
@@ -197,11 +197,11 @@ def find_rendered(plans: Sequence[ComponentPlan]) -> RenderedObjects:
     return rendered._replace(delayed=frozenset((key.kind, f"{key.namespace}/{key.name}") for key in delayed))
 
 
-async def find_planned_edits(cluster: ApiClient, plans: Sequence[ComponentPlan]) -> dict[ComponentName, LiveEdits]:
+async def find_planned_edits(cluster: CommandClient, plans: Sequence[ComponentPlan]) -> dict[ComponentName, LiveEdits]:
     """Returns the live edits of each Component. Those of an object that the plan writes are reverted by that write."""
     finder, edits = LiveEditFinder(cluster), {}
     for plan in (plan for plan in plans if plan.possible and not plan.is_leaving):
-        raw = await cluster.get(component_path(*plan.name))
+        raw = await cluster.get_path(component_path(*plan.name))
         if isinstance(raw, KubeFailure):
             edits[plan.name] = LiveEdits(unread=(f"Live edits are unknown: {raw.text}",))
         elif raw:

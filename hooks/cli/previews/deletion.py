@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.objects.object_client import CommandError, require
 from hooks.common.advice import Message, Subject
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
@@ -25,19 +25,19 @@ from hooks.component.model.kinds import is_custom
 from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME
 from hooks.component.model.remedies import ORPHAN
 from hooks.component.model.status import Item, Key
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube import KubeClient
 
 UNDESCRIBED = "whether it holds data is unknown, because you cannot read its CRD"
 
 
-async def open_access(cluster: ApiClient) -> PreviewAccess | KubeFailure:
-    client = DynamicClient(cluster.client, cluster.clock, SAP_OPERATOR_NAME)
+async def open_access(cluster: CommandClient) -> PreviewAccess | KubeFailure:
+    client = KubeClient(cluster.client, cluster.clock, SAP_OPERATOR_NAME)
     client.is_preview = True
     resources = await client.resources()
     return resources if isinstance(resources, KubeFailure) else PreviewAccess(resources, client)
 
 
-async def preview_deletions(cluster: ApiClient, request: DeletionRequest) -> DeletionPreview:
+async def preview_deletions(cluster: CommandClient, request: DeletionRequest) -> DeletionPreview:
     """Raises `CommandError` if a temporary failure hides which objects have data, or what depends on them."""
     if dig(request.component.raw, "spec", "kubeConfig"):
         return preview_from_records(request, IN_OTHER_CLUSTER, cluster.now())

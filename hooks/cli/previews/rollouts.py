@@ -11,7 +11,7 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.wire import Listing, Reading
 from hooks.aruba.planning import CloudReader, FinalStatus, ShadowObjects
-from hooks.cli.connection.cluster import ARUBA_API, ApiClient
+from hooks.cli.connection.cluster import ARUBA_API, CommandClient
 from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.kube_types.objects import dig
 from hooks.kube.transport import path_of
@@ -47,14 +47,14 @@ class RememberingCloud:
 
 
 async def is_overtaken(
-    catalog: Catalog, cluster: ApiClient, objects: ShadowObjects, outcomes: Iterable[FinalStatus]
+    catalog: Catalog, cluster: CommandClient, objects: ShadowObjects, outcomes: Iterable[FinalStatus]
 ) -> bool:
     """Whether the operator has sent a create for an object that, according to the plan, finds its name taken."""
     for outcome in outcomes:
         planned = objects.find(outcome.kind, outcome.path)
         if planned is None or not dig(planned, "status", "conflict"):
             continue
-        live = await cluster.get(path_of(ARUBA_API, catalog[outcome.kind].names.plural, *outcome.path.split("/")))
+        live = await cluster.get_path(path_of(ARUBA_API, catalog[outcome.kind].names.plural, *outcome.path.split("/")))
         if not isinstance(live, dict):
             continue
         sent_at = create_attempt(ObjectMeta.model_validate(live["metadata"])).at

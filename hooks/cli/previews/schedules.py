@@ -19,7 +19,7 @@ from hooks.aruba.schedules.observe import find_user, observe_schedule
 from hooks.aruba.schedules.report import describe_short_retention
 from hooks.aruba.schedules.schedule import Schedule, read_schedule
 from hooks.aruba.settings import Settings
-from hooks.cli.connection.cluster import ARUBA_API, ApiClient, path_name
+from hooks.cli.connection.cluster import ARUBA_API, CommandClient, path_name
 from hooks.cli.previews.manifests import CannotPlan
 from hooks.common.advice import Message
 from hooks.common.kube_types.labels import selector_matches
@@ -39,7 +39,7 @@ def split_schedules(manifests: Sequence[Raw]) -> tuple[list[Raw], list[Raw]]:
 class SchedulePlanner:
     """Collects the plan. `objects` are the cloud objects as they would be after the apply."""
 
-    def __init__(self, catalog: Catalog, cluster: ApiClient, objects: ShadowObjects, settings: Settings) -> None:
+    def __init__(self, catalog: Catalog, cluster: CommandClient, objects: ShadowObjects, settings: Settings) -> None:
         self._catalog, self._cluster, self._objects, self._settings = catalog, cluster, objects, settings
         self.actions: list[PlannedAction] = []
         self.outcomes: list[FinalStatus] = []

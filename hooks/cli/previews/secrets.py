@@ -7,7 +7,7 @@ from hooks.aruba.engine.read.user_data import VARIABLE_TYPES
 from hooks.aruba.planning import PlannedAction
 from hooks.aruba.planning.shadow_cluster import ObjectKey, SecretName, ShadowObjects, applied_secret
 from hooks.aruba.planning.simulation import PlanVerb
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.previews.manifests import CannotPlan
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
@@ -31,13 +31,13 @@ def secrets_in_manifests(items: Iterable[Raw], namespace: str) -> dict[SecretNam
 
 
 async def load_secrets(
-    cluster: ApiClient, objects: ShadowObjects, keys: list[ObjectKey], from_files: dict[SecretName, Raw]
+    cluster: CommandClient, objects: ShadowObjects, keys: list[ObjectKey], from_files: dict[SecretName, Raw]
 ) -> list[str]:
     """Adds the Secrets that the objects in `keys` watch to `objects`. Returns notes on those with unknown values."""
     unknown: dict[str, list[str]] = {}
     written = objects.written_secrets()
     for name, watchers in objects.followed_secrets(keys).items():
-        live = await cluster.get(path_of("/api/v1", "secrets", *name))
+        live = await cluster.get_path(path_of("/api/v1", "secrets", *name))
         if isinstance(live, KubeFailure) and not live.permanent:
             raise CannotPlan(f"cannot read the Secret {'/'.join(name)}: {live.text}")
         manifest = _merge_string_data(name, from_files[name]) if name in from_files else None

@@ -7,7 +7,7 @@ from hooks.aruba.model.annotations import SUSPEND
 from hooks.aruba.model.phases import API_VERSION, GROUP
 from hooks.aruba.planning import FinalStatus, PlannedAction
 from hooks.aruba.schedules.model import SCHEDULE
-from hooks.cli.connection.cluster import ARUBA_API, ApiClient
+from hooks.cli.connection.cluster import ARUBA_API, CommandClient
 from hooks.cli.objects.views import ObjectKey, parse_object
 from hooks.common.advice import Advice, Message
 from hooks.common.kube_types.objects import Raw, dict_at
@@ -56,7 +56,7 @@ def _advise_resume(raw: Raw) -> tuple[Advice, ...]:
     return parse_object(discover(), key, raw).advise_resume(f"To resume {key}")
 
 
-async def read_cloud_objects(cluster: ApiClient, keys: Iterable[Key]) -> list[Raw]:
+async def read_cloud_objects(cluster: CommandClient, keys: Iterable[Key]) -> list[Raw]:
     """Returns the live cloud objects among these, as far as they can be listed."""
     wanted = {key for key in keys if key.group == GROUP}
     plurals = {kind.names.kind: kind.names.plural for kind in discover()} | {SCHEDULE.kind: SCHEDULE.plural}
@@ -68,7 +68,7 @@ async def read_cloud_objects(cluster: ApiClient, keys: Iterable[Key]) -> list[Ra
     return [item for item in found if Key.of(item) in wanted]
 
 
-async def _list_in(cluster: ApiClient, plural: str, namespaces: set[str]) -> list[Raw]:
+async def _list_in(cluster: CommandClient, plural: str, namespaces: set[str]) -> list[Raw]:
     """Lists several Namespaces with one request if the user may do so. The result may then have others too."""
     if len(namespaces) > 1:
         everywhere = await cluster.list_items(path_of(ARUBA_API, plural, ""), slim=True)

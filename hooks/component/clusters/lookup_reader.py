@@ -17,7 +17,7 @@ from hooks.common.kube_types.labels import selector_matches
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.observe.live import MAX_NAMESPACE_LISTS
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 MAX_LIST_ITEMS = 2000
 MAX_SINGLE_READS = 4

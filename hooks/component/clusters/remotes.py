@@ -15,7 +15,7 @@ from hooks.common.http.responses import MemoryAllowance
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.resources import NAMESPACES
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube import KubeClient
 from hooks.kube.kubeconfig import RestConfig, parse_untrusted
 
 MAX_KUBECONFIGS = 200
@@ -63,9 +63,9 @@ class RemoteCluster:
         self._valid_until = self._wait_until = -inf
         self._check_task: asyncio.Task[None] | None = None
 
-    def new_client(self, memory: int = PASS_MEMORY) -> DynamicClient:
+    def new_client(self, memory: int = PASS_MEMORY) -> KubeClient:
         """Returns a client for one pass. Even discovery is not cached longer, because the server chooses its size."""
-        return DynamicClient(self._client, self._clock, SAP_OPERATOR_NAME, self._on_response, MemoryAllowance(memory))
+        return KubeClient(self._client, self._clock, SAP_OPERATOR_NAME, self._on_response, MemoryAllowance(memory))
 
     async def cluster_id(self) -> str | KubeFailure:
         """Returns the cluster's ID (empty without permission to read it), or a failure if the cluster is unreachable.

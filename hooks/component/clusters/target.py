@@ -23,7 +23,7 @@ from hooks.component.model.options import Options
 from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.spec import ApiModel, KubeConfig
 from hooks.component.sources.secrets import SECRET, read_kubeconfig
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 from hooks.kube.kubeconfig import KubeconfigError, KubeconfigTooLarge
 
 T = TypeVar("T")

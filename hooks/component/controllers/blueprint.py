@@ -29,7 +29,7 @@ from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION
 from hooks.component.sources.blueprint_versions import BlueprintVersionId, is_version_of
 from hooks.component.sources.blueprints import revision_of
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 CLEANUP_INTERVAL = 600.0
 """Seconds between two searches for unused versions."""

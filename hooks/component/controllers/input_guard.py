@@ -22,7 +22,8 @@ from hooks.component.model.names import INPUT_MANAGER, PRIVILEGED_INPUT
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import GuardedInputs, Key
 from hooks.component.sources.inputs import INPUT_PLURALS, follow_inputs, inputs_behind, privileged_inputs
-from hooks.kube.dynamic import DynamicClient, WriteResult
+from hooks.kube import KubeClient
+from hooks.kube.interface import WriteResult
 
 _RECORD = "guardedInputs"
 _GROUPS = {kind: group for group, kind in INPUT_PLURALS}
@@ -38,7 +39,7 @@ class InputGuard:
     """Keeps the labels of one Component's inputs up to date during one pass."""
 
     def __init__(self, component: Component, ports: Ports) -> None:
-        assert isinstance(ports.client, DynamicClient), "a preview labels nothing"
+        assert isinstance(ports.client, KubeClient), "a preview labels nothing"
         self._component = component
         self._ports = ports
         self._client = ports.client

@@ -29,7 +29,7 @@ from hooks.component.render.renderer import ResolveQuery
 from hooks.component.sources.resolve import SourceResolver
 from hooks.component.sources.source import ResolveResult
 from hooks.component.stored.manifests import StoredManifests
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 ReadDependencies = Callable[[Component, Subscribe | None], Awaitable[LiveDependencies | Outcome]]
 StoredRevision = tuple[str, str]

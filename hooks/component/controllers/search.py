@@ -24,7 +24,7 @@ from hooks.component.model.resources import COMPONENT
 from hooks.component.model.spec import SELECTABLE_NAMES, SELECTABLE_NAMESPACES
 from hooks.component.model.status import Key
 from hooks.component.sources.blueprint_versions import BlueprintVersionId
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 ALL_NAMESPACES = ""
 

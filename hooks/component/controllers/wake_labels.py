@@ -15,7 +15,7 @@ from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.read.digest import short_digest
 from hooks.component.model.names import WOKEN
 from hooks.component.model.resources import COMPONENT
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 WRITE_TIMEOUT = 3.0
 """Seconds for one label, so that a Component whose writes hang does not hold up the others."""

@@ -1,4 +1,4 @@
-"""`OwnCluster`, the part of `KubeClient` that passes use. The command `plan` has a substitute."""
+"""`OwnCluster`, the part of `OwnKinds` that passes use. The command `plan` has a substitute."""
 
 from datetime import datetime
 from typing import Protocol

@@ -17,7 +17,7 @@ from hooks.component.model.status import Key, Phase, State
 from hooks.component.monitoring.counters import CONTROLLER, SAP_PREFIX
 from hooks.component.render import sandbox
 from hooks.component.render.renderer import Renderer
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 LISTING_TTL = 20.0
 """Seconds for which one list serves all scrapes."""

@@ -64,7 +64,8 @@ from hooks.component.settings import Settings
 from hooks.component.sources.resolve import SourceResolver
 from hooks.component.stored.manifests import StoredManifests
 from hooks.kube import KubeClient
-from hooks.kube.dynamic import ClusterClient, DynamicClient
+from hooks.kube.interface import ClusterClient
+from hooks.kube.own_kinds import OwnKinds
 
 
 class ComponentPlanner:
@@ -93,8 +94,9 @@ class ComponentPlanner:
             else []
         )
         managing, kube = replace(settings, mode="manage"), dry_run_client(kube)
-        self._client = client = OperatorObjects(DynamicClient(kube, clock, SAP_OPERATOR_NAME), self.redactor)
-        self._kube = PlannedKube(KubeClient(kube, clock, GROUP, VERSION, SAP_OPERATOR_NAME), client)
+        real = KubeClient(kube, clock, SAP_OPERATOR_NAME)
+        self._client = client = OperatorObjects(real, self.redactor)
+        self._kube = PlannedKube(OwnKinds(real, GROUP, VERSION), client)
         sources = SourceResolver(client, http, clock, http_sources=lambda: settings.http_sources)
         self._remotes = RemoteClusterCache(lambda access: dry_run_client(connect(access)), clock)
         clusters = ClusterResolver(client, self._kube, self._remotes, lambda: managing)

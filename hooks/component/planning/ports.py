@@ -38,7 +38,7 @@ from hooks.component.sources.blueprint_archive import STILL_UNPACKING
 from hooks.component.sources.resolve import SourceResolver
 from hooks.component.sources.source import ResolveResult, source_from_files
 from hooks.component.stored.manifests import StoredManifests
-from hooks.kube.dynamic import ClusterClient, ListResult, WriteResult
+from hooks.kube.interface import ClusterClient, ListResult, WriteResult
 
 CONNECT_ATTEMPTS = 3
 """A pass waits only a moment for another cluster, and this machine may be far from it."""

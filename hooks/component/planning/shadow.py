@@ -24,7 +24,7 @@ from hooks.component.model.redaction import Redactor
 from hooks.component.model.status import Key
 from hooks.component.planning.offline_cluster import VERBS
 from hooks.kube.discovery import ROOTS
-from hooks.kube.dynamic import (
+from hooks.kube.interface import (
     ABSENT_VERSION,
     HELD_BY_PREDECESSOR,
     ClusterClient,

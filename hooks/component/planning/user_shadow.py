@@ -12,7 +12,7 @@ from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.status import Key
 from hooks.component.planning.shadow import ShadowCluster, ShadowState
-from hooks.kube.dynamic import ClusterClient, WriteResult
+from hooks.kube.interface import ClusterClient, WriteResult
 
 NO_DRY_RUN = "you have no permission for a dry run"
 _RBAC_DENIAL = re.compile(r'User "[^"]+" cannot \w+ resource|is attempting to grant RBAC permissions')

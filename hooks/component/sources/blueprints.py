@@ -25,7 +25,7 @@ from hooks.component.sources.secret_files import GUARD_PATH, read_secret_files, 
 from hooks.component.sources.secrets import ObjectGetter
 from hooks.component.sources.source import FetchedSource, ResolveResult, check_pin, source_from_files
 from hooks.component.sources.unpacker import Unpacker
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 TOO_LARGE_ERROR = re.compile(r"too large|larger than max")
 """Matches the API server's error for an object that is too large for etcd. Its HTTP status can be 413 or 500."""

@@ -21,7 +21,7 @@ from hooks.component.sources.download import ArchiveAddress
 from hooks.component.sources.interface import CurrentVersion, Source, SourceRequest, download_archive
 from hooks.component.sources.source import FailingSource, Fetch, ResolveResult, source_status
 from hooks.component.sources.untrusted_http import is_allowed, is_url
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 GROUP = FLUX_SOURCE_GROUP
 EXTERNAL_ARTIFACT = "ExternalArtifact"

@@ -15,7 +15,7 @@ from hooks.component.sources.source import FailingSource, FetchedSource, Resolve
 from hooks.component.sources.throttles import SourceThrottles, throttle_fault
 from hooks.component.sources.unpacker import Unpacker
 from hooks.component.sources.untrusted_http import AllowedUrls, Throttled
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 CurrentVersion = SourceStatus | FailingSource | ResolveResult
 """A version whose files are still to be loaded, a version with its files, or the reason why there is none."""

@@ -20,7 +20,7 @@ from hooks.component.sources.source import FailingSource, Fetch, FetchedSource, 
 from hooks.component.sources.throttles import SourceThrottles
 from hooks.component.sources.unpacker import Unpacker
 from hooks.component.sources.untrusted_http import ANY_URL, AllowedUrls
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 SOURCE_POLL = 30.0
 """The most seconds between two passes of a Component whose source Metacontroller does not watch."""

@@ -22,7 +22,7 @@ import pytest
 from hooks.aruba.model import remedies
 from hooks.aruba.settings import Settings
 from hooks.cli.commands import download
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.usage import usage_of
 from hooks.common.advice import ObjectName, Remedy
 from hooks.common.http import AsyncClient
@@ -150,7 +150,7 @@ async def downloads_lost_database(problem: CloudProblem, line: str) -> None:
     [lost] = [item for item in system.simulator.world.store if item.kind.name == "DBaaSDatabase" and not item.alive]
     with TemporaryDirectory() as folder:
         args = parser.parse_args([*shlex.split(line.removeprefix("kubectl aruba download")), f"--output={folder}/file"])
-        settings, cluster = Settings.load({}, {}, system.environ).settings, ApiClient(system.kube, system.clock)
+        settings, cluster = Settings.load({}, {}, system.environ).settings, CommandClient(system.kube, system.clock)
         await download.run_download(args, settings, AsyncClient(transport=system.net), system.clock, cluster)
         assert lost.id in Path(args.output).read_text()  # noqa: ASYNC240 - a small file
 

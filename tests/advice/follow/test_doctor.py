@@ -11,7 +11,7 @@ import pytest
 import yaml
 
 from hooks.cli.commands import doctor
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.inspection import remedies as doctor_remedies
 from hooks.cli.installation.operators import ARUBA, CHARTS
 from hooks.cli.installation.releases.helm import metacontroller_crds
@@ -65,7 +65,7 @@ async def damaged_installation(
         await (run_line(damage or "true", kube) if isinstance(damage, str) else damage(source))  # "": no damage
 
         async def message() -> Message:
-            found = doctor._import_checks(operator).check_operator(ApiClient(kube, LoopClock()), webhook_client)
+            found = doctor._import_checks(operator).check_operator(CommandClient(kube, LoopClock()), webhook_client)
             return Message.join([item.message async for item in found if re.search(symptom, item.what)])
 
         async def run(line: str) -> None:

@@ -12,7 +12,7 @@ import pytest
 
 from hooks.cli.commands.doctor.component_objects import check_components
 from hooks.cli.commands.probe.remedies import CLEAN_UP
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.remedies import EXPLAIN  # the advice to run `why`
 from hooks.common.advice import Message, Tool
 from hooks.common.advice.remedies import SHOW_OPTIONS
@@ -53,7 +53,7 @@ async def unfinished_probe(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
 async def stuck_component(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     async with running_operator_and_job_recorder() as (user, _):
         await user.deploy_files({"a.yaml": config_map("a").replace("ConfigMap", "ConfigMop")})  # an unknown kind
-        cluster = ApiClient(user.client, user.clock)
+        cluster = CommandClient(user.client, user.clock)
 
         async def message() -> Message:
             items = await cluster.list_items("/apis/core.cs.sap.com/v1alpha1/components")

@@ -9,7 +9,7 @@ import pytest
 
 from hooks.cli.commands.install.remedies import BIND_CLOUD_ROLE
 from hooks.cli.commands.install.stopped_cloud_access import find_components_without_cloud_role, read_planned_rbac
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.common.advice import Message, Tool
 from tests.advice.harness import Case, follow, parameters
 from tests.advice.scripted import ScriptedProblem
@@ -30,7 +30,7 @@ async def account_without_cloud_role(_tool: Tool) -> AsyncIterator[ScriptedProbl
         client = cluster.user().client
 
         async def message() -> Message:
-            rbac = await read_planned_rbac(ApiClient(client, cluster.clock), [CLOUD_ROLE])
+            rbac = await read_planned_rbac(CommandClient(client, cluster.clock), [CLOUD_ROLE])
             found = find_components_without_cloud_role([WITH_PROJECT], rbac, "ci")
             return Message.join(Message(item.cause, (item.step,)) for item in found)
 

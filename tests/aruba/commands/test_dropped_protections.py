@@ -12,7 +12,7 @@ from hooks.cli.commands.doctor.downgrade import check_downgrade
 from hooks.cli.commands.doctor.downgrade_values import _check_held_objects
 from hooks.cli.commands.install.restrictions import ValueChange, check_dropped_protections
 from hooks.cli.commands.install.stopped import StopsObjectsError
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.inspection.protections import ValuePair, find_dropped_protections
 from hooks.cli.installation.operators import ARUBA, COMPONENT
 from hooks.cli.objects.object_client import CommandError
@@ -37,7 +37,7 @@ def volume(name, **annotations):
 
 
 def api_of(system):
-    return ApiClient(system.kube, system.clock)
+    return CommandClient(system.kube, system.clock)
 
 
 @asynccontextmanager
@@ -123,7 +123,7 @@ async def test_install_stops_for_the_components_whose_data_the_operator_would_de
         await asyncio.sleep(60)
 
         values = ({"options": {"prune": policy}} for policy in ("confirm-deletion", after))
-        found = await refused_objects(install(ApiClient(user.client, system.clock), COMPONENT, *values))
+        found = await refused_objects(install(CommandClient(user.client, system.clock), COMPONENT, *values))
         assert found == [f"Component default/{name}" for name in released]
 
         await system.restart_hooks(prune=after)
@@ -136,14 +136,14 @@ async def test_components_are_named_that_would_get_the_permissions_of_the_operat
         user = system.user()
         await user.apply(component("plain"), component("own", serviceAccountName="own"))
         values = ValuePair({"options": {"defaultServiceAccount": "deployer"}}, {})
-        (dropped,) = await find_dropped_protections(ApiClient(user.client, system.clock), COMPONENT, values)
+        (dropped,) = await find_dropped_protections(CommandClient(user.client, system.clock), COMPONENT, values)
         assert ([obj.key.name for obj in dropped.objects], dropped.guards_data) == (["plain"], False)
 
 
 async def test_data_counts_whose_pruning_waits_for_a_broken_workload():
     async with running_components() as system:
         user = system.user()
-        api, automatic = ApiClient(user.client, system.clock), {"options": {"prune": "automatic"}}
+        api, automatic = CommandClient(user.client, system.clock), {"options": {"prune": "automatic"}}
         await user.apply(blueprint("app", config_map("a"), claim("data")), component("app"))
         await asyncio.sleep(60)
         await install(api, COMPONENT, {}, automatic)

@@ -12,7 +12,7 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import ALLOW_DELETE
 from hooks.cli.commands import confirm
 from hooks.cli.commands.confirm import review
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.objects.object_client import CommandError, ObjectClient
 from hooks.cli.usage import usage_of
 from hooks.common.advice.details import read_message
@@ -279,7 +279,7 @@ async def test_nothing_is_confirmed_if_other_data_would_be_lost_than_was_shown()
     async with asking_with(PROJECT, VOLUME, shop.renamed(VOLUME, "other")) as system:
         await system.delete("Project", "shop")
         await system.until_reason("Project", "shop", ASKS)
-        objects = ObjectClient(ApiClient(system.kube, system.clock), discover(), 0.0)
+        objects = ObjectClient(CommandClient(system.kube, system.clock), discover(), 0.0)
         shown = await confirm._review_and_print(objects, "default", parse("project/shop"))
         await system.annotate("BlockStorage", "other", allow_delete="other")
         await system.delete_and_wait("BlockStorage", "other")

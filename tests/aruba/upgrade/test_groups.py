@@ -10,7 +10,7 @@ from hooks.aruba.operator import start
 from hooks.aruba.settings import Settings
 from hooks.cli.commands.import_.output import format_stream
 from hooks.cli.connection.cloud import RetryingCloud
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.common.clock import seeded_random
 from hooks.common.http import AsyncClient
 from hooks.common.telemetry import Telemetry
@@ -73,7 +73,7 @@ async def test_a_group_stays_enabled_while_it_has_objects() -> None:
 async def test_a_plan_names_the_missing_group_and_lists_none_of_its_kinds() -> None:
     async with running_system() as system:
         forbid(system, lambda scope: scope["path"].rpartition("/")[2] in OPTIONAL_PLURALS)
-        assert (await ApiClient(system.kube, system.clock).served_kinds(discover())).groups == ()  # none has CRDs
+        assert (await CommandClient(system.kube, system.clock).served_kinds(discover())).groups == ()  # none has CRDs
         result = await plan_report(
             system, *kinds.prerequisites("KaaS"), kinds.subject("KaaS", connectionSecret={"name": "out"})
         )

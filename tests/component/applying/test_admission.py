@@ -6,7 +6,7 @@ import json
 
 import pytest
 
-from hooks.kube.dynamic import ABSENT_VERSION
+from hooks.kube.interface import ABSENT_VERSION
 from tests.support.component.scenarios_admission import LABEL, admit, reapply_keeps_admitted_values
 from tests.support.faults import KUBE_FOR_HOOKS, inject
 

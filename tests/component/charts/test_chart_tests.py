@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.objects.object_client import CommandError
 from hooks.common.http import Response
 from hooks.component.model.names import TEST_AT
@@ -92,16 +92,16 @@ async def test_the_command_says_when_a_component_has_no_tests(user) -> None:
 
 
 async def test_the_command_reads_the_log_of_a_test_pod_before_the_pod_is_deleted(user, monkeypatch) -> None:
-    send = ApiClient.request
+    send = CommandClient.request
 
-    async def with_logs(self: ApiClient, method: str, path: str, **options: Any) -> Any:
+    async def with_logs(self: CommandClient, method: str, path: str, **options: Any) -> Any:
         if not path.endswith("/log"):
             return await send(self, method, path, **options)
         await self.clock.sleep(30)
         pod = await send(self, method, path.removesuffix("/log"))  # the log has a terminal escape sequence
         return Response(200, text=f"{options['query']['container']}: ok\x1b[2J\n") if pod.is_success else pod
 
-    monkeypatch.setattr(ApiClient, "request", with_logs)
+    monkeypatch.setattr(CommandClient, "request", with_logs)
     pod = manifest("Pod", "check", spec={"containers": [{"name": "main", "image": "a"}], "restartPolicy": "Never"})
     test = with_helm_annotations(pod, hook="test", hook_delete_policy="hook-succeeded")
     await user.install_files(chart(conf=config_map("conf"), test=test))

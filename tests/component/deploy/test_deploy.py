@@ -12,7 +12,7 @@ from hooks.cli.bundles.bundle import PackedFiles, build_bundle
 from hooks.cli.bundles.writes import DeployError
 from hooks.cli.commands.deploy.waiting import wait_for_component
 from hooks.cli.components.verdict import default_timeout, has_failed
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.component.model.names import ROLLBACK
 from tests.support.component.app import deployment
 from tests.support.component.cluster import KUBE
@@ -35,7 +35,7 @@ async def deploy(
     """
     files = {f"file-{number}.yaml": text.encode() for number, text in enumerate(manifests)}
     bundle = build_bundle("app", PackedFiles("files", files, literal=literal), values or {}, more)
-    cluster = ApiClient(user.client, user.clock)
+    cluster = CommandClient(user.client, user.clock)
     sent = await apply_bundle(
         bundle, await read_live(bundle, "default", cluster, is_mode_explicit, print), cluster, print
     )

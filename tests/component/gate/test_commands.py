@@ -13,7 +13,7 @@ import yaml
 
 from hooks.__main__ import main
 from hooks.cli.commands.doctor.downgrade import _schema, check_downgrade
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.live_page.board import Board
 from hooks.cli.live_page.server import run_in_background
 from hooks.component.manifests import crds
@@ -163,7 +163,7 @@ async def test_doctor_refuses_a_version_that_would_ignore_the_gate():
     for crd in older:
         _schema(crd, "spec")["properties"].pop("release", None)
     async with waiting_shop(WINDOW) as pipeline:
-        cluster = ApiClient(pipeline.user.client, pipeline.user.clock)
+        cluster = CommandClient(pipeline.user.client, pipeline.user.clock)
         [same] = [str(finding) async for finding in check_downgrade(cluster, crds(), crds())]
         [earlier] = [str(finding) async for finding in check_downgrade(cluster, crds(), older)]
     assert same.startswith("ok")

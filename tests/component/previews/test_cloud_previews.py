@@ -11,7 +11,7 @@ import pytest
 import yaml
 
 from hooks.cli.components.live_edits import find_live_edits
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.objects.object_client import CommandError
 from hooks.cli.previews import cloud as cloud_plan
 from hooks.cli.previews.components import find_rendered
@@ -58,7 +58,7 @@ async def plan_both(platform: PlatformTeam, *manifests: str) -> tuple[PlanOutput
     output = await plan(platform.user, blueprint("app", *manifests), component("app"))
     rendered = find_rendered([ComponentPlan(("default", "app"), changes=output.changes)])
     report = await cloud_plan.check_rendered(
-        rendered, args=Namespace(), cluster=ApiClient(platform.user.client, platform.user.clock)
+        rendered, args=Namespace(), cluster=CommandClient(platform.user.client, platform.user.clock)
     )
     return output, report.succeeds, " ".join(as_text(report).split())
 
@@ -70,7 +70,7 @@ async def test_the_plan_for_the_cloud_hides_the_fields_that_depend_on_a_secret(m
         await platform.user.apply(secret("values", values="word: old-sesame"))
         output = await plan(platform.user, blueprint("app", project), component("app", valuesFrom=[{"name": "values"}]))
         rendered = find_rendered([ComponentPlan(("default", "app"), changes=output.changes)])
-        cluster = ApiClient(platform.user.client, platform.user.clock)
+        cluster = CommandClient(platform.user.client, platform.user.clock)
         text = as_text(await cloud_plan.check_rendered(rendered, Namespace(), cluster))
     assert ("description: (hidden)" in text, "tags: [public]" in text) == (True, True)
 
@@ -101,7 +101,7 @@ async def test_an_object_that_another_component_creates_again_is_destroyed(monke
             ComponentPlan(("default", "app"), changes=[deletion]),
             ComponentPlan(("default", "db"), changes=[creation]),
         ]
-        cluster = ApiClient(platform.user.client, platform.user.clock)
+        cluster = CommandClient(platform.user.client, platform.user.clock)
         report = await cloud_plan.check_rendered(find_rendered(plans), args=Namespace(), cluster=cluster)
         assert (report.succeeds, "1 to destroy" in report.summary) == (True, True), as_text(report)
 
@@ -185,7 +185,7 @@ async def test_the_preview_of_a_rollback_lists_what_is_kept(monkeypatch: pytest.
             assert line in text
         assert "EMPTY" not in text
         await platform.roll_back()  # to revision 1
-        cluster = ApiClient(platform.user.client, platform.user.clock)
+        cluster = CommandClient(platform.user.client, platform.user.clock)
         found = await find_live_edits(cluster, await platform.user.live("Component", "app"))
         # The operator will revert no manual edit of a dependent. `reverted` is None if that is unknown.
         assert [edit.summary for edit in found.edits if edit.fate.reverted is not False] == []
@@ -271,7 +271,7 @@ async def test_a_server_does_not_wait_for_one_that_another_component_removes(mon
         receiver = blueprint("web", server("other")), component("web")
         changes = [change for objects in (giver, receiver) for change in (await plan(platform.user, *objects)).changes]
         rendered = find_rendered([ComponentPlan(("default", "app"), changes=changes)])
-        cluster = ApiClient(platform.user.client, platform.user.clock)
+        cluster = CommandClient(platform.user.client, platform.user.clock)
         report = await cloud_plan.check_rendered(rendered, args=Namespace(), cluster=cluster)
         assert report.succeeds, as_text(report)
         assert "1 to add, 0 to change, 1 to destroy" in report.summary

@@ -15,7 +15,7 @@ import yaml
 from hooks.cli.bundles.apply import apply_bundle, read_live
 from hooks.cli.bundles.bundle import PackedFiles, build_bundle
 from hooks.cli.commands.deploy.waiting import wait_for_component
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.common.kube_types.results import or_failure
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.sources import blueprints
@@ -45,7 +45,7 @@ def bundle(text, extra_files=LARGE_FILE, secret_paths=()):
 
 async def deploy(user, built):
     """Applies a bundle as the command `deploy` does, and returns the text of the ConfigMap `a`."""
-    cluster = ApiClient(user.client, user.clock)
+    cluster = CommandClient(user.client, user.clock)
     sent = await apply_bundle(
         built, await read_live(built, "default", cluster, templates_chosen=False, notify=print), cluster, print
     )

@@ -12,7 +12,7 @@ from typing import NamedTuple
 import yaml
 
 from hooks.cli.commands.import_.helm import import_from_helm
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.usage import usage_of
 from tests.support.artifacts import pack
 from tests.support.component.helm_releases import apply_as_helm, release_secret
@@ -31,7 +31,7 @@ async def run_import(user, *arguments: str) -> ImportOutput:
     usage_of("import").add_arguments(parser := ArgumentParser())
     args = parser.parse_args(["--helm", *arguments])
     with redirect_stdout(io.StringIO()) as out, redirect_stderr(io.StringIO()) as err:
-        code = await import_from_helm(args, ApiClient(user.client, user.clock), InProcessWorker)
+        code = await import_from_helm(args, CommandClient(user.client, user.clock), InProcessWorker)
     return ImportOutput(code, list(yaml.safe_load_all(out.getvalue())), err.getvalue())
 
 

@@ -13,7 +13,7 @@ import yaml
 
 from hooks.cli.commands.import_.flux import import_cluster
 from hooks.cli.commands.import_.flux_cluster import read_cluster
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.usage import usage_of
 from hooks.component.importing.flux_setup import ALERT, IMAGE_AUTOMATION
 from hooks.component.importing.switch import import_flux
@@ -188,7 +188,7 @@ async def test_import_notes_secret_values_that_a_parent_component_substitutes(us
     await user.install_crd(crd_manifest(FLUX_GROUPS["Kustomization"], "Kustomization"))
     await user.apply(secret("variables", PASSWORD="example"))
     await user.install(yaml.safe_dump(child), postBuild={"substituteFrom": [{"name": "variables"}]})
-    setup = await read_cluster(ApiClient(user.client, user.clock), "")
+    setup = await read_cluster(CommandClient(user.client, user.clock), "")
     (result,) = import_flux(setup, setup.applied)  # `applied`: all Kustomizations and HelmReleases
     assert "values from a Secret in plain text" in result.notes[0].text
 
@@ -222,7 +222,7 @@ async def test_an_import_from_the_cluster_names_alerts_and_the_markers_that_it_c
     usage_of("import").add_arguments(parser)
 
     async def run_import() -> str:
-        assert await import_cluster(ApiClient(user.client, user.clock), parser.parse_args(["--flux", "-A"])) == 0
+        assert await import_cluster(CommandClient(user.client, user.clock), parser.parse_args(["--flux", "-A"])) == 0
         return " ".join(capsys.readouterr().err.split())
 
     messages = await run_import()
@@ -244,7 +244,7 @@ async def test_an_import_from_the_cluster_names_alerts_and_the_markers_that_it_c
 async def test_an_import_from_the_cluster_names_unsupported_types_of_keys(user, keys, expected) -> None:
     await user.apply(secret("keys", **keys))
     await installed_by_flux(user, "Kustomization", config_map("a"), decryption={"secretRef": {"name": "keys"}})
-    setup = await read_cluster(ApiClient(user.client, user.clock), "default")
+    setup = await read_cluster(CommandClient(user.client, user.clock), "default")
     (result,) = import_flux(setup, setup.applied)
     notes = [note for note in result.notes if "spec.decryption" in note.text]
     assert [(expected[0] in note.text, note.blocks) for note in notes] == ([(True, expected[1])] if expected else [])

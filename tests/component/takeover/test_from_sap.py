@@ -11,7 +11,7 @@ import asyncio
 import pytest
 
 from hooks.cli.commands.finalizers import process_finalizers
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.output.formatting import print_message
 from hooks.component.controllers.sap_takeover import FORECAST_INTERVAL
 from hooks.component.engine.conversion.sap_digest import sap_digest
@@ -56,7 +56,7 @@ def inventory_entry(component: Object, name: str) -> Object:
 
 async def hand_back(cluster: ComponentSystem) -> int:
     """Gives the finalizers back to SAP's operator, prints the result, and returns the exit code."""
-    problem = await process_finalizers(ApiClient(cluster.client, cluster.clock), remove=False, hand_back=True)
+    problem = await process_finalizers(CommandClient(cluster.client, cluster.clock), remove=False, hand_back=True)
     print_message(problem)
     return int(bool(problem))
 
@@ -211,7 +211,7 @@ async def test_a_component_that_saps_operator_never_takes_back_is_still_reconcil
 
 async def test_removing_the_finalizers_also_removes_the_finalizer_of_saps_operator() -> None:
     async with observing_saps_component() as (cluster, user):
-        assert not await process_finalizers(ApiClient(cluster.client, cluster.clock), remove=True)
+        assert not await process_finalizers(CommandClient(cluster.client, cluster.clock), remove=True)
         assert SAP_OPERATOR_NAME not in (await user.live(*APP))["metadata"].get("finalizers", ())
 
 

@@ -11,7 +11,7 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.connection.kubeconfigs import ClusterAccess, resolve_access
 from hooks.common.clock import Clock, SystemClock
 from hooks.common.kube_types.results import KubeFailure
@@ -69,7 +69,7 @@ class Workstation(NamedTuple):
         """Sends one request as a command does. Returns the error, or an empty text."""
         try:
             async with self.access().client("test", lean=lean) as client:
-                result = await ApiClient(client, SystemClock()).get("/version")
+                result = await CommandClient(client, SystemClock()).get("/version")
         except KubeconfigError as error:
             return str(error)
         return result.text if isinstance(result, KubeFailure) else ""

@@ -17,7 +17,7 @@ from hooks.component.sources.source import FetchedSource
 from hooks.fakes.kubernetes import KubernetesApi
 from hooks.fakes.lean_client import LeanClient
 from hooks.fakes.loopback import Loopback
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube import KubeClient
 from tests.support.time import LoopClock
 from tests.support.types import Object
 
@@ -32,7 +32,7 @@ class FakeCluster:
         self.api = api or KubernetesApi(self.clock, seeded_random(1))
         self.net = Loopback({KUBE: self.api.app})
         self.client = LeanClient(transport=self.net, base_url=f"http://{KUBE}", timeout=30)
-        self.objects = DynamicClient(self.client, self.clock, SAP_OPERATOR_NAME)
+        self.objects = KubeClient(self.client, self.clock, SAP_OPERATOR_NAME)
         self.sources = SourceResolver(self.objects, AsyncClient(transport=self.net), self.clock)
 
     async def prepare(self) -> FakeCluster:

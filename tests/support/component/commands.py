@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 from hooks.aruba.kinds import discover
 from hooks.cli.commands.plan import print_plan
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.machine.host import Host, this_host
 from hooks.cli.objects.object_client import CommandError, ObjectClient
 from hooks.cli.output.formatting import report_failure
@@ -68,7 +68,7 @@ class Commands:
     async def _execute(self, line: str) -> int:
         outer = self
 
-        class InterceptingClient(ApiClient):
+        class InterceptingClient(CommandClient):
             async def request(self, method: str, path: str, **options: Any) -> Any:
                 outer.requests.append(path)
                 forbidden = outer.forbidden if method == "GET" else (*outer.forbidden, *outer.read_only)

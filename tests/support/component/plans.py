@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 import yaml
 
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.previews.component_report import build_report
 from hooks.cli.previews.components import find_planned_edits
 from hooks.cli.previews.output import as_json, as_text, exit_code
@@ -71,7 +71,7 @@ async def plan(user: AppUser, *objects: Object, net: Any = None, files: Any = No
     manifests: list[Any] = [read_manifest(deepcopy(obj), 0) for obj in objects]
     async with aclosing(planner):
         plans = await planner.plan(manifests, "default", None if files is None else LocalFiles(files))
-    edits = await find_planned_edits(ApiClient(user.client, user.clock), plans)
+    edits = await find_planned_edits(CommandClient(user.client, user.clock), plans)
     report = build_report(plans, planner.notes, planner.redactor, edits, planner.direct_changes)
     lines = as_text(report).splitlines()
     assert all(len(line) <= 120 or line.lstrip().startswith("kubectl ") for line in lines)

@@ -10,7 +10,7 @@ from hooks.component.controllers.search import ComponentSearch, SourceName
 from hooks.component.model.names import DRIFT, GROUP, VERSION, WATCHES_DELETION
 from hooks.component.settings import Settings
 from hooks.kube import KubeClient
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.own_kinds import OwnKinds
 from tests.support.component.app import AppUser, deployment
 from tests.support.component.user import User, blueprint, component, config_map
 from tests.support.types import Object
@@ -126,14 +126,14 @@ async def only_the_users_of_a_source_are_read(user: AppUser) -> None:
         last = await user.apply(component(name, sourceRef=ref) | {"metadata": {"name": name, "namespace": namespace}})
     read = []
 
-    class Recording(DynamicClient):
+    class Recording(KubeClient):
         async def search(self, *arguments, **options):
             found = await super().search(*arguments, since=last["metadata"]["resourceVersion"], **options)
             read.extend(raw["metadata"]["name"] for raw in found)
             return found
 
     client = Recording(user.client, user.clock, "test")
-    search = ComponentSearch(client, KubeClient(user.client, user.clock, GROUP, VERSION, "test"), Settings)
+    search = ComponentSearch(client, OwnKinds(KubeClient(user.client, user.clock, "test"), GROUP, VERSION), Settings)
     users = await search.find_source_users(SourceName("blueprint", "default", "shared"))
     assert sorted(raw["metadata"]["name"] for raw in users) == sorted(read) == sorted(source_users)
     for name, (namespace, _) in (source_users | others).items():

@@ -14,7 +14,7 @@ from hooks.common.http import AsyncClient
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.results import Stale
 from hooks.component.model.names import API_VERSION, PREFIX
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube import KubeClient
 from tests.support.reports import read_events
 from tests.support.types import Object
 from tests.support.waiting import Waiting
@@ -31,7 +31,7 @@ class User(Waiting):
         self.client = client
         self.clock = clock
         self._read_log = read_log
-        self._objects = DynamicClient(client, clock, manager)
+        self._objects = KubeClient(client, clock, manager)
 
     async def apply(self, *objects: Object | str) -> Object:
         """Applies manifests, which can be YAML text. Returns the last object as the API server has it."""

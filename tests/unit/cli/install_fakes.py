@@ -25,7 +25,7 @@ class FakeCluster:
     def __init__(self, objects=(), allowed=()):
         self.objects, self.allowed = dict(objects), allowed
 
-    async def get(self, path):
+    async def get_path(self, path):
         return next((item for end, item in self.objects.items() if path.endswith(end)), None)
 
     async def list_items(self, path, selector="", headers=None, slim=False):

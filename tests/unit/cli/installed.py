@@ -13,7 +13,7 @@ from hooks.aruba.manifests import crds
 from hooks.aruba.manifests.access import access_objects
 from hooks.aruba.names import operator_names
 from hooks.cli.commands.doctor.aruba import check_operator
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.inspection.finding import Finding, Level
 from hooks.common.http import AsyncBaseTransport, AsyncClient, ConnectError, Request, Response
 from hooks.manifests import composite_controllers
@@ -77,7 +77,7 @@ class InstalledCluster(AsyncBaseTransport):
 
     async def run_doctor(self, namespace: str = "") -> list[Finding]:
         async with self.http_client() as client, AsyncClient(transport=self) as direct:
-            return [finding async for finding in check_operator(ApiClient(client, LoopClock()), direct, namespace)]
+            return [finding async for finding in check_operator(CommandClient(client, LoopClock()), direct, namespace)]
 
 
 @cache

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from hooks.cli.commands.doctor.component import check_operator
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.component.manifests import crds
 from hooks.component.manifests.access import access_objects
 from hooks.component.model.names import API_VERSION
@@ -58,7 +58,7 @@ class ComponentInstallation(installed.InstalledCluster):
         }
         self.paths |= installed.policy_paths(access_objects(default_account=settings["default_service_account"]))
         self.client = self.http_client()
-        self.cluster = ApiClient(self.client, LoopClock())
+        self.cluster = CommandClient(self.client, LoopClock())
 
     async def problems(self) -> str:
         """Returns the findings of `doctor` that are not OK, one in each line."""

@@ -12,7 +12,7 @@ from copy import deepcopy
 from itertools import count
 
 from hooks.aruba.kinds import discover
-from hooks.cli.connection.cluster import ApiClient, resource_path
+from hooks.cli.connection.cluster import CommandClient, resource_path
 from hooks.cli.objects.object_client import ObjectClient
 from hooks.cli.usage import usage_of
 from hooks.common.http import AsyncBaseTransport, AsyncClient, ConnectError, Response
@@ -117,7 +117,7 @@ class StoredCluster(AsyncBaseTransport):
         self.reconcile = lambda obj: None
         """Stands in for an operator: it may change an object in place, each time before a request reads it."""
         self.http = AsyncClient(transport=self, base_url=SERVER, trust_env=False)
-        self.api = ApiClient(self.http, LoopClock())
+        self.api = CommandClient(self.http, LoopClock())
         self.objects = ObjectClient(self.api, discover().only(set()), timeout=2)
         self._stored = {}
         self._rules = []

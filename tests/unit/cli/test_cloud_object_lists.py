@@ -3,7 +3,7 @@
 import pytest
 
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.connection.cluster import ARUBA_API, ApiClient
+from hooks.cli.connection.cluster import ARUBA_API, CommandClient
 from hooks.cli.previews.suspended import read_cloud_objects
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Response
 from hooks.component.model.status import Key
@@ -29,7 +29,7 @@ class Server(AsyncBaseTransport):
 @pytest.mark.parametrize(("allows_all", "requests"), [(True, 1), (False, 3)])
 async def test_a_kind_is_listed_once_if_the_user_may_list_all_namespaces(allows_all, requests):
     server = Server(allows_all)
-    cluster = ApiClient(AsyncClient(base_url="http://kube.test", transport=server), LoopClock())
+    cluster = CommandClient(AsyncClient(base_url="http://kube.test", transport=server), LoopClock())
     keys = [Key(GROUP, "VPC", namespace, "net") for namespace in "ab"]
     assert list(map(Key.of, await read_cloud_objects(cluster, keys))) == keys
     assert server.requests == requests

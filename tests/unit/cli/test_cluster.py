@@ -6,7 +6,7 @@ import pytest
 from pytest_httpx2 import HTTPXMock
 
 from hooks.aruba.kinds import discover
-from hooks.cli.connection.cluster import ARUBA_API, ApiClient, path_name
+from hooks.cli.connection.cluster import ARUBA_API, CommandClient, path_name
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
@@ -24,10 +24,10 @@ async def test_missing_objects_are_none_and_other_errors_are_failures() -> None:
         "/odd": {"items": None},
     }
     async with installation.http_client() as client:
-        cluster = ApiClient(client, LoopClock())
-        assert await cluster.get("/missing") is None
+        cluster = CommandClient(client, LoopClock())
+        assert await cluster.get_path("/missing") is None
         assert await cluster.list_items("/missing") is None
-        assert isinstance(await cluster.get("/refused"), KubeFailure)
+        assert isinstance(await cluster.get_path("/refused"), KubeFailure)
         assert isinstance(await cluster.list_items("/refused"), KubeFailure)
         assert await cluster.list_items("/listed") == [{}, {}]
         assert await cluster.list_items("/odd") == []
@@ -38,7 +38,7 @@ async def test_a_long_collection_is_read_page_by_page(httpx2_mock: HTTPXMock) ->
     httpx2_mock.add_response(url=page, json={"items": [vpc("net-0")], "metadata": {"continue": "next"}})
     httpx2_mock.add_response(url=f"{page}&continue=next", json={"items": [vpc("net-1")]})
     async with AsyncClient(base_url="http://kube.test") as client:
-        found = await ApiClient(client, LoopClock()).list_items(f"{ARUBA_API}/vpcs")
+        found = await CommandClient(client, LoopClock()).list_items(f"{ARUBA_API}/vpcs")
     assert [path_name(item) for item in found] == ["default/net-0", "default/net-1"]
 
 
@@ -56,7 +56,7 @@ async def test_every_page_is_requested_with_the_selector_and_the_headers(httpx2_
     httpx2_mock.add_response(json={"items": [], "metadata": {"continue": "next"}})
     httpx2_mock.add_response(json={"items": []})
     async with AsyncClient(base_url="http://kube.test") as client:
-        await ApiClient(client, LoopClock()).list_items("/api/v1/secrets", "owner=shop", {"Accept": "metadata"})
+        await CommandClient(client, LoopClock()).list_items("/api/v1/secrets", "owner=shop", {"Accept": "metadata"})
     sent = [
         (request.url.params.get("labelSelector"), request.headers["Accept"]) for request in httpx2_mock.get_requests()
     ]
@@ -67,7 +67,7 @@ async def test_a_failure_on_a_later_page_does_not_give_a_partial_list(httpx2_moc
     httpx2_mock.add_response(json={"items": [vpc()], "metadata": {"continue": "next"}})
     httpx2_mock.add_response(status_code=410)
     async with AsyncClient(base_url="http://kube.test") as client:
-        assert isinstance(await ApiClient(client, LoopClock()).list_items(f"{ARUBA_API}/vpcs"), KubeFailure)
+        assert isinstance(await CommandClient(client, LoopClock()).list_items(f"{ARUBA_API}/vpcs"), KubeFailure)
 
 
 @pytest.mark.parametrize("code", [401, 403, 503, NO_RESPONSE])
@@ -81,6 +81,6 @@ async def test_a_failed_request_does_not_mean_that_a_kind_is_not_served(code) ->
 async def test_the_login_page_of_a_proxy_is_not_an_empty_list_or_object(httpx2_mock: HTTPXMock) -> None:
     httpx2_mock.add_response(text="<html>", is_reusable=True)
     async with AsyncClient(base_url="http://kube.test") as client:
-        cluster = ApiClient(client, LoopClock())
+        cluster = CommandClient(client, LoopClock())
         assert isinstance(await cluster.list_items(f"{ARUBA_API}/vpcs"), KubeFailure)
         assert isinstance(await cluster.get(f"{ARUBA_API}/namespaces/default/vpcs/main"), KubeFailure)

@@ -47,7 +47,7 @@ async def test_the_board_shows_new_crds_and_objects_but_not_their_whole_spec():
 @pytest.mark.sweep
 @pytest.mark.core
 async def test_a_large_cluster_is_listed_once_in_pages_and_the_page_gets_only_what_it_shows(monkeypatch):
-    monkeypatch.setattr("hooks.cli.live_page.informer.PAGE_SIZE", "2")
+    monkeypatch.setattr("hooks.cli.live_page.informer.PAGE", 2)
     monkeypatch.setattr("hooks.cli.live_page.board.MAX_ROWS", 3)
     requests = []
     async with running_board(requests=requests) as (board, _, user):

@@ -10,7 +10,7 @@ import pytest
 from hooks.__main__ import main
 from hooks.aruba.kinds import discover
 from hooks.aruba.names import operator_names
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.inspection.finding import Finding, Level
 from hooks.cli.inspection.permissions import Permission, check_permissions, permissions_in
 from hooks.manifests import webhooks_rbac
@@ -272,7 +272,7 @@ async def test_the_access_review_for_one_object_contains_the_name_of_the_object(
     installation.is_allowed = lambda spec: spec["resourceAttributes"].get("name") != "a"
     async with installation.http_client() as client:
         wanted = [Permission("", "pods", "get", name) for name in "ab"]
-        (found,) = await check_permissions(ApiClient(client, LoopClock()), "us", ("ns", "me"), wanted, "grant it")
+        (found,) = await check_permissions(CommandClient(client, LoopClock()), "us", ("ns", "me"), wanted, "grant it")
     assert str(found) == "fail  service account ns/me of us lacks permissions: get pods a  — grant it"
 
 

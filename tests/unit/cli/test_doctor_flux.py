@@ -6,7 +6,7 @@ import pytest
 import yaml
 
 from hooks.__main__ import main
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.inspection.finding import Finding, Level
 from hooks.cli.inspection.flux_access import check_flux_access
 from hooks.cli.inspection.network_policies import Connection, admits
@@ -122,7 +122,7 @@ async def check(*policies: dict, operator: Workload | None = OPERATOR, paths: di
         **(paths or {}),
     }
     async with server.http_client() as client:
-        cluster = ApiClient(client, LoopClock())
+        cluster = CommandClient(client, LoopClock())
         return await check_flux_access(cluster, await list_workloads(cluster), operator)
 
 

@@ -20,7 +20,7 @@ class ClusterWithSecrets:
         self.controller, self.failure, self.reads = controller, failure, 0
         self.names = [(namespace, f"s{number}") for namespace in ("a", "z") for number in range(5_000)]
 
-    async def get(self, path):
+    async def get_path(self, path):
         self.reads += 1
         if path.endswith(f"?limit={SAMPLE_SIZE}"):
             return {"metadata": {"continue": "more"}, "items": [{}] * SAMPLE_SIZE}

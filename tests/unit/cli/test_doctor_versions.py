@@ -13,7 +13,7 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.cli.commands.doctor import _read_older_crds, _run_checks
 from hooks.cli.commands.doctor.downgrade import _schema, check_downgrade
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from tests.support.pages import REPO_ROOT
 from tests.support.releases import LATEST_RELEASE, extract_release
 from tests.support.time import LoopClock
@@ -59,7 +59,9 @@ async def test_crds_that_lack_a_field_must_be_replaced_even_if_they_have_another
 
 async def downgrade_findings(installation: InstalledCluster, older) -> list[str]:
     async with installation.http_client() as client:
-        return [str(item) async for item in check_downgrade(ApiClient(client, LoopClock()), crds(discover()), older)]
+        return [
+            str(item) async for item in check_downgrade(CommandClient(client, LoopClock()), crds(discover()), older)
+        ]
 
 
 async def test_objects_that_the_older_version_cannot_read_are_named() -> None:
@@ -102,7 +104,7 @@ async def test_a_downgrade_is_checked_for_both_operators(older_release, folder, 
     older = _read_older_crds(str(older_release / folder))
     both, args = ["aruba", "component"], Namespace(back_to=folder or ".")  # --back-to: the older checkout
     async with InstalledCluster().http_client() as client:
-        cluster = ApiClient(client, LoopClock())
+        cluster = CommandClient(client, LoopClock())
         found = [finding for name in both async for finding in _run_checks(name, both, cluster, client, args, older)]
     assert [finding.level for finding in found] == levels
 

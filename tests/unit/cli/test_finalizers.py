@@ -7,7 +7,7 @@ import json
 import pytest
 
 from hooks.cli.commands.finalizers import process_finalizers
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.output.formatting import print_message
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
 from hooks.component.engine.observe.ownership import owner_id
@@ -61,7 +61,7 @@ async def run(overrides, *, remove=False):
     """Runs `finalizers` with some responses replaced. Returns the exit code and the patched metadata by path."""
     api = ScriptedApi(overrides)
     async with AsyncClient(transport=api, base_url="http://kube.test") as client:
-        problem = await process_finalizers(ApiClient(client, LoopClock()), remove=remove)
+        problem = await process_finalizers(CommandClient(client, LoopClock()), remove=remove)
     print_message(problem)
     return int(bool(problem)), api.patches
 

@@ -18,7 +18,7 @@ from hooks.cli.commands.graph.drawing import (
     remove_transitive_edges,
     style_of,
 )
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.object_client import ObjectClient
 from hooks.cli.objects.views import ObjectKey
@@ -42,7 +42,7 @@ def installation_with(*items: Object) -> InstalledCluster:
 
 async def read_graph(installation: InstalledCluster, namespace: str = "") -> ObjectGraph:
     async with installation.http_client() as client:
-        objects = ObjectClient(ApiClient(client, LoopClock()), discover(), timeout=0)
+        objects = ObjectClient(CommandClient(client, LoopClock()), discover(), timeout=0)
         return await build_graph(CachedReader(objects), namespace)
 
 

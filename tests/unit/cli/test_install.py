@@ -349,7 +349,7 @@ async def test_the_operator_is_added_to_the_rolebinding_of_an_earlier_installati
     live = {"subjects": [earlier := OPERATOR_SUBJECT | {"namespace": "ops"}]}
 
     class PatchableCluster(FakeCluster):
-        async def patch(self, path, change, manager):
+        async def patch_path(self, path, change, manager):
             live.update(change)
             return Patched(live)
 

@@ -10,7 +10,7 @@ import yaml
 from helm_python import HelmError
 
 from hooks.cli.commands.doctor.downgrade_values import check_dropped_values
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.installation.operators import ARUBA, COMPONENT
 from hooks.cli.installation.recorded_restrictions import RESTRICTIONS, recorded_restrictions
 from hooks.cli.installation.releases.helm import render_chart
@@ -60,7 +60,7 @@ def installed(chart, values, *, has_release=True):
 async def going_back(cluster, chart, checkout):
     """Returns the level and the first clause of each finding."""
     async with cluster.http_client() as client:
-        findings = await check_dropped_values(ApiClient(client, LoopClock()), chart, checkout)
+        findings = await check_dropped_values(CommandClient(client, LoopClock()), chart, checkout)
     return {f"{item.level} {item.what.removeprefix('going back drops ').partition(',')[0]}" for item in findings}
 
 

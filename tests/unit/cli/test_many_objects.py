@@ -33,7 +33,7 @@ from tests.support.time import LoopClock
 CATALOG = discover()
 
 
-class RecordingApi(cluster.ApiClient):
+class RecordingApi(cluster.CommandClient):
     """Lists `items` for any kind, returns 403 for `refused_path`, and records path and Accept of each request."""
 
     def __init__(self, items, refused_path="nothing"):

@@ -12,7 +12,7 @@ from hooks.__main__ import main
 from hooks.aruba.kinds import discover
 from hooks.aruba.planning import ShadowObjects
 from hooks.cli.checkout.inputs import read_named_files
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.previews.manifests import CannotPlan, validate_manifests
 from hooks.common.clock import SystemClock
 from hooks.common.parsing.documents import read_objects
@@ -120,7 +120,7 @@ def test_a_checkout_without_components_is_planned_if_a_component_in_the_cluster_
     if list_code:
         cluster.respond("components", list_code)
     monkeypatch.setattr(
-        "hooks.cli.commands.plan._connect", lambda *_: nullcontext(ApiClient(cluster.http, SystemClock()))
+        "hooks.cli.commands.plan._connect", lambda *_: nullcontext(CommandClient(cluster.http, SystemClock()))
     )
     monkeypatch.setattr("hooks.cli.previews.components.plan_components", plan_components)
     (tmp_path / "app").mkdir()

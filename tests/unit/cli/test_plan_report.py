@@ -12,7 +12,7 @@ import yaml
 from hooks.aruba.kinds import discover
 from hooks.aruba.planning import ShadowObjects  # the in-memory objects on which a plan runs the engine
 from hooks.aruba.planning.values import created_values  # the fields that a plan shows for a new resource
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.machine.package import DEMO_FILES
 from hooks.cli.previews.admission import check_admission  # dry runs at the API server; returns notes and refusals
 from hooks.cli.previews.manifests import CannotPlan
@@ -123,7 +123,7 @@ async def test_the_admission_check_notes_a_missing_permission_and_does_not_print
     httpx2_mock.add_response(403, json={"message": 'User "ci" cannot create resource "projects"'})
     httpx2_mock.add_response(422, json={"message": r' "" is invalid: patch: Invalid value: "{\"a\":\"sesame\"}": why'})
     async with AsyncClient(base_url="http://kube.test") as client:
-        arguments = ApiClient(client, LoopClock()), ShadowObjects(discover(), [], {}), [project(namespace="a")], ()
+        arguments = CommandClient(client, LoopClock()), ShadowObjects(discover(), [], {}), [project(namespace="a")], ()
         notes, _ = await check_admission(*arguments, delete=False)
         assert "did not check Project a/shop" in notes[0]
         _, refusals = await check_admission(*arguments, delete=False)
@@ -136,7 +136,12 @@ async def test_a_refusal_by_a_policy_counts_unless_it_is_about_the_stand_in_for_
     httpx2_mock.add_response(404, json={"details": {"kind": "namespaces", "name": "a"}})
     httpx2_mock.add_response(403, json=denial)
     async with AsyncClient(base_url="http://kube.test") as client:
-        arguments = ApiClient(client, LoopClock()), ShadowObjects(discover(), [], {}), [project(namespace="a")], ["a"]
+        arguments = (
+            CommandClient(client, LoopClock()),
+            ShadowObjects(discover(), [], {}),
+            [project(namespace="a")],
+            ["a"],
+        )
         _, (refusal,) = await check_admission(*arguments, delete=False)
         assert refusal.message == denial["message"]
         (note,), refusals = await check_admission(*arguments, delete=False)

@@ -12,7 +12,7 @@ import pytest
 from hooks.__main__ import main
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import OPERATOR_ANNOTATIONS, USED_BY
-from hooks.cli.connection.cluster import ARUBA_API, ApiClient
+from hooks.cli.connection.cluster import ARUBA_API, CommandClient
 from hooks.cli.objects.releasing.active_operators import ActiveOperator, find_active_operators
 from hooks.cli.objects.releasing.metadata import ReleaseResult, ReleaseTarget, read_metadata, release_object
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
@@ -34,8 +34,8 @@ VPC_PATH = f"{ARUBA_API}/namespaces/default/vpcs/net-a"
 RUNNING_OPERATOR = ActiveOperator("the operator", "stop it")
 
 
-def api_client(system: System) -> ApiClient:
-    return ApiClient(system.kube, system.clock)
+def api_client(system: System) -> CommandClient:
+    return CommandClient(system.kube, system.clock)
 
 
 async def release(system: System, *operators: ActiveOperator, apply: bool = True) -> ReleaseResult:
@@ -118,7 +118,7 @@ async def release_with_concurrent_writes(
     system: System, times: int, act: Callable[[], Awaitable[Any]]
 ) -> ReleaseResult:
     async with AsyncClient(transport=ConcurrentWriter(system, times, act), base_url=f"http://{KUBE}") as client:
-        return await release_object(ApiClient(client, system.clock), ReleaseTarget(VPC, VPC_PATH, ()), apply=True)
+        return await release_object(CommandClient(client, system.clock), ReleaseTarget(VPC, VPC_PATH, ()), apply=True)
 
 
 async def test_after_a_conflict_the_object_is_read_again() -> None:
@@ -196,7 +196,7 @@ async def test_after_the_release_the_cloud_resource_remains_without_its_object(k
 
 async def active_operator_names(installation: InstalledCluster) -> list[str]:
     async with installation.http_client() as client:
-        return [operator.name for operator in await find_active_operators(ApiClient(client, System().clock), VPC)]
+        return [operator.name for operator in await find_active_operators(CommandClient(client, System().clock), VPC)]
 
 
 async def test_active_operators_are_found() -> None:

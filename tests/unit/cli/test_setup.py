@@ -8,7 +8,7 @@ from base64 import b64encode
 import pytest
 
 from hooks import __version__
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.connection.cluster_flags import with_cluster_flags
 from hooks.cli.inspection.finding import Level, fail
 from hooks.cli.installation.operators import ARUBA, INSTALL_LABELS  # labels of a release that `install` has made
@@ -36,7 +36,7 @@ def with_release(chart=ARUBA.name, version=__version__, labels=(), **record):
 async def steps_to_enable_group(installation):
     """Returns the advised steps to enable the group of kinds `keys`."""
     async with installation.http_client() as client:
-        return ". ".join(map(str, (await find_setup(ApiClient(client, LoopClock()), ARUBA)).enable_group("keys")))
+        return ". ".join(map(str, (await find_setup(CommandClient(client, LoopClock()), ARUBA)).enable_group("keys")))
 
 
 @pytest.mark.parametrize(

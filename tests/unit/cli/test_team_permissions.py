@@ -5,7 +5,7 @@ from argparse import Namespace
 
 import pytest
 
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.connection.cluster_flags import with_cluster_flags
 from hooks.cli.connection.permissions import Write, explain_refusal, read_team_permissions
 from hooks.cli.inspection.component_settings import read_installed_settings
@@ -24,7 +24,7 @@ STRICT = {"COMPONENT_DEFAULT_SERVICE_ACCOUNT": "deployer", "COMPONENT_PRUNE": "c
 FORBIDDEN = KubeFailure("refused", permanent=True, code=403)
 
 
-class TeamCluster(ApiClient):
+class TeamCluster(CommandClient):
     """Answers with the published settings and the rules of two users, and refuses everything else."""
 
     def __init__(self, settings=STRICT, account_rules=CLOUD, *, incomplete=False):
@@ -32,7 +32,7 @@ class TeamCluster(ApiClient):
         self.settings, self.incomplete = settings, incomplete
         self.rules = {None: EDIT, DEPLOYER: account_rules}
 
-    async def discover_resources(self):
+    async def resources(self, fresh):
         return ApiResources([VPC, COMPONENT, NAMESPACES])
 
     async def request(self, method, path, **options):

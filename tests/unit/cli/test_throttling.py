@@ -2,12 +2,12 @@
 
 import pytest
 
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Response
 from hooks.common.kube_types.results import KubeFailure, Patched
 from hooks.component.planning.shadow import dry_run_client
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube import KubeClient
 from tests.support.time import LoopClock
 from tests.unit.scripted_server import OK, answering
 
@@ -29,14 +29,14 @@ class BusyServer(AsyncBaseTransport):
         return Response(200, json={"kind": "APIGroupDiscoveryList", "items": [], "gitVersion": "v1.34.0"})
 
     def connect(self):
-        return ApiClient(AsyncClient(base_url="http://kube.test", transport=self), self.clock)
+        return CommandClient(AsyncClient(base_url="http://kube.test", transport=self), self.clock)
 
 
 @pytest.mark.parametrize(("retry_after", "seconds"), [("2", 2), ("", 1), ("soon", 1)])
 async def test_a_write_is_repeated_with_its_body_after_the_requested_wait(retry_after, seconds):
     server = BusyServer(retry_after=retry_after)
     began = server.clock.monotonic()
-    assert isinstance(await server.connect().patch("/a", {"spec": {}}, "me"), Patched)
+    assert isinstance(await server.connect().patch_path("/a", {"spec": {}}, "me"), Patched)
     assert [body for _, body in server.requests] == [b'{"spec": {}}'] * 2
     assert server.clock.monotonic() - began == pytest.approx(seconds)
 
@@ -46,12 +46,12 @@ async def test_a_write_is_repeated_with_its_body_after_the_requested_wait(retry_
 )
 async def test_the_refusal_is_reported_after_ten_tries_or_when_the_time_would_run_out(retry_after, status, tries):
     server = BusyServer(100, retry_after, status)
-    failure = await server.connect().get("/a")
+    failure = await server.connect().get_path("/a")
     assert (failure.code, len(server.requests)) == (status, tries)
 
 
 async def test_discovery_is_repeated():
-    assert not isinstance(await BusyServer().connect().discover_resources(), KubeFailure)
+    assert not isinstance(await BusyServer().connect().resources(fresh=True), KubeFailure)
 
 
 async def test_a_watch_is_repeated():
@@ -61,7 +61,7 @@ async def test_a_watch_is_repeated():
 
 async def test_the_client_of_a_plan_repeats_too():
     cluster = BusyServer().connect()
-    client = DynamicClient(dry_run_client(cluster.client), cluster.clock, "me")
+    client = KubeClient(dry_run_client(cluster.client), cluster.clock, "me")
     version = await client.version()
     assert version["gitVersion"] == "v1.34.0"
 
@@ -71,7 +71,7 @@ async def test_a_request_of_the_cheaper_client_is_repeated_without_the_general_c
     refusal = b"HTTP/1.1 429 Too Many Requests\r\nRetry-After: 0\r\nContent-Length: 0\r\n\r\n"
     monkeypatch.delattr(AsyncClient, "request")
     async with answering(refusal, OK + b'Content-Length: 8\r\n\r\n{"a": 1}') as (client, _):
-        assert await ApiClient(client, SystemClock()).get("/a") == {"a": 1}
+        assert await CommandClient(client, SystemClock()).get("/a") == {"a": 1}
 
 
 async def test_the_client_of_a_plan_remembers_only_the_version_and_the_kinds_that_each_user_has_read():

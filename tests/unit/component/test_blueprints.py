@@ -18,6 +18,7 @@ from hooks.component.model.resources import BLUEPRINT, COMPONENT
 from hooks.component.settings import Settings
 from hooks.fakes.metacontroller import Metacontroller
 from hooks.kube import KubeClient
+from hooks.kube.own_kinds import OwnKinds
 from hooks.server import InFlightLimiter, ServerLimits, build_webhook_app
 from tests.support.component.cluster import FakeCluster
 
@@ -41,7 +42,7 @@ def composite_controller():
 @asynccontextmanager
 async def running_controller():
     cluster = await FakeCluster().prepare()  # no controller of Components runs, so the tests play its part
-    kube = KubeClient(cluster.client, cluster.clock, GROUP, VERSION, SAP_OPERATOR_NAME)
+    kube = OwnKinds(KubeClient(cluster.client, cluster.clock, SAP_OPERATOR_NAME), GROUP, VERSION)
     telemetry = Telemetry(create_logger(io.StringIO(), "error", cluster.clock.now), Metrics("component"))
     search, labels = ComponentSearch(cluster.objects, kube, Settings), LabelWriter(cluster.objects, kube, telemetry.log)
     controller = BlueprintController(cluster.objects, kube, search, labels).controller()

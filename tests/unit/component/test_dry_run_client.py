@@ -5,7 +5,7 @@ from hooks.common.kube_types.results import failure_of
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.planning.shadow import dry_run_client
 from hooks.component.sources.secrets import CONFIG_MAP
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube import KubeClient
 from tests.support.component.cluster import KUBE, FakeCluster
 from tests.unit.component.engine.manifests import config_map
 
@@ -14,7 +14,7 @@ async def test_each_write_succeeds_without_an_effect():
     cluster = FakeCluster()
     existing = await cluster.objects.create(CONFIG_MAP, config_map(namespace="default"))
     real = AsyncClient(transport=cluster.net, base_url=f"http://{KUBE}")
-    client = DynamicClient(dry_run_client(real), cluster.clock, SAP_OPERATOR_NAME)
+    client = KubeClient(dry_run_client(real), cluster.clock, SAP_OPERATOR_NAME)
     change = {"data": {"a": "1"}}
     results = [
         await client.create(CONFIG_MAP, config_map("new", namespace="default")),

@@ -6,12 +6,12 @@ from hooks.common.clock import seeded_random
 from hooks.common.http import AsyncClient
 from hooks.fakes.kubernetes import KubernetesApi
 from hooks.fakes.loopback import Loopback
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube import KubeClient
 from tests.support.time import LoopClock
 
 
 class DynamicClientHarness:
-    """A `DynamicClient` (`objects`). `observed` has the verb, resource, status and seconds of each of its calls."""
+    """A `KubeClient` (`objects`). `observed` has the verb, resource, status and seconds of each of its calls."""
 
     def __init__(self):
         self.clock = LoopClock()
@@ -21,7 +21,7 @@ class DynamicClientHarness:
         self.client = AsyncClient(transport=Loopback({"kube": self.api.app}), base_url="http://kube")
         scripted = AsyncClient(transport=Loopback({"kube": self._serve}), base_url="http://kube")
         # "maker" is the field manager.
-        self.objects = DynamicClient(scripted, self.clock, "maker", lambda *call: self.observed.append(call))
+        self.objects = KubeClient(scripted, self.clock, "maker", lambda *call: self.observed.append(call))
 
     def script(self, *responses):
         """Sets the responses to the next calls of `objects`; the API answers later ones."""

@@ -15,6 +15,7 @@ from starlette.routing import Route
 from hooks.common.http import AsyncClient
 from hooks.fakes.loopback import Loopback
 from hooks.kube import KubeClient
+from hooks.kube.own_kinds import OwnKinds
 from tests.support.time import LoopClock
 
 
@@ -117,7 +118,7 @@ class FakeApi:
 
 
 class KubeClientHarness:
-    """A `KubeClient` (`kube`) with a `FakeApi`. `observed` has verb, resource, status and seconds of each call."""
+    """A `OwnKinds` (`kube`) with a `FakeApi`. `observed` has verb, resource, status and seconds of each call."""
 
     def __init__(self, **more):
         self.clock = LoopClock()
@@ -125,14 +126,10 @@ class KubeClientHarness:
         self.net = Loopback({"kube": self.api.app})
         self.observed = []
         self.client = AsyncClient(transport=self.net, base_url="https://kube:6443")
-        self.kube = KubeClient(
-            self.client,
-            self.clock,
+        self.kube = OwnKinds(
+            KubeClient(self.client, self.clock, "aruba-cloud-operator", lambda *call: self.observed.append(call)),
             "arubacloud.com",
             "v1alpha1",
-            "aruba-cloud-operator",
-            observe=lambda *call: self.observed.append(call),
-            **more,
         )
 
 

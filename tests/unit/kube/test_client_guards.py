@@ -1,4 +1,4 @@
-"""`KubeClient` writes only to the version that was read, and never takes a failure for a success or for absence."""
+"""`OwnKinds` writes only to the version that was read, and never takes a failure for a success or for absence."""
 
 import asyncio
 

@@ -15,7 +15,7 @@ from tests.unit.kube.dynamic_harness import DynamicClientHarness
 
 async def test_kinds_are_found_with_their_scope_and_preferred_version():
     harness = DynamicClientHarness()
-    found = await harness.objects.resources()  # `objects` is the DynamicClient
+    found = await harness.objects.resources()  # `objects` is the KubeClient
     configmap = found.find("", "ConfigMap")
     assert (configmap.api_version, configmap.plural, configmap.namespaced) == ("v1", "configmaps", True)
     assert {"list", "patch", "delete"} <= configmap.verbs

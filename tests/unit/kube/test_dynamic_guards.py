@@ -1,4 +1,4 @@
-"""`DynamicClient`: dry runs, impersonation, and reads that must be complete and current or else fail."""
+"""`KubeClient`: dry runs, impersonation, and reads that must be complete and current or else fail."""
 
 import asyncio
 import json
@@ -9,8 +9,8 @@ from hooks.common.http import AsyncBaseTransport, AsyncClient, ConnectError, Res
 from hooks.common.http.responses import MemoryAllowance
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.results import KubeFailure
+from hooks.kube import KubeClient
 from hooks.kube.discovery import CACHE_TTL
-from hooks.kube.dynamic import DynamicClient
 from tests.support.time import LoopClock
 
 PODS = ApiResource("", "v1", "Pod", "pods", True)
@@ -22,7 +22,7 @@ class ScriptedServer(AsyncBaseTransport):
     def __init__(self, *responses):
         self.responses = list(responses)
         self.requests = []
-        self.kube = DynamicClient(AsyncClient(transport=self, base_url="http://kube.test"), LoopClock(), "test")
+        self.kube = KubeClient(AsyncClient(transport=self, base_url="http://kube.test"), LoopClock(), "test")
 
     async def handle_async_request(self, request):
         self.requests.append(request)

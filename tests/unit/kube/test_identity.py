@@ -14,9 +14,8 @@ from hooks.common.clock import SystemClock
 from hooks.common.http.proxies import parse_proxy
 from hooks.common.http.responses import MemoryAllowance
 from hooks.common.kube_types.results import KubeFailure
-from hooks.kube import KubeconfigError, config, connect
+from hooks.kube import KubeClient, KubeconfigError, config, connect
 from hooks.kube.connection import tls_context
-from hooks.kube.dynamic import DynamicClient
 from hooks.kube.kubeconfig import Impersonation, KubeconfigTooLarge, RestConfig, parse_untrusted, read_kubeconfig
 from hooks.kube.transport import KubeTransport
 
@@ -71,7 +70,7 @@ def rest_config(port, authority, **fields):
 async def sent_headers(client, user=""):
     """Calls the `echo_server` as an operator calls Kubernetes. Returns the headers that arrived, or the failure."""
     clock = SystemClock()
-    kube = DynamicClient(client, clock, "test")
+    kube = KubeClient(client, clock, "test")
     if user:
         kube = kube.impersonating(user)
     return await kube.version()

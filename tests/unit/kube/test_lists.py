@@ -15,6 +15,7 @@ from hooks.common.clock import SystemClock
 from hooks.common.http.clients import ApiServerClient
 from hooks.kube import KubeClient
 from hooks.kube.lists import MAX_PAGE_BYTES, PAGE, SMALL_PAGE  # the last two are 100 and 10 objects
+from hooks.kube.own_kinds import OwnKinds
 
 pytestmark = pytest.mark.real_time
 
@@ -37,7 +38,9 @@ async def test_large_objects_are_read_in_small_pages_and_only_their_summaries_ar
     async with AsyncExitStack() as opened:
         client = ApiServerClient(await serve_app(opened, api), None, lambda: {"accept-encoding": encoding})
         await opened.enter_async_context(client)
-        kube = KubeClient(client, SystemClock(), "example.com", "v1", "test", summarize=lambda _, raw: raw["metadata"])
+        kube = OwnKinds(
+            KubeClient(client, SystemClock(), "test"), "example.com", "v1", summarize=lambda _, raw: raw["metadata"]
+        )
         found = await kube.list_objects("toys", "")
     assert found == [item["metadata"] for item in items]
     # The second page is too large, so its objects are read in small pages.

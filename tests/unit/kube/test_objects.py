@@ -13,8 +13,7 @@ from starlette.responses import JSONResponse
 
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.results import KubeFailure, Stale
-from hooks.kube import dynamic
-from hooks.kube.dynamic import ABSENT_VERSION  # a resourceVersion that no existing object has
+from hooks.kube.interface import ABSENT_VERSION
 from tests.support.time import within
 from tests.unit.kube.dynamic_harness import DynamicClientHarness
 
@@ -59,7 +58,7 @@ class TestReading:
 
     async def test_lists_are_filtered_by_labels_and_read_page_by_page(self, monkeypatch):
         harness = DynamicClientHarness()
-        monkeypatch.setattr(dynamic, "PAGE", 2)  # objects in each page of a list
+        monkeypatch.setattr("hooks.kube.client.PAGE", 2)  # objects in each page of a list
         for number in range(5):
             await create_config_map(harness, f"c{number}", labels={"side": "left"})
         await create_config_map(harness, "other")

@@ -1,4 +1,4 @@
-"""Tests `KubeClient` against the fake Kubernetes API. Both were written independently, from the same documentation."""
+"""Tests `OwnKinds` against the fake Kubernetes API. Both were written independently, from the same documentation."""
 
 from __future__ import annotations
 
@@ -16,6 +16,7 @@ from hooks.fakes.kubernetes import KubernetesApi
 from hooks.fakes.loopback import Loopback
 from hooks.kube import KubeClient
 from hooks.kube.lists import OBJECTS_PER_REQUEST
+from hooks.kube.own_kinds import OwnKinds
 from tests.support.conditional_patch import check_conditional_patch
 from tests.support.time import LoopClock
 
@@ -37,7 +38,7 @@ async def _start_api():
     for path, body in (("/api/v1/namespaces", namespace), (crds, yaml.safe_load(CRD.read_text("utf-8")))):
         assert (await client.post(path, json=body)).status_code == 201
     await asyncio.sleep(1)  # until the kind is served
-    kube = KubeClient(client, clock, "arubacloud.com", "v1alpha1", "aruba-cloud-operator")
+    kube = OwnKinds(KubeClient(client, clock, "aruba-cloud-operator"), "arubacloud.com", "v1alpha1")
     return kube, client
 
 

@@ -23,7 +23,7 @@ from hooks.cli.checkout.discovery import is_component
 from hooks.cli.checkout.findings import CheckedObject, CheckFinding, FileOrigin, Severity, error, unchecked
 from hooks.cli.commands.check.absent import absence_error, report_absent
 from hooks.cli.commands.check.encrypted import is_encrypted_user_data
-from hooks.cli.connection.cluster import ARUBA_API, ApiClient, path_name
+from hooks.cli.connection.cluster import ARUBA_API, CommandClient, path_name
 from hooks.cli.previews.cloud import CloudPlan, simulate_manifests
 from hooks.cli.previews.manifests import CannotPlan
 from hooks.cli.previews.rendered import RenderedObjects, is_cloud_object
@@ -182,7 +182,7 @@ async def check_cloud(
     transport = _EmptyCluster([obj.raw for obj in objects.values() if obj.key[:2] == ("", "Namespace")])
     try:
         async with AsyncClient(transport=transport, base_url="http://cluster.invalid") as client:
-            cluster = ApiClient(client, SystemClock())
+            cluster = CommandClient(client, SystemClock())
             plan = await simulate_manifests(secrets, cluster, _EmptyCloud(), Settings(), rendered=rendered)
     except CannotPlan as problem:
         return [error(text, FileOrigin(folder)) for text in problem.args]

@@ -10,7 +10,7 @@ from http import HTTPStatus
 
 from hooks.cli.commands.confirm.component import require_component
 from hooks.cli.components.revisions import read_revision
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.objects.views import ObjectView
 from hooks.cli.previews.cloud import check_rendered
 from hooks.cli.previews.component_report import build_report
@@ -33,7 +33,7 @@ _NEEDS_MANIFESTS = (
 
 
 async def plan_release(
-    cluster: ApiClient, obj: ObjectView, consent: Sequence[str], args: Namespace
+    cluster: CommandClient, obj: ObjectView, consent: Sequence[str], args: Namespace
 ) -> dict[str, PlanReport]:
     """Returns the reports of both operators. There is none if only a change of the rules waits."""
     waiting = waiting_release(obj.raw)
@@ -55,7 +55,7 @@ async def plan_release(
         return {"component": _build_short_report(component, waiting, differences, notes)}
 
 
-async def _read_last_passed(cluster: ApiClient, component: Component) -> StoredManifests | None:
+async def _read_last_passed(cluster: CommandClient, component: Component) -> StoredManifests | None:
     gate = component.status.gate
     if gate is None or gate.running is None:
         return None
@@ -64,7 +64,7 @@ async def _read_last_passed(cluster: ApiClient, component: Component) -> StoredM
 
 
 async def _run_planner(
-    cluster: ApiClient, component: Component, release: GatedRelease, consent: Sequence[str], args: Namespace
+    cluster: CommandClient, component: Component, release: GatedRelease, consent: Sequence[str], args: Namespace
 ) -> dict[str, PlanReport]:
     async with open_planner(cluster, cluster.host.new_worker()) as planner:
         # This second read registers the secrets of the release with the planner's redactor.

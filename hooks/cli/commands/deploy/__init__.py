@@ -26,7 +26,7 @@ from hooks.cli.charts.values import find_integer_keys, merge_values
 from hooks.cli.commands.deploy.charts import describe_chart
 from hooks.cli.commands.deploy.earlier_values import find_dropped, reuses_values, with_earlier_values
 from hooks.cli.commands.deploy.git import build_git_bundle, is_git
-from hooks.cli.connection.cluster import ApiClient, with_cluster
+from hooks.cli.connection.cluster import CommandClient, with_cluster
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.connection.permissions import read_team_permissions
 from hooks.cli.installation.operators import check_installed
@@ -146,7 +146,7 @@ def _print_manifests(inputs: DeployInputs, namespace: str | None) -> None:
 
 
 async def deploy_inputs(
-    inputs: DeployInputs, args: Namespace, cluster: ApiClient, new_worker: Callable[[], Worker] = WorkerProcess
+    inputs: DeployInputs, args: Namespace, cluster: CommandClient, new_worker: Callable[[], Worker] = WorkerProcess
 ) -> int:
     """Applies the bundle and waits for the Component, or only prints the plan or the manifests."""
     bundle, namespace = inputs.bundle, args.namespace or cluster.namespace
@@ -196,7 +196,7 @@ def _choose_values(bundle: Bundle, live: Raw | None, args: Namespace) -> Bundle:
 
 
 async def _apply(
-    bundle: Bundle, live: LiveDeployment, args: Namespace, cluster: ApiClient, new_worker: Callable[[], Worker]
+    bundle: Bundle, live: LiveDeployment, args: Namespace, cluster: CommandClient, new_worker: Callable[[], Worker]
 ) -> Raw:
     """--reuse-values is checked too: Helm would also keep the defaults of the earlier chart, and so their objects."""
     reuses = reuses_values(args)
@@ -209,7 +209,7 @@ async def _apply(
     return await apply_bundle(bundle, live, cluster, _print_stderr)
 
 
-async def _print_plan(objects: list[Raw], args: Namespace, cluster: ApiClient) -> int:
+async def _print_plan(objects: list[Raw], args: Namespace, cluster: CommandClient) -> int:
     """Returns 0 if the Component would become Ready, else 1."""
     from hooks.cli.previews import cloud, components, manifests, output  # noqa: PLC0415 - slow to import
 

@@ -13,7 +13,7 @@ from hooks.cli.bundles.bundle import Bundle
 from hooks.cli.bundles.writes import DeployError
 from hooks.cli.commands.confirm import confirm_question
 from hooks.cli.commands.deploy import remedies
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.inspection.component_settings import read_installed_settings
 from hooks.cli.objects.object_client import CommandError, ObjectClient
 from hooks.cli.objects.views import parse_component
@@ -30,7 +30,12 @@ from hooks.component.settings import Settings
 
 
 async def check_data(
-    bundle: Bundle, live: LiveDeployment, cluster: ApiClient, new_worker: Callable[[], Worker], *, drops_values: bool
+    bundle: Bundle,
+    live: LiveDeployment,
+    cluster: CommandClient,
+    new_worker: Callable[[], Worker],
+    *,
+    drops_values: bool,
 ) -> None:
     """Raises `DeployError` if the plan of `--diff` shows that data would be deleted."""
     component = read_component(live.component or {})
@@ -46,7 +51,7 @@ async def check_data(
         raise DeployError(cause, *reuse, *loss.advice, remedies.DEPLOY_WITHOUT_DATA.advise())
 
 
-async def _find_lost(objects: Sequence[Raw], component: Component, cluster: ApiClient, worker: Worker) -> list[Key]:
+async def _find_lost(objects: Sequence[Raw], component: Component, cluster: CommandClient, worker: Worker) -> list[Key]:
     async with open_planner(cluster, worker) as planner:
         plans = await planner.plan(read_manifests([(component.name, item) for item in objects]), component.namespace)
     changes = [change for plan in plans for change in plan.changes]
@@ -57,13 +62,13 @@ async def _find_lost(objects: Sequence[Raw], component: Component, cluster: ApiC
     return sorted(lost)
 
 
-async def _requires_answer(component: Raw, cluster: ApiClient) -> bool:
+async def _requires_answer(component: Raw, cluster: CommandClient) -> bool:
     """Says whether a user has chosen that only `confirm` deletes the data of this Component."""
     variables, _ = await read_installed_settings(cluster)
     return confirms_pruning(component, variables.get(Settings.variable("prune"), ""))
 
 
-async def confirm_pruning(live: Raw, cluster: ApiClient, args: Namespace) -> bool:
+async def confirm_pruning(live: Raw, cluster: CommandClient, args: Namespace) -> bool:
     """Answers the question about the data whose manifests were removed. Raises `DeployError` if `confirm` refuses.
 
     Returns False if the question is for a person: a policy says so, or the cause is not a removed manifest.

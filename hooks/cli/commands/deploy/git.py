@@ -8,7 +8,7 @@ from hooks.cli.bundles.bundle import Bundle
 from hooks.cli.bundles.writes import collection_path
 from hooks.cli.components.deployed import GIT_REPOSITORY
 from hooks.cli.components.fetching import SourceState, fetch_state
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
@@ -66,9 +66,9 @@ def _check_url(text: str) -> None:
         raise BadInput("the URL must not contain credentials or a query: store them in a Secret, and pass --git-secret")
 
 
-async def read_fetched(cluster: ApiClient, namespace: str, name: str) -> SourceState:
+async def read_fetched(cluster: CommandClient, namespace: str, name: str) -> SourceState:
     """Returns the digest that Flux has fetched since the last run asked for it, or why there is none."""
-    live = await cluster.get(f"{collection_path(GIT_REPOSITORY, namespace)}/{name}")
+    live = await cluster.get_path(f"{collection_path(GIT_REPOSITORY, namespace)}/{name}")
     source = f"GitRepository {namespace}/{name}"
     if isinstance(live, KubeFailure):
         return SourceState(message=Message(live.text))

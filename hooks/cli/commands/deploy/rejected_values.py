@@ -12,7 +12,7 @@ from hooks.cli.bundles.bundle import Bundle
 from hooks.cli.bundles.writes import DeployError, get_named
 from hooks.cli.commands.deploy.earlier_values import with_earlier_values
 from hooks.cli.components.revisions import current_revision, read_revision_values
-from hooks.cli.connection.cluster import ApiClient, with_cluster
+from hooks.cli.connection.cluster import CommandClient, with_cluster
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.output.formatting import print_stderr, report_failure
 from hooks.common.kube_types.objects import Raw
@@ -40,7 +40,7 @@ def ask_about_rejected_values(bundle: Bundle, args: Namespace) -> int:
         return 0
     warning = None
 
-    async def read_warning(cluster: ApiClient) -> int:
+    async def read_warning(cluster: CommandClient) -> int:
         nonlocal warning
         live = await get_named(cluster, COMPONENT, args.namespace or cluster.namespace, bundle.name)
         warning = await describe_rejected_values(bundle, live, cluster)
@@ -59,13 +59,13 @@ def ask_about_rejected_values(bundle: Bundle, args: Namespace) -> int:
     return 0
 
 
-async def warn_of_rejected_values(bundle: Bundle, live: Raw | None, args: Namespace, cluster: ApiClient) -> None:
+async def warn_of_rejected_values(bundle: Bundle, live: Raw | None, args: Namespace, cluster: CommandClient) -> None:
     """Prints the warning, unless a person has seen it with the question."""
     if not _can_ask(args) and (warning := await describe_rejected_values(bundle, live, cluster)):
         print_stderr("deploy", f"warning: {warning}")
 
 
-async def describe_rejected_values(bundle: Bundle, live: Raw | None, cluster: ApiClient) -> str | None:
+async def describe_rejected_values(bundle: Bundle, live: Raw | None, cluster: CommandClient) -> str | None:
     """Returns a warning, unless the Component is not rolled back, or the run sets all the values in question."""
     component = read_component(live) if live else None
     if not isinstance(component, Component) or component.spec is None:

@@ -12,7 +12,7 @@ from hooks.cli.commands.deploy.waiting import EXIT_FAILED, wait_for_component
 from hooks.cli.components.chart_notes import read_notes
 from hooks.cli.components.live_edits import LiveEdits, find_live_edits
 from hooks.cli.components.verdict import default_timeout
-from hooks.cli.connection.cluster import CRD_API, ApiClient
+from hooks.cli.connection.cluster import CRD_API, CommandClient
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.objects.component_lookup import component_path
 from hooks.cli.objects.object_client import CommandError
@@ -27,7 +27,9 @@ from hooks.component.model.resources import COMPONENT
 from hooks.kube.transport import path_of
 
 
-async def follow_component(bundle: Bundle, component: Raw, args: Namespace, cluster: ApiClient, *, is_new: bool) -> int:
+async def follow_component(
+    bundle: Bundle, component: Raw, args: Namespace, cluster: CommandClient, *, is_new: bool
+) -> int:
     """Waits for the result, and prints it with the next steps. A new Component has no earlier edits to report."""
     namespace = component["metadata"]["namespace"]
     read_source = partial(read_fetched, cluster, namespace, bundle.name) if bundle.git else None
@@ -62,9 +64,9 @@ async def follow_component(bundle: Bundle, component: Raw, args: Namespace, clus
     return 0
 
 
-async def _read_result(cluster: ApiClient, path: str, *, is_new: bool) -> tuple[Raw | None, LiveEdits]:
+async def _read_result(cluster: CommandClient, path: str, *, is_new: bool) -> tuple[Raw | None, LiveEdits]:
     """Returns the Component and its live edits, as far as they can be read."""
-    live = await cluster.get(path)
+    live = await cluster.get_path(path)
     if not isinstance(live, dict):
         return None, LiveEdits()
     return live, LiveEdits() if is_new else await find_live_edits(cluster, live)
@@ -75,7 +77,7 @@ def _name_missing(found: LiveEdits) -> str:
     return list_first([str(edit.key) for edit in found.edits if edit.deleted])
 
 
-async def _answer_question(component: Raw, cluster: ApiClient, args: Namespace) -> Raw | None:
+async def _answer_question(component: Raw, cluster: CommandClient, args: Namespace) -> Raw | None:
     """Confirms the deletion of the data that waits. Returns the Component with that answer, if there is one."""
     name = (component["metadata"]["namespace"], component["metadata"]["name"])
     live = await get_named(cluster, COMPONENT, *name)
@@ -89,16 +91,16 @@ async def _answer_question(component: Raw, cluster: ApiClient, args: Namespace) 
     return None
 
 
-async def _find_kept_crds(cluster: ApiClient, before: Raw, after: Raw) -> list[str]:
+async def _find_kept_crds(cluster: CommandClient, before: Raw, after: Raw) -> list[str]:
     def chart_crds(component: Raw) -> set[str]:
         return {item["name"] for item in dig(component, "status", "inventory") or () if item.get("chartCrd")}
 
     dropped = sorted(chart_crds(before) - chart_crds(after)) if not dig(after, "spec", "kubeConfig") else []
-    found = [await cluster.get(path_of(CRD_API, "customresourcedefinitions", "", name)) for name in dropped]
+    found = [await cluster.get_path(path_of(CRD_API, "customresourcedefinitions", "", name)) for name in dropped]
     return [name for name, crd in zip(dropped, found, strict=True) if isinstance(crd, dict)]
 
 
-async def _print_notes(cluster: ApiClient, component: Raw) -> None:
+async def _print_notes(cluster: CommandClient, component: Raw) -> None:
     """The notes come before the result, so that a script still finds that in the last line."""
     try:
         notes = await read_notes(cluster, component)

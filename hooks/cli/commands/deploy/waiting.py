@@ -10,7 +10,7 @@ from hooks.cli import remedies
 from hooks.cli.bundles.writes import request_retry
 from hooks.cli.components.fetching import SourceState
 from hooks.cli.components.verdict import has_failed, repeats_failed_attempt, rollback_is_next
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.objects.component_lookup import component_path
 from hooks.cli.objects.consents import message_with_confirm
 from hooks.cli.objects.object_client import is_request_handled
@@ -86,7 +86,7 @@ class _ProgressPrinter:
 
 async def wait_for_component(
     applied: Raw,
-    cluster: ApiClient,
+    cluster: CommandClient,
     timeout: timedelta,
     read_source: Callable[[], Awaitable[SourceState]] | None = None,
     *,
@@ -105,7 +105,7 @@ async def wait_for_component(
     progress = _ProgressPrinter(applied, started)
     while True:
         source = await read_source() if read_source else None
-        live, state = await cluster.get(path), None
+        live, state = await cluster.get_path(path), None
         now = clock.monotonic()
         if isinstance(live, KubeFailure):
             message = Message(live.text)

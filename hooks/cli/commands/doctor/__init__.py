@@ -19,7 +19,7 @@ from hooks.cli.checkout.inputs import read_named_files
 from hooks.cli.commands.doctor.downgrade import check_downgrade, shares_any_crd
 from hooks.cli.commands.doctor.downgrade_values import check_dropped_values
 from hooks.cli.commands.doctor.installation import check_any_is_installed, check_may_read_installation
-from hooks.cli.connection.cluster import ARUBA_API, ApiClient, with_cluster
+from hooks.cli.connection.cluster import ARUBA_API, CommandClient, with_cluster
 from hooks.cli.connection.cluster_flags import with_cluster_flags
 from hooks.cli.inspection.finding import Finding, Level, skip, warn
 from hooks.cli.installation.operators import CHARTS
@@ -41,7 +41,7 @@ CRD_FOLDERS = ("crds", "component-operator/crds")
 def run(args: Namespace) -> int:
     """Returns 0 if no check failed, 1 if one did, 2 for invalid arguments or an unusable kubeconfig."""
 
-    async def report(cluster: ApiClient) -> int:
+    async def report(cluster: CommandClient) -> int:
         checks, as_text = [], args.output == "text"
         charts = [chart for name, chart in CHARTS.items() if args.operator in (None, name)]
         obstacle = None
@@ -71,7 +71,7 @@ def run(args: Namespace) -> int:
 
 
 async def _run_all_checks(
-    cluster: ApiClient, args: Namespace, older_crds: list[Raw], obstacle: Finding | None
+    cluster: CommandClient, args: Namespace, older_crds: list[Raw], obstacle: Finding | None
 ) -> AsyncIterator[tuple[str, Finding]]:
     """Yields each finding with its operator. In the text, a heading precedes the findings of each operator.
 
@@ -104,7 +104,7 @@ def _as_json(finding: Finding) -> Raw:
     return {"level": finding.level, "what": finding.what, "fix": str(finding.fix), "advice": advice}
 
 
-async def check_operators(cluster: ApiClient, operators: list[str]) -> list[Finding]:
+async def check_operators(cluster: CommandClient, operators: list[str]) -> list[Finding]:
     async with outbound_client(timeout=10.0) as http:
         checks = (_import_checks(name).check_operator(cluster, http) for name in operators)
         return [finding for findings in checks async for finding in findings]
@@ -133,7 +133,12 @@ def _read_older_crds(name: str) -> list[Raw]:
 
 
 def _run_checks(
-    operator: str, operators: list[str], cluster: ApiClient, http: AsyncClient, args: Namespace, older_crds: list[Raw]
+    operator: str,
+    operators: list[str],
+    cluster: CommandClient,
+    http: AsyncClient,
+    args: Namespace,
+    older_crds: list[Raw],
 ) -> AsyncIterator[Finding]:
     if args.back_to:
         return _check_operator_downgrade(operator, operators, cluster, older_crds, Path(args.back_to))
@@ -141,7 +146,7 @@ def _run_checks(
 
 
 async def _check_operator_downgrade(
-    operator: str, operators: list[str], cluster: ApiClient, older_crds: list[Raw], checkout: Path
+    operator: str, operators: list[str], cluster: CommandClient, older_crds: list[Raw], checkout: Path
 ) -> AsyncIterator[Finding]:
     """Checks the downgrade of one operator. It is no failure if the path has only the other operator's CRDs."""
     current = {name: _import_checks(name).current_crds() for name in operators}
@@ -158,7 +163,7 @@ async def _check_operator_downgrade(
             yield finding
 
 
-async def find_installed_operators(cluster: ApiClient) -> tuple[list[str], dict[str, Finding]]:
+async def find_installed_operators(cluster: CommandClient) -> tuple[list[str], dict[str, Finding]]:
     """Returns the operators whose kinds the cluster serves, or else the default, and why any are left out."""
     found = [name for name in CHARTS if await _import_checks(name).serves_kinds(cluster)]
     cause = "it is not installed, so its CRDs are those of SAP's operator, or are left over"
@@ -173,9 +178,11 @@ async def find_installed_operators(cluster: ApiClient) -> tuple[list[str], dict[
 class _OperatorChecks(Protocol):
     """The module of this package that has the name of an operator."""
 
-    async def serves_kinds(self, cluster: ApiClient) -> bool: ...
+    async def serves_kinds(self, cluster: CommandClient) -> bool: ...
     def current_crds(self) -> list[Raw]: ...
-    def check_operator(self, cluster: ApiClient, http: AsyncClient, namespace: str = "") -> AsyncIterator[Finding]: ...
+    def check_operator(
+        self, cluster: CommandClient, http: AsyncClient, namespace: str = ""
+    ) -> AsyncIterator[Finding]: ...
 
 
 def _import_checks(operator: str) -> _OperatorChecks:

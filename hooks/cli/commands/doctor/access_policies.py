@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from hooks.cli.connection.cluster import ADMISSION_API, ApiClient
+from hooks.cli.connection.cluster import ADMISSION_API, CommandClient
 from hooks.cli.inspection.finding import Finding, fail, not_checked, ok, warn
 from hooks.cli.installation.setup import InstallMethod, OperatorSetup
 from hooks.cli.installation.setup.steps import as_list
@@ -39,7 +39,9 @@ class ExpectedPolicies(NamedTuple):
     """A valid object without a name. Its plural is its kind with an s."""
 
 
-async def check_access_policies(cluster: ApiClient, expected: ExpectedPolicies, setup: OperatorSetup) -> list[Finding]:
+async def check_access_policies(
+    cluster: CommandClient, expected: ExpectedPolicies, setup: OperatorSetup
+) -> list[Finding]:
     """Checks nothing in local mode, which has no users and no admission."""
     if setup.method is InstallMethod.LOCAL:
         return []
@@ -51,11 +53,11 @@ async def check_access_policies(cluster: ApiClient, expected: ExpectedPolicies, 
 
 
 async def _check_definition(
-    cluster: ApiClient, expected: Raw, settings: Sequence[PolicySetting], setup: OperatorSetup
+    cluster: CommandClient, expected: Raw, settings: Sequence[PolicySetting], setup: OperatorSetup
 ) -> list[Finding]:
     name = expected["metadata"]["name"]
-    policy = await cluster.get(f"{ADMISSION_API}/validatingadmissionpolicies/{name}")
-    binding = await cluster.get(f"{ADMISSION_API}/validatingadmissionpolicybindings/{name}")
+    policy = await cluster.get_path(f"{ADMISSION_API}/validatingadmissionpolicies/{name}")
+    binding = await cluster.get_path(f"{ADMISSION_API}/validatingadmissionpolicybindings/{name}")
     for result in (policy, binding):
         if isinstance(result, KubeFailure):
             return [not_checked(f"the policy {name}", result)]
@@ -119,7 +121,7 @@ def _normalize(words: Sequence[str]) -> set[str]:
     return {word.rstrip("/") for word in words} - _UNSET
 
 
-async def _probe(cluster: ApiClient, policy: str, probe: Raw) -> Finding:
+async def _probe(cluster: CommandClient, policy: str, probe: Raw) -> Finding:
     """Sends a dry run that the policy refuses for everybody, also for a cluster administrator."""
     path = f"/apis/{probe['apiVersion']}/namespaces/default/{probe['kind'].lower()}s"
     content = probe | {"metadata": probe.get("metadata", {}) | {"name": probe_name(policy)}}

@@ -13,7 +13,7 @@ from hooks.cli.commands.doctor.aruba_settings import check_aruba_settings
 from hooks.cli.commands.doctor.expected import ExpectedManifests
 from hooks.cli.commands.doctor.installation import check_installation
 from hooks.cli.commands.doctor.kind_groups import check_kind_groups, find_enabled_kinds
-from hooks.cli.connection.cluster import ARUBA_API, ApiClient
+from hooks.cli.connection.cluster import ARUBA_API, CommandClient
 from hooks.cli.inspection.finding import Finding, not_checked, skip
 from hooks.cli.inspection.permissions import permissions_in
 from hooks.cli.inspection.settings_sources import SettingsSources
@@ -25,15 +25,15 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.manifests import metacontroller_rbac, webhooks_rbac
 
 
-async def serves_kinds(cluster: ApiClient) -> bool:
-    return bool(dig(await cluster.get(ARUBA_API), "resources"))
+async def serves_kinds(cluster: CommandClient) -> bool:
+    return bool(dig(await cluster.get_path(ARUBA_API), "resources"))
 
 
 def current_crds() -> list[Raw]:
     return crds(discover())
 
 
-async def check_operator(cluster: ApiClient, http: AsyncClient, namespace: str = "") -> AsyncIterator[Finding]:
+async def check_operator(cluster: CommandClient, http: AsyncClient, namespace: str = "") -> AsyncIterator[Finding]:
     """Runs all checks. `http` sends requests to URLs outside the cluster's API."""
     all_kinds = discover()
     catalog = await find_enabled_kinds(cluster, all_kinds)

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.commands.doctor.progress import check_progress
-from hooks.cli.connection.cluster import ApiClient, meta, path_name
+from hooks.cli.connection.cluster import CommandClient, meta, path_name
 from hooks.cli.inspection.finding import Finding, fail, merge_by_fix, not_checked, ok, warn
 from hooks.cli.installation.operators import ARUBA
 from hooks.cli.installation.setup.steps import scale
@@ -28,7 +28,7 @@ class ObjectReport(NamedTuple):
     counts: Mapping[str, int]
 
 
-async def check_objects(cluster: ApiClient, catalog: Catalog) -> ObjectReport:
+async def check_objects(cluster: CommandClient, catalog: Catalog) -> ObjectReport:
     """Lists all objects and reports those that need attention."""
     unread: dict[str, Finding] = {}
     with_go_finalizer, counts = [], {}

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 
 from hooks.aruba.settings import Settings
 from hooks.cli.commands.doctor.readiness import fetch_url
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.inspection.finding import Finding, fail, ok, warn
 from hooks.cli.inspection.key_users import check_key_users
 from hooks.cli.inspection.settings_sources import SettingsSources, read_sources
@@ -20,7 +20,7 @@ _DEFAULTS = Settings()
 
 
 async def check_aruba_settings(
-    cluster: ApiClient, http: AsyncClient, namespace: str, setup: OperatorSetup, peers: Mapping[str, str]
+    cluster: CommandClient, http: AsyncClient, namespace: str, setup: OperatorSetup, peers: Mapping[str, str]
 ) -> tuple[SettingsSources | None, list[Finding]]:
     """Returns the settings if they are known, and reports missing and invalid keys, and unreachable addresses.
 

@@ -7,7 +7,7 @@ from hooks.cli.commands.doctor.access_policies import ExpectedPolicies, PolicySe
 from hooks.cli.commands.doctor.component_objects import check_components, check_sap_operator
 from hooks.cli.commands.doctor.expected import ExpectedManifests
 from hooks.cli.commands.doctor.installation import InstalledOperator, check_installation
-from hooks.cli.connection.cluster import ApiClient, meta, path_name
+from hooks.cli.connection.cluster import CommandClient, meta, path_name
 from hooks.cli.inspection.component_settings import check_settings
 from hooks.cli.inspection.finding import Finding, fail, not_checked, ok, warn
 from hooks.cli.inspection.flux_access import check_flux_access
@@ -29,13 +29,13 @@ from hooks.component.names import KEY_SECRET, operator_names
 from hooks.component.settings import Settings
 
 
-async def serves_kinds(cluster: ApiClient) -> bool:
+async def serves_kinds(cluster: CommandClient) -> bool:
     """Other operators of SAP have kinds in the same API group."""
-    resources = dig(await cluster.get(f"/apis/{API_VERSION}"), "resources") or ()
+    resources = dig(await cluster.get_path(f"/apis/{API_VERSION}"), "resources") or ()
     return any(dig(resource, "kind") == "Component" for resource in resources)
 
 
-async def check_operator(cluster: ApiClient, http: AsyncClient, namespace: str = "") -> AsyncIterator[Finding]:
+async def check_operator(cluster: CommandClient, http: AsyncClient, namespace: str = "") -> AsyncIterator[Finding]:
     """Runs all checks. `http` sends requests to URLs outside the cluster's API."""
     expected = ExpectedManifests(COMPONENT, operator_names(), current_crds())
     findings, installed = await check_installation(cluster, http, expected, namespace)
@@ -94,7 +94,9 @@ def _expected_policies(settings: Settings | None) -> Iterator[ExpectedPolicies]:
         yield ExpectedPolicies(objects, repeated, probe | {"apiVersion": API_VERSION})
 
 
-async def _check_own_permissions(cluster: ApiClient, installed: InstalledOperator, settings: Settings) -> list[Finding]:
+async def _check_own_permissions(
+    cluster: CommandClient, installed: InstalledOperator, settings: Settings
+) -> list[Finding]:
     """Checks the minimal permissions of the webhooks, and that Metacontroller may watch what they ask for."""
     names = installed.expected.names
     rules = narrow_rules(names)
@@ -117,7 +119,7 @@ def _watch_permissions(settings: Settings) -> Iterator[Permission]:
 
 
 async def _check_impersonation(
-    cluster: ApiClient, account: tuple[str, str], items: list[Raw], default: str, setup: OperatorSetup
+    cluster: CommandClient, account: tuple[str, str], items: list[Raw], default: str, setup: OperatorSetup
 ) -> list[Finding]:
     """Checks the ServiceAccounts that Components use in this cluster."""
     leaving = await _find_deleting_namespaces(cluster, items)  # nobody can create an account or a role there
@@ -130,16 +132,16 @@ async def _check_impersonation(
     fix = _allow_namespaces(setup, sorted({namespace for namespace, _ in accounts}))
     findings = await check_permissions(cluster, "the operator (for impersonation)", account, required, fix)
     path = "/api/v1/namespaces/{}/serviceaccounts/{}"
-    live = await run_concurrently(cluster.get(path.format(*item)) for item in accounts)
+    live = await run_concurrently(cluster.get_path(path.format(*item)) for item in accounts)
     if absent := ["/".join(item) for item, raw in zip(accounts, live, strict=True) if raw is None]:
         message = f"Components use ServiceAccounts that do not exist: {list_first(absent)}"
         findings.append(warn(message, "create them with their roles, or correct spec.serviceAccountName"))
     return findings
 
 
-async def _find_deleting_namespaces(cluster: ApiClient, components: list[Raw]) -> set[str]:
+async def _find_deleting_namespaces(cluster: CommandClient, components: list[Raw]) -> set[str]:
     names = sorted({meta(item)["namespace"] for item in components if meta(item).get("deletionTimestamp")})
-    live = await run_concurrently(cluster.get(f"/api/v1/namespaces/{name}") for name in names)
+    live = await run_concurrently(cluster.get_path(f"/api/v1/namespaces/{name}") for name in names)
     return {name for name, raw in zip(names, live, strict=True) if dig(raw, "metadata", "deletionTimestamp")}
 
 
@@ -158,7 +160,7 @@ def _allow_namespaces(setup: OperatorSetup, used: list[str]) -> Step:
 
 
 async def _check_without_default_account(
-    cluster: ApiClient, account: tuple[str, str], items: list[Raw]
+    cluster: CommandClient, account: tuple[str, str], items: list[Raw]
 ) -> list[Finding]:
     """Names the Components that get the permissions of an operator which is no administrator."""
     identity_fields = ("serviceAccountName", "kubeConfig")
@@ -169,10 +171,10 @@ async def _check_without_default_account(
     return [warn(text, "set default-service-account (docs/operate/teams.md)")]
 
 
-async def _check_random_key(cluster: ApiClient, namespace: str, *, is_unused: bool, is_assumed: bool) -> Finding:
+async def _check_random_key(cluster: CommandClient, namespace: str, *, is_unused: bool, is_assumed: bool) -> Finding:
     """`is_assumed`: the operator was not found in `namespace`, so its Secret may be in another Namespace."""
     name = f"Secret {namespace}/{KEY_SECRET}"
-    raw = await cluster.get(f"/api/v1/namespaces/{namespace}/secrets/{KEY_SECRET}")
+    raw = await cluster.get_path(f"/api/v1/namespaces/{namespace}/secrets/{KEY_SECRET}")
     if isinstance(raw, KubeFailure):
         return not_checked(name, raw)
     if raw is None and is_unused:

@@ -5,7 +5,7 @@ from types import MappingProxyType
 from typing import Any, NamedTuple
 
 from hooks.cli.commands.doctor.expected import ExpectedManifests
-from hooks.cli.connection.cluster import CRD_API, METACONTROLLER_API, ApiClient, meta
+from hooks.cli.connection.cluster import CRD_API, METACONTROLLER_API, CommandClient, meta
 from hooks.cli.inspection import remedies
 from hooks.cli.inspection.finding import Finding, fail, merge_by_fix, not_checked, ok, skip, warn
 from hooks.cli.inspection.metacontroller import apply_crds
@@ -32,9 +32,11 @@ class ControllerReport(NamedTuple):
     resync_periods: Mapping[str, float] = MappingProxyType({})
 
 
-async def check_controllers(cluster: ApiClient, expected: ExpectedManifests, setup: OperatorSetup) -> ControllerReport:
+async def check_controllers(
+    cluster: CommandClient, expected: ExpectedManifests, setup: OperatorSetup
+) -> ControllerReport:
     """Returns one finding for all controllers that match this version, and one for each fix that the others need."""
-    crd = await cluster.get(f"{CRD_API}/customresourcedefinitions/compositecontrollers.metacontroller.k8s.io")
+    crd = await cluster.get_path(f"{CRD_API}/customresourcedefinitions/compositecontrollers.metacontroller.k8s.io")
     if crd is None and setup.method is InstallMethod.LOCAL:
         return ControllerReport([skip("CompositeControllers not checked: local mode has them built in")])
     fix = setup.restore_controllers()
@@ -55,7 +57,7 @@ async def check_controllers(cluster: ApiClient, expected: ExpectedManifests, set
 
 
 async def _check_decorators(
-    cluster: ApiClient, expected: ExpectedManifests, composites: list[Raw], setup: OperatorSetup
+    cluster: CommandClient, expected: ExpectedManifests, composites: list[Raw], setup: OperatorSetup
 ) -> list[Finding]:
     """Checks that each kind that the CompositeControllers leave to a DecoratorController has one."""
     names, fix = expected.names, setup.restore_controllers()
@@ -76,11 +78,11 @@ async def _check_decorators(
     return [ok(f"DecoratorControllers: all {len(needed)} kinds are reported"), *flux_findings]
 
 
-async def _check_flux(cluster: ApiClient, controller: Raw, fix: Step) -> list[Finding]:
+async def _check_flux(cluster: CommandClient, controller: Raw, fix: Step) -> list[Finding]:
     """Checks that the chart was last installed with the kinds of Flux that the cluster serves now."""
     if dig(controller, "metadata", "labels", MANAGED_BY) != "Helm":
         return []  # only the chart has DecoratorControllers for them
-    discovery = await cluster.get(f"/apis/{FLUX_API_VERSION}")
+    discovery = await cluster.get_path(f"/apis/{FLUX_API_VERSION}")
     if isinstance(discovery, KubeFailure):
         return [not_checked("the kinds of Flux", discovery)]
     plurals = {kind.plural for kind in flux.KINDS}

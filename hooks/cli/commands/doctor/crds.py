@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from hooks.cli.commands.doctor.expected import ExpectedManifests
-from hooks.cli.connection.cluster import CRD_API, ApiClient, meta
+from hooks.cli.connection.cluster import CRD_API, CommandClient, meta
 from hooks.cli.inspection.finding import Finding, fail, merge_by_fix, not_checked, ok, warn
 from hooks.cli.installation.setup import OperatorSetup, Step
 from hooks.common.kube_types.conditions import conditions_by_type
@@ -14,10 +14,10 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 
 
-async def check_crds(cluster: ApiClient, expected: ExpectedManifests, setup: OperatorSetup) -> list[Finding]:
+async def check_crds(cluster: CommandClient, expected: ExpectedManifests, setup: OperatorSetup) -> list[Finding]:
     """Returns one finding for all CRDs that match this version, and one for each fix that the others need."""
     desired = {crd["metadata"]["name"]: crd for crd in expected.crds}
-    found = await asyncio.gather(*(cluster.get(f"{CRD_API}/customresourcedefinitions/{name}") for name in desired))
+    found = await asyncio.gather(*(cluster.get_path(f"{CRD_API}/customresourcedefinitions/{name}") for name in desired))
     if all(isinstance(live, KubeFailure) for live in found):
         return [not_checked("CRDs", next(live for live in found if isinstance(live, KubeFailure)))]
     fix = setup.reinstall_crds("To install the CRDs of this version", expected.groups)

@@ -5,7 +5,7 @@ from typing import Any
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
-from hooks.cli.connection.cluster import ApiClient, meta
+from hooks.cli.connection.cluster import CommandClient, meta
 from hooks.cli.inspection.finding import Finding, fail, not_checked, ok
 from hooks.cli.objects.consents import is_waiting
 from hooks.cli.objects.views import ObjectKey, parse_object
@@ -19,7 +19,7 @@ def shares_any_crd(crds: Sequence[Raw], older: Sequence[Raw]) -> bool:
     return any(crd["metadata"]["name"] in _crds_by_name(older) for crd in crds)
 
 
-async def check_downgrade(cluster: ApiClient, crds: Sequence[Raw], older: Sequence[Raw]) -> AsyncIterator[Finding]:
+async def check_downgrade(cluster: CommandClient, crds: Sequence[Raw], older: Sequence[Raw]) -> AsyncIterator[Finding]:
     """Yields a failure for each object that the older version does not know or would misread."""
     older_by_name = _crds_by_name(older)
     if not shares_any_crd(crds, older):

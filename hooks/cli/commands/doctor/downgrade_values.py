@@ -9,7 +9,7 @@ from typing import Any
 
 from pydantic.alias_generators import to_camel
 
-from hooks.cli.connection.cluster import CRD_API, ApiClient
+from hooks.cli.connection.cluster import CRD_API, CommandClient
 from hooks.cli.inspection.finding import Finding, fail, ok, warn
 from hooks.cli.inspection.protections import ValuePair, as_text, find_dropped_protections
 from hooks.cli.inspection.settings_sources import GO_OPERATOR_NAMES, read_sources
@@ -31,7 +31,7 @@ ValuePath = tuple[str, ...]
 _SCHEMA = "values.schema.json"
 
 
-async def check_dropped_values(cluster: ApiClient, chart: OperatorChart, checkout: Path) -> list[Finding]:
+async def check_dropped_values(cluster: CommandClient, chart: OperatorChart, checkout: Path) -> list[Finding]:
     """Returns a failure for each value that differs from its default, and that the older chart does not accept."""
     subject = f"the restrictions of the {chart.title}"
     try:
@@ -61,7 +61,7 @@ def _check_values(chart: OperatorChart, values: Raw, older: Raw) -> Iterator[Fin
         yield fail(text, f"{step}, and set it again after the next upgrade (docs/operate/upgrade.md)")
 
 
-async def _check_held_objects(cluster: ApiClient, chart: OperatorChart, values: Raw, older: Raw) -> list[Finding]:
+async def _check_held_objects(cluster: CommandClient, chart: OperatorChart, values: Raw, older: Raw) -> list[Finding]:
     """Names the objects that a dropped value holds back. `check_downgrade` names those that ask for a confirmation."""
     kept = {
         section: {name: value for name, value in found.items() if _accepts(older, (section, name), value)}
@@ -83,10 +83,10 @@ async def _check_held_objects(cluster: ApiClient, chart: OperatorChart, values: 
     return findings
 
 
-async def _read_values(cluster: ApiClient, setup: OperatorSetup) -> Raw:
+async def _read_values(cluster: CommandClient, setup: OperatorSetup) -> Raw:
     """Returns the values in effect. Without a Helm release, these are the settings and the recorded restrictions."""
     path = f"{CRD_API}/customresourcedefinitions/{setup.chart.main_kind}"
-    crd = require(await cluster.get(path), f"cannot read the CRD {setup.chart.main_kind}")
+    crd = require(await cluster.get_path(path), f"cannot read the CRD {setup.chart.main_kind}")
     # A chart that does not install the CRDs leaves the record of an earlier release unchanged.
     is_outdated = setup.release is not None and not setup.manages_crds
     recorded = {} if is_outdated else recorded_restrictions(crd) or {}
@@ -94,7 +94,7 @@ async def _read_values(cluster: ApiClient, setup: OperatorSetup) -> Raw:
     return merge_values(values, setup.release.values) if setup.release else values
 
 
-async def _read_settings(cluster: ApiClient, setup: OperatorSetup) -> Raw:
+async def _read_settings(cluster: CommandClient, setup: OperatorSetup) -> Raw:
     """Returns the settings of the running operator that have a value of the same name in the chart."""
     chart = setup.chart
     workloads = require(await list_workloads(cluster), "cannot list the workloads")

@@ -11,7 +11,7 @@ from hooks.cli.commands.doctor.crds import check_crds
 from hooks.cli.commands.doctor.expected import ExpectedManifests
 from hooks.cli.commands.doctor.rate_limits import KindLoad, check_limits
 from hooks.cli.commands.doctor.webhook_server import ServerReport, check_server
-from hooks.cli.connection.cluster import METACONTROLLER_API, ApiClient
+from hooks.cli.connection.cluster import METACONTROLLER_API, CommandClient
 from hooks.cli.inspection.finding import Finding, Level, fail, not_checked, ok, skip, warn
 from hooks.cli.inspection.metacontroller import MetacontrollerReport, check_metacontroller
 from hooks.cli.inspection.permissions import Permission, check_permissions
@@ -70,7 +70,7 @@ class InstalledOperator(NamedTuple):
         return (workload.namespace, workload.account) if workload else default
 
     async def check_rbac(
-        self, cluster: ApiClient, webhooks: Sequence[Permission], metacontroller: Sequence[Permission]
+        self, cluster: CommandClient, webhooks: Sequence[Permission], metacontroller: Sequence[Permission]
     ) -> list[Finding]:
         """Checks the permissions of the webhooks, and those of Metacontroller if it was found."""
         if self._search_failure:
@@ -107,10 +107,10 @@ class InstalledOperator(NamedTuple):
 
 
 async def check_installation(
-    cluster: ApiClient, http: AsyncClient, expected: ExpectedManifests, namespace: str
+    cluster: CommandClient, http: AsyncClient, expected: ExpectedManifests, namespace: str
 ) -> tuple[list[Finding], InstalledOperator | None]:
     """Runs the shared checks. Returns None as the operator if the API does not respond, or if it is not installed."""
-    version = await cluster.get("/version")
+    version = await cluster.get_path("/version")
     if not isinstance(version, dict):
         reason = "there is no Kubernetes API at this address" if version is None else version.text
         return [fail(f"{cluster.server}: {reason}", "check the server and the credentials in the kubeconfig")], None
@@ -143,7 +143,7 @@ def _find_namespace(servers: Sequence[ServerReport], setup: OperatorSetup) -> st
     return next((part.namespace for part in parts if part), "")
 
 
-async def check_may_read_installation(cluster: ApiClient) -> Finding | None:
+async def check_may_read_installation(cluster: CommandClient) -> Finding | None:
     """Returns the only finding for a user who may read neither of the lists that lead to an operator."""
     controllers = await cluster.list_items(f"{METACONTROLLER_API}/compositecontrollers", slim=True)
     if not (_is_forbidden(controllers) and _is_forbidden(await list_workloads(cluster))):
@@ -156,9 +156,9 @@ def _is_forbidden(result: object) -> bool:
     return isinstance(result, KubeFailure) and result.code == HTTPStatus.FORBIDDEN
 
 
-async def check_any_is_installed(cluster: ApiClient, charts: Iterable[OperatorChart]) -> Finding | None:
+async def check_any_is_installed(cluster: CommandClient, charts: Iterable[OperatorChart]) -> Finding | None:
     """Returns the only finding for a cluster that has none of these operators."""
-    if not isinstance(await cluster.get("/version"), dict):
+    if not isinstance(await cluster.get_path("/version"), dict):
         return None
     setups = [await find_setup(cluster, chart) for chart in charts]
     if any(setup.method is not InstallMethod.NONE for setup in setups):
@@ -175,22 +175,22 @@ def _is_absent(setup: OperatorSetup, workloads: list[Workload] | KubeFailure | N
     return not others and find_webhooks_workload(workloads or (), setup) is None
 
 
-async def _report_absent(cluster: ApiClient, setups: Sequence[OperatorSetup]) -> Finding:
+async def _report_absent(cluster: CommandClient, setups: Sequence[OperatorSetup]) -> Finding:
     subject = f"the {setups[0].chart.title} is" if len(setups) == 1 else "the operators are"
     step = RUN_BOTH_LOCALLY.advise() if await runs_local_mode(cluster) else install(setups)
     return fail(f"{subject} not installed at {cluster.server}", step)
 
 
-async def _check_ambiguous_names(cluster: ApiClient, expected: ExpectedManifests) -> list[Finding]:
+async def _check_ambiguous_names(cluster: CommandClient, expected: ExpectedManifests) -> list[Finding]:
     """Warns of each plural that another API group has too: for a bare name, kubectl silently picks one group.
 
     A group that does not respond is skipped, as kubectl does.
     """
     own_group = expected.names.group
-    groups = dig(await cluster.get("/apis"), "groups") or ()
+    groups = dig(await cluster.get_path("/apis"), "groups") or ()
     other_groups = [group for group in groups if dig(group, "name") != own_group]
     versions = [str(dig(group, "preferredVersion", "groupVersion")) for group in other_groups]
-    served = await asyncio.gather(*(cluster.get(f"/apis/{version}") for version in versions))
+    served = await asyncio.gather(*(cluster.get_path(f"/apis/{version}") for version in versions))
     findings = []
     for plural in (crd["spec"]["names"]["plural"] for crd in expected.crds):
         clashes = [

@@ -8,7 +8,7 @@ from hooks.aruba.model.groups import parse_groups
 from hooks.aruba.model.marks import SECRETS_ROLE
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.commands.doctor.installation import InstalledOperator
-from hooks.cli.connection.cluster import ApiClient, meta
+from hooks.cli.connection.cluster import CommandClient, meta
 from hooks.cli.inspection.finding import Finding, fail, merge_by_fix, not_checked, ok, warn
 from hooks.cli.inspection.settings_sources import read_sources
 from hooks.cli.installation.controllers import CONTROLLERS, is_kept_by_helm
@@ -26,7 +26,7 @@ SECRET_ACCESS_OBJECTS = (
 )
 
 
-async def find_enabled_kinds(cluster: ApiClient, catalog: Catalog) -> Catalog:
+async def find_enabled_kinds(cluster: CommandClient, catalog: Catalog) -> Catalog:
     """Returns the kinds of the groups that have a CompositeController or, if none can be listed, a CRD.
 
     Helm keeps the controllers of a group that is disabled, so they count only if the operator's setting has the group.
@@ -43,13 +43,13 @@ async def find_enabled_kinds(cluster: ApiClient, catalog: Catalog) -> Catalog:
     return catalog.only(groups)
 
 
-async def _find_webhooks(cluster: ApiClient) -> Workload | None:
+async def _find_webhooks(cluster: CommandClient) -> Workload | None:
     workloads = await list_workloads(cluster)
     return find_webhooks_workload(workloads, await find_setup(cluster, ARUBA)) if isinstance(workloads, list) else None
 
 
 async def check_kind_groups(
-    cluster: ApiClient, catalog: Catalog, enabled_groups: tuple[str, ...], installed: InstalledOperator
+    cluster: CommandClient, catalog: Catalog, enabled_groups: tuple[str, ...], installed: InstalledOperator
 ) -> AsyncIterator[Finding]:
     """Reports groups that are enabled in only some places. `enabled_groups` are those with CompositeControllers."""
     setting = await _read_groups_setting(cluster, installed.workload)
@@ -74,11 +74,11 @@ async def check_kind_groups(
             yield finding
 
 
-async def _check_secret_access(cluster: ApiClient, setup: OperatorSetup) -> Iterator[Finding]:
+async def _check_secret_access(cluster: CommandClient, setup: OperatorSetup) -> Iterator[Finding]:
     values, edit = {"admission.connectionSecrets.enabled": "true"}, "add the resource metacontroller/secrets"
     problems = {}
     for text, path, name in SECRET_ACCESS_OBJECTS:
-        live, title = await cluster.get(f"/apis/{path}/{name}"), f"{text} {name}"
+        live, title = await cluster.get_path(f"/apis/{path}/{name}"), f"{text} {name}"
         if isinstance(live, KubeFailure):
             problems[title] = not_checked(title, live)
         elif live is None:
@@ -87,7 +87,7 @@ async def _check_secret_access(cluster: ApiClient, setup: OperatorSetup) -> Iter
     return merge_by_fix(problems)
 
 
-async def _read_groups_setting(cluster: ApiClient, workload: Workload | None) -> tuple[str, ...] | None:
+async def _read_groups_setting(cluster: CommandClient, workload: Workload | None) -> tuple[str, ...] | None:
     """Returns the setting `kind-groups`, or None if it is unknown. The check of the settings reports why."""
     if workload is None:
         return None

@@ -9,7 +9,7 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.cli.commands.doctor.readiness import check_readyz, fetch_url
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.inspection.finding import Finding, Level, fail, not_checked, ok, skip, warn
 from hooks.cli.installation.setup import OperatorSetup
 from hooks.cli.installation.setup.steps import describe_pods, read_log
@@ -31,7 +31,7 @@ class ServerReport(NamedTuple):
 
 
 async def check_server(
-    cluster: ApiClient, http: AsyncClient, url: str, workloads: list[Workload], setup: OperatorSetup
+    cluster: CommandClient, http: AsyncClient, url: str, workloads: list[Workload], setup: OperatorSetup
 ) -> ServerReport:
     """Checks the Service behind a base URL, its workload, and `/readyz`."""
     service = parse_service_url(url)
@@ -40,7 +40,7 @@ async def check_server(
         hint = "check that the URL in the CompositeControllers points to the webhooks"
         findings, peers = check_readyz(url, response, hint, setup)
         return ServerReport(findings, peers=peers)
-    raw = await cluster.get(service.api_path)
+    raw = await cluster.get_path(service.api_path)
     if not isinstance(raw, dict):
         return ServerReport([_report_missing_service(service, raw, setup)], service=service)
     workload = find_selected_workload(raw, service, workloads)
@@ -63,10 +63,10 @@ async def check_server(
     return ServerReport([*findings, *health], workload, service, peers)
 
 
-async def _find_metrics_service(cluster: ApiClient, service: ServiceAddress) -> ServiceAddress | None:
+async def _find_metrics_service(cluster: CommandClient, service: ServiceAddress) -> ServiceAddress | None:
     """Returns the metrics Service, which serves `/readyz` to any client. The webhook port may refuse us."""
     name = f"{service.name}-metrics"
-    raw = await cluster.get(f"/api/v1/namespaces/{service.namespace}/services/{name}")
+    raw = await cluster.get_path(f"/api/v1/namespaces/{service.namespace}/services/{name}")
     port = dig(raw, "spec", "ports", 0, "port")
     return ServiceAddress(service.namespace, name, port, "http") if isinstance(port, int) else None
 
@@ -85,7 +85,7 @@ def _check_port(raw: Raw, service: ServiceAddress, setup: OperatorSetup) -> Iter
         yield fail(f"{message}; it has {', '.join(map(str, ports)) or 'none'}", setup.reinstall("To restore it"))
 
 
-async def _check_endpoints(cluster: ApiClient, service: ServiceAddress, setup: OperatorSetup) -> list[Finding]:
+async def _check_endpoints(cluster: CommandClient, service: ServiceAddress, setup: OperatorSetup) -> list[Finding]:
     path = f"/apis/discovery.k8s.io/v1/namespaces/{service.namespace}/endpointslices"
     slices = await cluster.list_items(path, f"kubernetes.io/service-name={service.name}")
     if not isinstance(slices, list):

@@ -29,7 +29,7 @@ from hooks.cli.commands.download.backups import (
 )
 from hooks.cli.commands.download.target_file import create_complete
 from hooks.cli.connection.cloud import RetryingCloud, with_key_hints
-from hooks.cli.connection.cluster import ApiClient, with_cluster
+from hooks.cli.connection.cluster import CommandClient, with_cluster
 from hooks.cli.objects.arguments import report_errors
 from hooks.cli.objects.backup_link import ReceivedFile, fetch_backup
 from hooks.cli.objects.object_client import CommandError, ObjectClient
@@ -55,7 +55,7 @@ def run(args: Namespace) -> int:
     for line in watcher.warnings:
         _log(line)
 
-    async def connect(cluster: ApiClient | None = None) -> int:
+    async def connect(cluster: CommandClient | None = None) -> int:
         _interrupt_on_termination()
         async with clients.outbound_client() as http:
             return await run_download(args, settings, http, SystemClock(), cluster)
@@ -69,7 +69,7 @@ def run(args: Namespace) -> int:
 
 
 async def run_download(
-    args: Namespace, settings: Settings, http: AsyncClient, clock: Clock, cluster: ApiClient | None
+    args: Namespace, settings: Settings, http: AsyncClient, clock: Clock, cluster: CommandClient | None
 ) -> int:
     """Lists or saves. `cluster` is given if the arguments name an object. Raises `CommandError`."""
     address = BackupAddress("", args.project, args.backup)

@@ -5,7 +5,7 @@ from argparse import Namespace
 
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import API_VERSION
-from hooks.cli.connection.cluster import ApiClient, open_client
+from hooks.cli.connection.cluster import CommandClient, open_client
 from hooks.cli.connection.kubeconfigs import find_kubeconfigs
 from hooks.common.clock import SystemClock
 from hooks.common.http import InvalidURL
@@ -29,7 +29,7 @@ async def namespace_exists(name: str, args: Namespace) -> bool | None:
     except (KubeconfigError, InvalidURL):  # `read_existing` has reported it
         return None
     async with client:
-        found = await ApiClient(client, SystemClock()).get(f"/api/v1/namespaces/{name}")
+        found = await CommandClient(client, SystemClock()).get_path(f"/api/v1/namespaces/{name}")
     return None if isinstance(found, KubeFailure) else found is not None
 
 
@@ -40,7 +40,7 @@ async def read_existing(catalog: Catalog, args: Namespace) -> tuple[Catalog, lis
     client, namespace = open_client(args)
     found: list[Raw] = []
     async with client:
-        cluster = ApiClient(client, SystemClock())
+        cluster = CommandClient(client, SystemClock())
         served = await cluster.served_kinds(catalog)
         listings = await cluster.list_kinds(served)
         for kind, items in listings.items():

@@ -24,7 +24,7 @@ from hooks.cli.commands.import_.components import (
     write_components,
 )
 from hooks.cli.commands.import_.flux_cluster import check_downloads, read_cluster
-from hooks.cli.connection.cluster import ApiClient, with_cluster
+from hooks.cli.connection.cluster import CommandClient, with_cluster
 from hooks.cli.inspection.flux_access import SUBJECT
 from hooks.cli.output.formatting import report_failure
 from hooks.cli.remedies import CHECK_OPERATOR
@@ -47,7 +47,7 @@ def import_from_flux(args: Namespace) -> int:
     return with_cluster("import", args, lambda cluster: import_cluster(cluster, args))
 
 
-async def import_cluster(cluster: ApiClient, args: Namespace) -> int:
+async def import_cluster(cluster: CommandClient, args: Namespace) -> int:
     namespace = "" if args.all_namespaces else args.namespace or cluster.namespace
     if isinstance(setup := await read_cluster(cluster, namespace), str):
         return report_failure("import", setup)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.inspection.finding import Level
 from hooks.cli.inspection.flux_access import check_flux_access
 from hooks.cli.installation import operators
@@ -45,7 +45,7 @@ _AT_RISK = {
 """What a user must check who cannot list a kind in all Namespaces."""
 
 
-async def read_cluster(cluster: ApiClient, namespace: str) -> FluxSetup | str:
+async def read_cluster(cluster: CommandClient, namespace: str) -> FluxSetup | str:
     """Returns the setup, or why it cannot be read. Objects outside `namespace` matter as dependents and parents."""
     if isinstance(objects := await _list_all(cluster, namespace), str):
         return objects
@@ -59,15 +59,15 @@ async def read_cluster(cluster: ApiClient, namespace: str) -> FluxSetup | str:
     return FluxSetup(objects, parents, frozenset(absent), notes)
 
 
-async def _note_keys(cluster: ApiClient, applied: dict[Key, Raw]) -> dict[Key, list[ImportNote]]:
+async def _note_keys(cluster: CommandClient, applied: dict[Key, Raw]) -> dict[Key, list[ImportNote]]:
     """Checks the types of the keys for decryption. A user who may not read a Secret gets no note about it."""
     names = {key: dig(raw, "spec", "decryption", "secretRef", "name") for key, raw in applied.items()}
     paths = {key: path_of("/api/v1", "secrets", key.namespace, name) for key, name in names.items() if name}
-    secrets = {path: await cluster.get(path) for path in set(paths.values())}
+    secrets = {path: await cluster.get_path(path) for path in set(paths.values())}
     return {key: note_private_keys(secret) for key, path in paths.items() if isinstance(secret := secrets[path], dict)}
 
 
-async def check_downloads(cluster: ApiClient) -> list[Message]:
+async def check_downloads(cluster: CommandClient) -> list[Message]:
     """Returns why the operator may be unable to download the sources, which would show only after Flux is suspended."""
     setup = await find_setup(cluster, operators.COMPONENT)
     workloads = await list_workloads(cluster)
@@ -76,8 +76,8 @@ async def check_downloads(cluster: ApiClient) -> list[Message]:
     return [finding.message for finding in findings if finding.level is Level.WARN]
 
 
-async def _list_all(cluster: ApiClient, namespace: str) -> dict[Key, Raw] | str:
-    resources = await cluster.discover_resources()
+async def _list_all(cluster: CommandClient, namespace: str) -> dict[Key, Raw] | str:
+    resources = await cluster.resources(fresh=True)
     if isinstance(resources, KubeFailure):
         return f"cannot read the cluster: {resources.text}"
     objects: dict[Key, Raw] = {}
@@ -96,7 +96,7 @@ async def _list_all(cluster: ApiClient, namespace: str) -> dict[Key, Raw] | str:
     return objects | await _list_for_notes(cluster, resources, namespace)
 
 
-async def _list_for_notes(cluster: ApiClient, resources: ApiResources, namespace: str) -> dict[Key, Raw]:
+async def _list_for_notes(cluster: CommandClient, resources: ApiResources, namespace: str) -> dict[Key, Raw]:
     objects: dict[Key, Raw] = {}
     for kind, step in _ONLY_FOR_NOTES.items():
         resource = resources.find(*kind)
@@ -118,12 +118,12 @@ def _parent_of(live: Raw) -> Key | None:
     return KUSTOMIZATION.applier_of(live)
 
 
-async def _list(cluster: ApiClient, resource: ApiResource, namespace: str) -> list[Raw] | KubeFailure:
+async def _list(cluster: CommandClient, resource: ApiResource, namespace: str) -> list[Raw] | KubeFailure:
     selector = _CONTROLLERS if (resource.group, resource.kind) == _DEPLOYMENT else ""
     found = await cluster.list_items(path_of(f"/apis/{resource.api_version}", resource.plural, namespace), selector)
     head = {"apiVersion": resource.api_version, "kind": resource.kind}
     return found if isinstance(found, KubeFailure) else [head | raw for raw in found or ()]
 
 
-async def _is_absent(cluster: ApiClient, key: Key) -> bool:
-    return await cluster.get(path_of("/api/v1", KINDS[key.kind].plural, key.namespace, key.name)) is None
+async def _is_absent(cluster: CommandClient, key: Key) -> bool:
+    return await cluster.get_path(path_of("/api/v1", KINDS[key.kind].plural, key.namespace, key.name)) is None

@@ -21,7 +21,7 @@ from hooks.cli.commands.import_.helm_charts import ChartFinder, FoundChart
 from hooks.cli.commands.import_.helm_records import list_releases, read_record
 from hooks.cli.commands.import_.helm_trial import TakeoverTrial, fit_numbers, try_takeover
 from hooks.cli.components.deployed import MANAGED_LABEL, is_deployed
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.objects.component_lookup import component_path
 from hooks.cli.objects.object_client import CommandError
@@ -45,7 +45,7 @@ _HAS_SECRETS = ImportNote(
 
 
 async def import_from_helm(
-    args: Namespace, cluster: ApiClient, new_worker: Callable[[], Worker] = WorkerProcess
+    args: Namespace, cluster: CommandClient, new_worker: Callable[[], Worker] = WorkerProcess
 ) -> int:
     namespace = "" if args.all_namespaces else args.namespace or cluster.namespace
     try:
@@ -67,7 +67,7 @@ async def import_from_helm(
     return write_components(results, list(_steps(results, args)), args)
 
 
-async def _list_components(cluster: ApiClient, namespace: str) -> list[Raw]:
+async def _list_components(cluster: CommandClient, namespace: str) -> list[Raw]:
     """A Component may have a release in another Namespace, so all are listed if the user may do that."""
     found = await cluster.list_items(component_path(""))
     if isinstance(found, KubeFailure) and namespace:
@@ -78,7 +78,7 @@ async def _list_components(cluster: ApiClient, namespace: str) -> list[Raw]:
 
 
 class _ReleaseImporter:
-    def __init__(self, args: Namespace, cluster: ApiClient, new_worker: Callable[[], Worker]) -> None:
+    def __init__(self, args: Namespace, cluster: CommandClient, new_worker: Callable[[], Worker]) -> None:
         self._args = args
         self._cluster = cluster
         self._new_worker = new_worker
@@ -136,7 +136,7 @@ class _ReleaseImporter:
         key = Key.of(item)
         is_secret = key.kind == "Secret"
         path = path_of("/api/v1", "secrets", key.namespace) if is_secret else collection_path(BLUEPRINT, key.namespace)
-        live = await self._cluster.get(f"{path}/{key.name}")
+        live = await self._cluster.get_path(f"{path}/{key.name}")
         if isinstance(live, KubeFailure):
             return f"cannot check whether {key} exists: {live.text}"
         if live is None or is_deployed(live) or ("type" in item and live.get("type") == item["type"]):

@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from hooks.cli.connection.cluster import ApiClient, path_name
+from hooks.cli.connection.cluster import CommandClient, path_name
 from hooks.cli.installation.operators import CHARTS
 from hooks.cli.objects.object_client import require
 from hooks.common.kube_types.objects import Raw, dig
@@ -17,7 +17,7 @@ from hooks.component.controllers.takeover.helm_release import by_revision, unpac
 from hooks.component.importing.result import ImportNote
 from hooks.component.model.flux import HELM_RELEASE
 from hooks.component.model.status import Key
-from hooks.kube.dynamic import METADATA_LIST
+from hooks.kube.rest import METADATA_LIST
 from hooks.kube.transport import path_of
 
 
@@ -28,7 +28,7 @@ class RecordLocation(NamedTuple):
     meta: Raw
 
 
-async def list_releases(cluster: ApiClient, namespace: str) -> dict[Key, RecordLocation]:
+async def list_releases(cluster: CommandClient, namespace: str) -> dict[Key, RecordLocation]:
     """Lists the releases in a Namespace, or in all if it is empty. Raises `CommandError`."""
     releases = {}
     for plural in ("configmaps", "secrets"):
@@ -47,14 +47,14 @@ async def list_releases(cluster: ApiClient, namespace: str) -> dict[Key, RecordL
 
 
 async def read_record(
-    key: Key, location: RecordLocation, components: Sequence[Raw], cluster: ApiClient
+    key: Key, location: RecordLocation, components: Sequence[Raw], cluster: CommandClient
 ) -> Raw | ImportNote:
     """Returns the last record of a release, or why the release is left out."""
     if note := _find_component(key, components):
         return note
     if location.plural != "secrets":
         return ImportNote("its records are in ConfigMaps, but the operator continues only those in Secrets", True)
-    secret = await cluster.get(path_of("/api/v1", "secrets", key.namespace, location.meta["name"]))
+    secret = await cluster.get_path(path_of("/api/v1", "secrets", key.namespace, location.meta["name"]))
     if isinstance(secret, KubeFailure):
         return ImportNote(f"its record cannot be read: {secret.text}", True)
     record = unpack_record(secret or {})
@@ -85,7 +85,7 @@ def _check_status(labels: Raw) -> ImportNote | None:
     return ImportNote(f"its last revision has the status {status}: upgrade it or roll it back with Helm first", True)
 
 
-async def _find_other_manager(key: Key, record: Raw, cluster: ApiClient) -> ImportNote | None:
+async def _find_other_manager(key: Key, record: Raw, cluster: CommandClient) -> ImportNote | None:
     if record["chart"]["metadata"]["name"] in (chart.name for chart in CHARTS.values()):
         return ImportNote("it is one of these operators, which the command install manages")
     if owner := await _find_helm_release(str(record.get("manifest") or ""), cluster):
@@ -95,13 +95,13 @@ async def _find_other_manager(key: Key, record: Raw, cluster: ApiClient) -> Impo
     return None
 
 
-async def _find_helm_release(manifest: str, cluster: ApiClient) -> str | None:
+async def _find_helm_release(manifest: str, cluster: CommandClient) -> str | None:
     """Returns the HelmRelease that Flux has named in the labels of the objects, unless it is known to be deleted."""
     objects = find_objects({"": manifest.encode(errors="replace")})[0] if FLUX_RELEASE[0] in manifest else ()
     owners = ([dig(obj, "metadata", "labels", label) for label in FLUX_RELEASE] for _, obj in objects)
     if (owner := next(filter(all, owners), None)) is None:
         return None
-    name, served = "{}/{}".format(*owner), await cluster.discover_resources()
+    name, served = "{}/{}".format(*owner), await cluster.resources(fresh=True)
     if isinstance(served, KubeFailure):
         return name
     resource = served.find(HELM_RELEASE.group, HELM_RELEASE.kind)

@@ -6,7 +6,7 @@ from collections.abc import Awaitable, Callable, Collection, Iterator, Sequence
 from math import inf
 from typing import Any, NamedTuple
 
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.previews.components import open_planner
 from hooks.cli.previews.manifests import CannotPlan
 from hooks.common.kube_types.objects import Raw
@@ -29,7 +29,7 @@ class TakeoverTrial(NamedTuple):
     is_rendered: bool = True
 
 
-async def try_takeover(objects: Sequence[Raw], cluster: ApiClient, worker: Worker) -> TakeoverTrial:
+async def try_takeover(objects: Sequence[Raw], cluster: CommandClient, worker: Worker) -> TakeoverTrial:
     """A plan sends its writes as dry runs."""
     meta = objects[-1]["metadata"]
     try:

@@ -17,7 +17,7 @@ from hooks.cli.charts.values import merge_values
 from hooks.cli.commands import doctor
 from hooks.cli.commands.install.api_key import read_offered_key
 from hooks.cli.commands.install.stopped import StopsObjectsError
-from hooks.cli.connection.cluster import ApiClient, cluster_access, with_cluster
+from hooks.cli.connection.cluster import CommandClient, cluster_access, with_cluster
 from hooks.cli.connection.cluster_flags import for_cluster, with_cluster_flags
 from hooks.cli.inspection import teams
 from hooks.cli.inspection.finding import Finding
@@ -93,7 +93,7 @@ def _install(args: Namespace, choices: Choices) -> int:
         requested_charts(args), choices, args.namespace or "", key, timeout, args.force_conflicts, args.dry_run
     )
 
-    async def install(cluster: ApiClient) -> int:
+    async def install(cluster: CommandClient) -> int:
         try:
             targets = await Installer(cluster, Helm(cluster_access(args)), request, print_message).run()
         except StopsObjectsError as error:

@@ -5,7 +5,7 @@ import shlex
 from collections.abc import Sequence
 
 from hooks.cli.commands.install.stopped_cloud_access import read_planned_rbac
-from hooks.cli.connection.cluster import ADMISSION_API, ApiClient, path_name
+from hooks.cli.connection.cluster import ADMISSION_API, CommandClient, path_name
 from hooks.cli.inspection.rbac import RBAC_GROUP, Access, Grant, Rbac, role_binding
 from hooks.cli.installation.releases import api
 from hooks.common.kube_types.objects import Raw, dig
@@ -24,7 +24,7 @@ _INTRODUCTION = (
 )
 
 
-async def describe_input_editors(cluster: ApiClient, planned: Sequence[Raw] = ()) -> list[str]:
+async def describe_input_editors(cluster: CommandClient, planned: Sequence[Raw] = ()) -> list[str]:
     """Returns who loses which input, each with the command that grants it. The installation creates `planned`."""
     readers = await _find_unguarded_inputs(cluster)
     if not readers:
@@ -38,7 +38,7 @@ async def describe_input_editors(cluster: ApiClient, planned: Sequence[Raw] = ()
     return [*_INTRODUCTION, *lines] if lines else []
 
 
-async def _find_unguarded_inputs(cluster: ApiClient) -> dict[Key, list[str]]:
+async def _find_unguarded_inputs(cluster: CommandClient) -> dict[Key, list[str]]:
     """Returns the inputs that the installation begins to guard, each with the Components that read it."""
     components = await api.read_all(cluster, f"/apis/{API_VERSION}/components")
     if not components or await api.read(cluster, f"{ADMISSION_API}/validatingadmissionpolicies/{INPUTS_POLICY}"):
@@ -57,7 +57,7 @@ async def _find_unguarded_inputs(cluster: ApiClient) -> dict[Key, list[str]]:
     return readers
 
 
-async def _read(cluster: ApiClient, key: Key) -> Raw | None:
+async def _read(cluster: CommandClient, key: Key) -> Raw | None:
     version = dig(await api.read(cluster, f"/apis/{key.group}"), "preferredVersion", "groupVersion")
     if not version:
         return None

@@ -20,7 +20,7 @@ from hooks.cli.commands.install.restrictions import (
     find_cloud_accounts,
 )
 from hooks.cli.commands.install.rollout import wait_for_rollout
-from hooks.cli.connection.cluster import ApiClient, path_name
+from hooks.cli.connection.cluster import CommandClient, path_name
 from hooks.cli.inspection.component_settings import read_installed_settings
 from hooks.cli.inspection.memory import estimate_memory
 from hooks.cli.installation.controllers import adopt_controllers, finish_deletions, read_controllers
@@ -78,7 +78,7 @@ class PlannedInstallation(NamedTuple):
 class Installer:
     """Runs `install` against one cluster. `report` prints a line of progress."""
 
-    def __init__(self, cluster: ApiClient, helm: Helm, request: Request, report: Callable[[str], None]) -> None:
+    def __init__(self, cluster: CommandClient, helm: Helm, request: Request, report: Callable[[str], None]) -> None:
         self._cluster = cluster
         self._helm = helm
         self._request = request

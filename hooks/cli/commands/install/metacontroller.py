@@ -1,6 +1,6 @@
 """Finds the Metacontroller of a cluster, and checks that it can serve the operators."""
 
-from hooks.cli.connection.cluster import CRD_API, ApiClient, meta
+from hooks.cli.connection.cluster import CRD_API, CommandClient, meta
 from hooks.cli.inspection.finding import Level
 from hooks.cli.inspection.metacontroller import GUIDE, apply_crds, check_running, is_metacontroller
 from hooks.cli.installation.operators import OperatorChart
@@ -17,7 +17,7 @@ from hooks.manifests.metacontroller import MIN_VERSION
 _CONTROLLERS = "compositecontrollers.metacontroller.k8s.io"
 
 
-async def find_metacontroller(cluster: ApiClient, workloads: list[Workload]) -> Workload | None:
+async def find_metacontroller(cluster: CommandClient, workloads: list[Workload]) -> Workload | None:
     """Returns the workload of Metacontroller.
 
     The name alone proves nothing, and the charts let this workload read all Secrets. So it counts only if an
@@ -48,7 +48,7 @@ def check_usable(workload: Workload, setup: OperatorSetup) -> None:
         )
 
 
-async def check_crd(cluster: ApiClient) -> None:
+async def check_crd(cluster: CommandClient) -> None:
     """Raises `CommandError` if Metacontroller's CRD would silently drop the token from the CompositeControllers."""
     crd = await api.read(cluster, f"{CRD_API}/customresourcedefinitions/{_CONTROLLERS}")
     schema = dig(crd, "spec", "versions", 0, "schema", "openAPIV3Schema")
@@ -58,13 +58,13 @@ async def check_crd(cluster: ApiClient) -> None:
         raise CommandError(f"the CRD {_CONTROLLERS} is older than Metacontroller {MIN_VERSION}", apply_crds())
 
 
-async def has_crds(cluster: ApiClient, chart: OperatorChart) -> bool:
+async def has_crds(cluster: CommandClient, chart: OperatorChart) -> bool:
     """Whether the cluster has all of Metacontroller's CRDs. Those of another installer conflict with the chart's."""
     found = [await api.read(cluster, api.object_path(crd)) for crd in metacontroller_crds(chart)]
     return None not in found
 
 
-async def check_none_is_hidden(cluster: ApiClient) -> None:
+async def check_none_is_hidden(cluster: CommandClient) -> None:
     """Raises `CommandError` if controllers exist without a known Metacontroller. A second one would repeat calls."""
     if names := await find_controllers_in_use(cluster):
         raise CommandError(

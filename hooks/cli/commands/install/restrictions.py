@@ -11,7 +11,7 @@ from hooks.cli.commands.install.stopped_components import (
     find_components_in_removed_namespaces,
     find_stopped_components,
 )
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.inspection.protections import ValuePair, find_dropped_protections
 from hooks.cli.installation.operators import ARUBA, COMPONENT, OperatorChart
 from hooks.cli.installation.releases.helm import effective_values
@@ -55,7 +55,7 @@ class ValueChange(NamedTuple):
 Changes = Mapping[OperatorChart, ValueChange]
 
 
-async def find_cloud_accounts(cluster: ApiClient, changes: Changes, restrict_to: Sequence[str]) -> list[Account]:
+async def find_cloud_accounts(cluster: CommandClient, changes: Changes, restrict_to: Sequence[str]) -> list[Account]:
     """Returns the default ServiceAccounts that need a binding for cloud objects, because admin lacks those kinds.
 
     An administrator may have removed that binding. A Namespace that was allowed before therefore gets it only when the
@@ -77,7 +77,9 @@ async def find_cloud_accounts(cluster: ApiClient, changes: Changes, restrict_to:
     return found
 
 
-async def check_restrictions(cluster: ApiClient, changes: Changes, choices: Choices, planned: Sequence[Raw]) -> None:
+async def check_restrictions(
+    cluster: CommandClient, changes: Changes, choices: Choices, planned: Sequence[Raw]
+) -> None:
     """Raises `StopsObjectsError` if `--strict`, `--restrict-to` or a shorter list of Namespaces would stop objects."""
     aruba, component = changes[ARUBA], changes[COMPONENT]
     stopped = []
@@ -93,7 +95,7 @@ async def check_restrictions(cluster: ApiClient, changes: Changes, choices: Choi
         raise StopsObjectsError("--strict" if choices.strict else other_cause, stopped)
 
 
-async def check_dropped_protections(cluster: ApiClient, changes: Changes) -> list[str]:
+async def check_dropped_protections(cluster: CommandClient, changes: Changes) -> list[str]:
     """Returns what the values drop. Raises `StopsObjectsError` if that would release a deletion of data."""
     notes, released = [], []
     for chart, change in changes.items():

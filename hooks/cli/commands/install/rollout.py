@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 
-from hooks.cli.connection.cluster import ApiClient, meta
+from hooks.cli.connection.cluster import CommandClient, meta
 from hooks.cli.installation.releases import api
 from hooks.cli.installation.setup.steps import describe_pods, read_log
 from hooks.cli.installation.workloads import Workload
@@ -20,7 +20,7 @@ FAILURES = (*PULL_ERRORS, "CrashLoopBackOff", "Error", "OOMKilled", "CreateConta
 
 
 async def wait_for_rollout(
-    cluster: ApiClient, release: str, namespace: str, timeout: float, report: Callable[[str], None]
+    cluster: CommandClient, release: str, namespace: str, timeout: float, report: Callable[[str], None]
 ) -> None:
     """Returns when all workloads of a release are rolled out. Raises `CommandError` after a failure or `timeout`."""
     started = healthy_at = cluster.clock.monotonic()
@@ -80,7 +80,7 @@ def describe_rollout(workload: Workload, pods: list[Raw]) -> tuple[str, Message]
     return "Progressing", Message(state, (describe_pods(workload),))
 
 
-async def _read_states(cluster: ApiClient, release: str, namespace: str) -> dict[str, tuple[str, Message]]:
+async def _read_states(cluster: CommandClient, release: str, namespace: str) -> dict[str, tuple[str, Message]]:
     selector = f"app.kubernetes.io/instance={release}"
     workloads = [
         Workload(kind, item)

@@ -7,7 +7,7 @@ Namespaces has been deleted.
 from collections.abc import Iterable, Sequence
 
 from hooks.aruba.model.marks import SECRETS_ROLE
-from hooks.cli.connection.cluster import ApiClient, path_name
+from hooks.cli.connection.cluster import CommandClient, path_name
 from hooks.cli.installation.releases import api
 from hooks.cli.objects.object_client import CommandError
 from hooks.common.kube_types.objects import Raw, dig
@@ -51,13 +51,13 @@ def access_objects(namespaces: Sequence[str], release_namespace: str, rendered: 
     ]
 
 
-async def add_missing_subject(cluster: ApiClient, binding: Raw) -> bool:
+async def add_missing_subject(cluster: CommandClient, binding: Raw) -> bool:
     """Adds the operator to an existing RoleBinding, such as that of an installation in another Namespace."""
     path = api.object_path(binding)
     subjects = (await api.read(cluster, path) or {}).get("subjects") or []
     if binding["subjects"][0] in subjects:
         return False
-    patched = await cluster.patch(path, {"subjects": [*subjects, *binding["subjects"]]}, api.MANAGER)
+    patched = await cluster.patch_path(path, {"subjects": [*subjects, *binding["subjects"]]}, api.MANAGER)
     if not isinstance(patched, Patched):
         cause = patched.text if isinstance(patched, KubeFailure) else "it was deleted in the meantime"
         raise CommandError(f"cannot change the RoleBinding {path_name(binding)}: {cause}")

@@ -5,13 +5,13 @@ from collections.abc import Iterable
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.commands.install.remedies import BIND_CLOUD_ROLE
 from hooks.cli.commands.install.stopped import Stopped
-from hooks.cli.connection.cluster import ApiClient, meta, path_name
+from hooks.cli.connection.cluster import CommandClient, meta, path_name
 from hooks.cli.inspection.rbac import CLOUD_ROLE, WRITE_CLOUD, Grantee, Rbac, read_rbac
 from hooks.cli.objects.object_client import require
 from hooks.common.kube_types.objects import Raw, dig
 
 
-async def read_planned_rbac(cluster: ApiClient, planned: Iterable[Raw]) -> Rbac:
+async def read_planned_rbac(cluster: CommandClient, planned: Iterable[Raw]) -> Rbac:
     """Returns the roles and bindings of the cluster, together with those that the installation creates."""
     live = require(await read_rbac(cluster), "cannot list the roles and their bindings")
     return Rbac([*planned, *live.objects])

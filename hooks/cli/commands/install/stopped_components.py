@@ -8,7 +8,7 @@ from hooks.aruba.model.phases import GROUP as CLOUD_GROUP
 from hooks.cli.commands.install.stopped import Stopped
 from hooks.cli.commands.install.stopped_cloud_access import find_components_without_cloud_role, read_planned_rbac
 from hooks.cli.commands.install.team_namespaces import has_account
-from hooks.cli.connection.cluster import ApiClient, meta, path_name
+from hooks.cli.connection.cluster import CommandClient, meta, path_name
 from hooks.cli.inspection.protections import TEAM_OPTIONS
 from hooks.cli.inspection.rbac import RBAC_API, Access
 from hooks.cli.inspection.teams import GUIDE, find_source
@@ -36,7 +36,7 @@ class Restriction(NamedTuple):
         return bool(self.before["options"][option] != self.after["options"][option])
 
 
-async def find_stopped_components(cluster: ApiClient, restriction: Restriction) -> list[Stopped]:
+async def find_stopped_components(cluster: CommandClient, restriction: Restriction) -> list[Stopped]:
     components = await api.read_all(cluster, f"/apis/{API_VERSION}/components")
     found = []
     if (
@@ -52,7 +52,7 @@ async def find_stopped_components(cluster: ApiClient, restriction: Restriction) 
     return [item for item in found if item.names]
 
 
-async def find_components_in_removed_namespaces(cluster: ApiClient, restriction: Restriction) -> list[Stopped]:
+async def find_components_in_removed_namespaces(cluster: CommandClient, restriction: Restriction) -> list[Stopped]:
     """An empty list allows all Namespaces. A Component that is being deleted does not count."""
     before, after = (values["rbac"]["namespaces"] for values in (restriction.before, restriction.after))
     if not after or before == after:
@@ -70,7 +70,7 @@ def _stopped(components: Sequence[Raw], cause: str, step: str) -> Stopped:
 
 
 async def _lose_operators_permissions(
-    cluster: ApiClient, components: Sequence[Raw], restriction: Restriction
+    cluster: CommandClient, components: Sequence[Raw], restriction: Restriction
 ) -> AsyncIterator[Stopped]:
     """Checks the Components without a ServiceAccount, which have had the operator's permissions so far."""
     deleted = [item for item in components if meta(item).get("deletionTimestamp")]
@@ -106,7 +106,7 @@ def _has_objects_elsewhere(component: Raw) -> bool:
 
 
 async def _kinds_beyond_admin(
-    cluster: ApiClient, components: Sequence[Raw]
+    cluster: CommandClient, components: Sequence[Raw]
 ) -> AsyncIterator[tuple[str, str, list[Raw]]]:
     """Yields the group, the name and the users of each kind that the role admin cannot write today."""
     users: dict[tuple[str, str, str], list[Raw]] = defaultdict(list)

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from hooks.cli.connection.cluster import ApiClient, meta, path_name
+from hooks.cli.connection.cluster import CommandClient, meta, path_name
 from hooks.cli.inspection.rbac import RBAC_API
 from hooks.cli.installation.releases import api
 from hooks.cli.objects.object_client import CommandError
@@ -11,7 +11,7 @@ from hooks.common.kube_types.objects import Raw, dig
 _CONTENT_FIELDS = frozenset({"f:rules", "f:subjects", "f:roleRef"})
 
 
-async def check_namespaces_usable(cluster: ApiClient, listed: Sequence[str], created: Sequence[str]) -> None:
+async def check_namespaces_usable(cluster: CommandClient, listed: Sequence[str], created: Sequence[str]) -> None:
     """Raises `CommandError` if the chart would put a Role into a Namespace that is being deleted, or is gone.
 
     The command itself creates the missing Namespaces in `created`.
@@ -33,17 +33,17 @@ async def check_namespaces_usable(cluster: ApiClient, listed: Sequence[str], cre
     raise CommandError(f"the value rbac.namespaces lists the Namespace {problem}. {'. '.join(steps)}")
 
 
-async def is_administrator(cluster: ApiClient, namespace: str, account: str) -> bool:
+async def is_administrator(cluster: CommandClient, namespace: str, account: str) -> bool:
     """Whether a ServiceAccount still has the binding that `--restrict-to` has created."""
     binding = await api.read(cluster, f"{RBAC_API}/namespaces/{namespace}/rolebindings/{account}")
     return bool(dig(binding, "roleRef", "name") == "admin")
 
 
-async def has_account(cluster: ApiClient, namespace: str, account: str) -> bool:
+async def has_account(cluster: CommandClient, namespace: str, account: str) -> bool:
     return await api.read(cluster, f"{_namespace_path(namespace)}/serviceaccounts/{account}") is not None
 
 
-async def delete_changed_roles(cluster: ApiClient, rendered: Sequence[Raw], namespaces: Sequence[str]) -> list[str]:
+async def delete_changed_roles(cluster: CommandClient, rendered: Sequence[Raw], namespaces: Sequence[str]) -> list[str]:
     """Deletes the chart's Roles and bindings that a team has changed, and returns their names. Helm creates them again.
 
     A team with the role admin can change them. Helm would then report a conflict, and upgrade for no team.

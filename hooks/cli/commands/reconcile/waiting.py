@@ -152,7 +152,7 @@ class ResultWaiter:
         return None
 
     async def _read(self, key: ObjectKey) -> ObjectView | Unfinished:
-        live = await self._objects.cluster.get(self._objects.path(key))
+        live = await self._objects.cluster.get_path(self._objects.path(key))
         if isinstance(live, KubeFailure):
             return Unfinished(key, Message(f"it cannot be read: {live.text}"), failed=live.permanent)
         if live is None:

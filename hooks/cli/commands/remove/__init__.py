@@ -13,7 +13,7 @@ from hooks.cli.commands.remove import remedies
 from hooks.cli.commands.remove.forecast import ComponentForecast, Forecast, forecast_deletion
 from hooks.cli.commands.remove.sources import LiveObject, Neighbours, find_sources, list_neighbours, plan_sources
 from hooks.cli.components.deployed import note_appliers, source_kind
-from hooks.cli.connection.cluster import ApiClient, path_name
+from hooks.cli.connection.cluster import CommandClient, path_name
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.objects.arguments import run_with_objects
 from hooks.cli.objects.component_lookup import parse_component_name
@@ -89,7 +89,7 @@ async def remove_component(objects: ObjectClient, namespace: str, args: Namespac
     return 0
 
 
-async def _print_cloud_plan(cluster: ApiClient, deleted: Sequence[Raw], args: Namespace) -> bool:
+async def _print_cloud_plan(cluster: CommandClient, deleted: Sequence[Raw], args: Namespace) -> bool:
     """Prints what the deletion does in the cloud. Returns False if it would not finish there."""
     if not any(obj["apiVersion"] == API_VERSION for obj in deleted):
         return True
@@ -153,7 +153,7 @@ def _refuse_data_loss(component: Component, forecasts: Sequence[Forecast]) -> No
         )
 
 
-async def _delete(cluster: ApiClient, item: LiveObject) -> None:
+async def _delete(cluster: CommandClient, item: LiveObject) -> None:
     if dig(item.raw, "metadata", "deletionTimestamp"):  # another request would undo an earlier --cascade=orphan
         return
     options = {"preconditions": {"uid": item.raw["metadata"]["uid"]}}
@@ -170,14 +170,14 @@ async def _confirm_deletion(objects: ObjectClient, component: ObjectView) -> boo
     return False
 
 
-async def _wait_until_gone(cluster: ApiClient, item: LiveObject, args: Namespace, *, is_confirmed: bool) -> None:
+async def _wait_until_gone(cluster: CommandClient, item: LiveObject, args: Namespace, *, is_confirmed: bool) -> None:
     """Prints each new message of the object. Raises `CommandError` if its deletion is blocked or takes too long.
 
     The operator may ask for a confirmation before it sees ours. That question is printed only if it remains.
     """
     clock, progress = cluster.clock, ProgressMessages(message_of(item.raw), "  ")
     unblocked_at = started = clock.monotonic()
-    while (live := await cluster.get(item.path)) is not None:
+    while (live := await cluster.get_path(item.path)) is not None:
         if not isinstance(live, KubeFailure) and live["metadata"]["uid"] != item.raw["metadata"]["uid"]:
             raise CommandError(f"{item.key} was deleted, but somebody has created it again, so the rest is kept")
         now = clock.monotonic()

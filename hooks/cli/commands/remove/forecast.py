@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.previews.deletion import UNDESCRIBED, find_obstacles, find_undescribed, preview_deletions
 from hooks.common.advice import Advice, Message
 from hooks.common.kube_types.objects import Raw, dig
@@ -34,7 +34,7 @@ class ComponentForecast(NamedTuple):
     """The live objects that it would delete."""
 
 
-async def forecast_deletion(cluster: ApiClient, component: Component) -> ComponentForecast:
+async def forecast_deletion(cluster: CommandClient, component: Component) -> ComponentForecast:
     """Raises `CommandError` if a temporary failure prevents the forecast."""
     inventory = component.status.inventory
     request = DeletionRequest(component, inventory, delete_policies(component), deleting=True)

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from hooks.cli.commands.remove import remedies
 from hooks.cli.commands.remove.forecast import Forecast
 from hooks.cli.components.deployed import GIT_REPOSITORY, SOURCE_FIELDS, is_deployed, source_kind
-from hooks.cli.connection.cluster import ApiClient, path_name, resource_path
+from hooks.cli.connection.cluster import CommandClient, path_name, resource_path
 from hooks.cli.objects.component_lookup import component_path
 from hooks.cli.objects.object_client import CommandError, require
 from hooks.common.advice import Message, Subject
@@ -33,10 +33,10 @@ class LiveObject(NamedTuple):
     raw: Raw
 
     @classmethod
-    async def read(cls, cluster: ApiClient, resource: ApiResource, namespace: str, name: str) -> LiveObject | None:
+    async def read(cls, cluster: CommandClient, resource: ApiResource, namespace: str, name: str) -> LiveObject | None:
         """Returns None if the object does not exist. Raises `CommandError` if that is unknown."""
         found = require(
-            await cluster.get(resource_path(resource, namespace, name)),
+            await cluster.get_path(resource_path(resource, namespace, name)),
             f"cannot read {resource.kind} {namespace}/{name}, so nothing was deleted",
         )
         return None if found is None else cls(resource, found)
@@ -58,7 +58,7 @@ class Neighbours(NamedTuple):
     complete: bool
 
 
-async def list_neighbours(cluster: ApiClient, namespace: str, name: str) -> Neighbours:
+async def list_neighbours(cluster: CommandClient, namespace: str, name: str) -> Neighbours:
     everywhere = await cluster.list_items(component_path(""))
     found = everywhere if isinstance(everywhere, list) else await cluster.list_items(component_path(namespace))
     if isinstance(found, KubeFailure):
@@ -67,11 +67,13 @@ async def list_neighbours(cluster: ApiClient, namespace: str, name: str) -> Neig
     return Neighbours([item for item in others if not dig(item, "metadata", "deletionTimestamp")], found is everywhere)
 
 
-async def find_sources(cluster: ApiClient, namespace: str, name: str, in_use: ApiResource | None) -> list[LiveObject]:
+async def find_sources(
+    cluster: CommandClient, namespace: str, name: str, in_use: ApiResource | None
+) -> list[LiveObject]:
     """Returns the sources with the label of `deploy`. There are two if the Component has changed its source."""
     sources = []
     for resource, _ in SOURCE_FIELDS:
-        found = await cluster.get(resource_path(resource, namespace, name))
+        found = await cluster.get_path(resource_path(resource, namespace, name))
         # Without Flux, its kinds are forbidden for a user with a Role.
         is_unused_flux_kind = resource == GIT_REPOSITORY and resource != in_use
         if isinstance(found, KubeFailure) and not (found.permanent and is_unused_flux_kind):
@@ -82,7 +84,7 @@ async def find_sources(cluster: ApiClient, namespace: str, name: str, in_use: Ap
 
 
 async def plan_sources(
-    cluster: ApiClient, sources: Sequence[LiveObject], neighbours: Neighbours
+    cluster: CommandClient, sources: Sequence[LiveObject], neighbours: Neighbours
 ) -> tuple[list[LiveObject], list[Forecast]]:
     """Returns the objects to delete in their order, and the entry of each."""
     to_delete, forecasts = [], []
@@ -95,7 +97,7 @@ async def plan_sources(
     return to_delete, forecasts
 
 
-async def _find_files_secret(cluster: ApiClient, source: LiveObject) -> list[LiveObject]:
+async def _find_files_secret(cluster: CommandClient, source: LiveObject) -> list[LiveObject]:
     """Returns the Secret with the sensitive files. After `deploy -o yaml`, it has no owner that would delete it."""
     if source.resource != BLUEPRINT or not dig(source.raw, "spec", "secretFilesDigest"):
         return []
@@ -103,7 +105,7 @@ async def _find_files_secret(cluster: ApiClient, source: LiveObject) -> list[Liv
     return [secret] if secret and secret.raw.get("type") == secret_files.SECRET_TYPE else []
 
 
-async def _reason_to_keep(cluster: ApiClient, source: LiveObject, neighbours: Neighbours) -> Message:
+async def _reason_to_keep(cluster: CommandClient, source: LiveObject, neighbours: Neighbours) -> Message:
     """The operator holds back the deletion of a Blueprint that is in use, so its users need not all be known here."""
     namespace, name = source.key[2:]
     components = (item for item in neighbours.active if source_kind(item, namespace, name) == source.resource)
@@ -121,13 +123,13 @@ async def _reason_to_keep(cluster: ApiClient, source: LiveObject, neighbours: Ne
     return Message() if complete else Message("you cannot check whether other Namespaces use it", (delete,))
 
 
-async def _list_flux_users(cluster: ApiClient, resource: ApiResource) -> list[Raw] | None:
+async def _list_flux_users(cluster: CommandClient, resource: ApiResource) -> list[Raw] | None:
     """Returns the objects of a kind that may read a source, or None if they are unknown."""
     items = await cluster.list_items(resource_path(resource, ""))
     if not isinstance(items, KubeFailure):
         return items or []
     # A kind that is not installed is forbidden too, because no Role names it.
-    installed = await cluster.discover_resources()
+    installed = await cluster.resources(fresh=True)
     if isinstance(installed, KubeFailure) or resource.group in installed.unavailable:
         return None
     return None if installed.find(resource.group, resource.kind) else []

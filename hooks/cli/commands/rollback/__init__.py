@@ -10,7 +10,7 @@ from hooks.cli.commands.rollback.progress import RollbackProgress
 from hooks.cli.commands.rollback.remedies import NAME_REVISION
 from hooks.cli.commands.rollback.unapplied_change import has_unapplied_change
 from hooks.cli.components.revisions import current_revision, list_revisions, require_history
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.objects.arguments import run_with_objects
 from hooks.cli.objects.component_lookup import annotate_component, component_path, find_component, is_component_kind
@@ -126,7 +126,7 @@ def _refuse_helm_syntax(names: Sequence[str]) -> None:
         raise CommandError(f"unlike Helm, this command takes the revision as an option: --to-revision {names[-1]}")
 
 
-async def _undo(cluster: ApiClient, component: Component, args: Namespace) -> int:
+async def _undo(cluster: CommandClient, component: Component, args: Namespace) -> int:
     if ROLLBACK not in component.annotations:
         retry = component_key(component.namespace, component.name).advise(RECONCILE, verb="retry a failed upgrade")
         raise CommandError("there is no manual rollback to undo", retry)
@@ -144,7 +144,7 @@ async def _undo(cluster: ApiClient, component: Component, args: Namespace) -> in
 
 
 async def _wait_until(
-    cluster: ApiClient,
+    cluster: CommandClient,
     obj: Component,
     is_done: Callable[[Component], bool],
     progress: RollbackProgress,
@@ -153,7 +153,7 @@ async def _wait_until(
     """Prints the progress of the Component until `is_done` is true. Raises `CommandError` after the timeout."""
     deadline = cluster.clock.monotonic() + args.timeout
     while True:
-        raw = await cluster.get(component_path(obj.namespace, obj.name))
+        raw = await cluster.get_path(component_path(obj.namespace, obj.name))
         if raw is None or (isinstance(raw, KubeFailure) and raw.permanent):
             raise CommandError(f"cannot follow the Component: {raw.text if raw else 'it was deleted'}")
         if isinstance(raw, dict) and isinstance(live := read_component(raw), Component):

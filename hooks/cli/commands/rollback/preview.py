@@ -4,7 +4,7 @@ from argparse import Namespace
 
 from hooks.cli.commands.rollback.returning_data import warn_of_returning_data
 from hooks.cli.components.revisions import current_revision, read_revision
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.installation.operators import check_installed
 from hooks.cli.objects.object_client import CommandError
 from hooks.cli.output.formatting import print_message
@@ -18,7 +18,7 @@ from hooks.component.model.status import Revision
 from hooks.component.stored import StoredManifests
 
 
-async def print_preview(cluster: ApiClient, component: Component, target: Revision, args: Namespace) -> bool:
+async def print_preview(cluster: CommandClient, component: Component, target: Revision, args: Namespace) -> bool:
     """Returns false if the revision cannot be read. Raises `CommandError` if the cluster can no longer accept it."""
     title = f"A rollback to revision {target.revision}" + (f" ({target.chart})" if target.chart else "")
     stored = await read_revision(cluster, component, target)
@@ -38,7 +38,7 @@ async def print_preview(cluster: ApiClient, component: Component, target: Revisi
 
 
 async def _build_reports(
-    cluster: ApiClient, component: Component, target: Revision, stored: StoredManifests, args: Namespace
+    cluster: CommandClient, component: Component, target: Revision, stored: StoredManifests, args: Namespace
 ) -> dict[str, PlanReport]:
     async with open_planner(cluster, cluster.host.new_worker()) as planner:
         if in_use := current_revision(component):  # for the secrets that the live objects contain

@@ -5,31 +5,31 @@ cluster.
 """
 
 from hooks.cli.commands.undelete.requests import write
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.objects.object_client import require
 from hooks.component.engine.conversion.hooks_secret import find_hooks_secret, hooks_secret_name
 from hooks.component.engine.read.component import Component
 from hooks.kube.transport import path_of
 
 
-async def release_secrets(cluster: ApiClient, old: Component, *, dry_run: bool = False) -> None:
+async def release_secrets(cluster: CommandClient, old: Component, *, dry_run: bool = False) -> None:
     for name in (*_history_names(old), *_hooks_names(old)):
         await _remove_owners(cluster, old, name, dry_run=dry_run)
     for name in _hooks_names(old) if dry_run else ():
         await _copy(cluster, old, name, name, dry_run=True)
 
 
-async def hand_over_secrets(cluster: ApiClient, old: Component, new: Component) -> None:
+async def hand_over_secrets(cluster: CommandClient, old: Component, new: Component) -> None:
     """The status names the Secrets of the history. The one with the hooks is found by the UID, so it is copied."""
     for name in _hooks_names(old):
         await _copy(cluster, old, name, hooks_secret_name(new.uid))
         await write(cluster, "DELETE", _path(old, name), {}, f"delete the Secret {name}")
 
 
-async def find_lost_revisions(cluster: ApiClient, old: Component) -> list[int]:
+async def find_lost_revisions(cluster: CommandClient, old: Component) -> list[int]:
     """Returns the revisions whose Secret is gone, as after `--cascade=foreground`."""
     stored = (entry for entry in old.status.history if entry.secret)
-    return [entry.revision for entry in stored if await cluster.get(_path(old, entry.secret)) is None]
+    return [entry.revision for entry in stored if await cluster.get_path(_path(old, entry.secret)) is None]
 
 
 def _history_names(component: Component) -> list[str]:
@@ -46,13 +46,13 @@ def _path(component: Component, name: str | None = None) -> str:
     return path_of("/api/v1", "secrets", component.namespace, name)
 
 
-async def _remove_owners(cluster: ApiClient, old: Component, name: str, *, dry_run: bool) -> None:
+async def _remove_owners(cluster: CommandClient, old: Component, name: str, *, dry_run: bool) -> None:
     change = {"metadata": {"ownerReferences": None}}
     await write(cluster, "PATCH", _path(old, name), change, f"keep the Secret {name}", dry_run=dry_run)
 
 
-async def _copy(cluster: ApiClient, old: Component, name: str, new_name: str, *, dry_run: bool = False) -> None:
-    found = require(await cluster.get(_path(old, name)), f"cannot read the Secret {name}")
+async def _copy(cluster: CommandClient, old: Component, name: str, new_name: str, *, dry_run: bool = False) -> None:
+    found = require(await cluster.get_path(_path(old, name)), f"cannot read the Secret {name}")
     if found is not None:
         copy = found | {"metadata": {"name": new_name, "namespace": old.namespace}}
         await write(cluster, "POST", _path(old), copy, f"copy the Secret {name}", dry_run=dry_run)

@@ -103,12 +103,12 @@ async def _set_secret_owner(objects: ObjectClient, old: ObjectView, new: ObjectV
     ]
     for name in dig(old.raw, "status", "connection", "names") or ():
         path = path_of("/api/v1", "secrets", old.key.namespace, name)
-        result: object = await objects.cluster.get(path)
+        result: object = await objects.cluster.get_path(path)
         if isinstance(result, dict) and result.get("type") == CONNECTION:
             meta = result["metadata"]
             if all(owner["uid"] == old.uid for owner in meta.get("ownerReferences") or ()):
                 change = {"metadata": {"ownerReferences": owners, "uid": meta["uid"]}}
-                result = await objects.cluster.patch(path, change, FIELD_MANAGER)
+                result = await objects.cluster.patch_path(path, change, FIELD_MANAGER)
         if isinstance(result, KubeFailure) and not result.permanent:
             raise CommandError(f"cannot keep the Secret {name} of {old.key}: {result.text}")
 
@@ -129,7 +129,7 @@ async def _copy_status(
         if live is None or live.uid != new.uid or live.resource_id:
             return True
         precondition = {"resourceVersion": live.raw["metadata"]["resourceVersion"]}
-        response = await objects.cluster.patch(
+        response = await objects.cluster.patch_path(
             f"{objects.path(new.key)}/status", {"metadata": precondition, "status": status}, FIELD_MANAGER
         )
         if isinstance(response, KubeFailure) and response.permanent:

@@ -4,7 +4,7 @@ import json
 from base64 import b64decode, b64encode
 from collections.abc import Callable, Mapping
 
-from hooks.cli.connection.cluster import ApiClient, meta
+from hooks.cli.connection.cluster import CommandClient, meta
 from hooks.cli.objects.object_client import CommandError, require
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Patched
@@ -15,12 +15,12 @@ MANAGER = "aruba-hooks"
 _PATCH_ATTEMPTS = 3
 
 
-async def read(cluster: ApiClient, path: str) -> Raw | None:
+async def read(cluster: CommandClient, path: str) -> Raw | None:
     """Returns an object, or None only if it certainly does not exist."""
-    return require(await cluster.get(path), f"cannot read {path}")
+    return require(await cluster.get_path(path), f"cannot read {path}")
 
 
-async def read_all(cluster: ApiClient, path: str, selector: str = "") -> list[Raw]:
+async def read_all(cluster: CommandClient, path: str, selector: str = "") -> list[Raw]:
     return require(await cluster.list_items(path, selector, slim=True), f"cannot list {path}") or []
 
 
@@ -31,7 +31,7 @@ def object_path(item: Raw) -> str:
     return f"{collection}/{item['metadata']['name']}"
 
 
-async def create_if_missing(cluster: ApiClient, item: Raw) -> bool:
+async def create_if_missing(cluster: CommandClient, item: Raw) -> bool:
     """Creates an object and returns True, unless it exists. It never changes an existing object."""
     collection, _, name = object_path(item).rpartition("/")
     if await read(cluster, f"{collection}/{name}") is not None:
@@ -43,32 +43,34 @@ async def create_if_missing(cluster: ApiClient, item: Raw) -> bool:
     return True
 
 
-async def read_secret(cluster: ApiClient, namespace: str, name: str) -> dict[str, bytes] | None:
+async def read_secret(cluster: CommandClient, namespace: str, name: str) -> dict[str, bytes] | None:
     found = await read(cluster, secret_path(namespace, name))
     return None if found is None else {key: b64decode(value) for key, value in (found.get("data") or {}).items()}
 
 
-async def write_secret(cluster: ApiClient, namespace: str, name: str, data: Mapping[str, bytes]) -> None:
+async def write_secret(cluster: CommandClient, namespace: str, name: str, data: Mapping[str, bytes]) -> None:
     """Creates a Secret, or sets these keys of an existing one."""
     item = secret(namespace, name, data)
     if not await create_if_missing(cluster, item):
-        patched = await cluster.patch(secret_path(namespace, name), {"data": item["data"]}, MANAGER)
+        patched = await cluster.patch_path(secret_path(namespace, name), {"data": item["data"]}, MANAGER)
         if not isinstance(patched, Patched):
             cause = patched.text if isinstance(patched, KubeFailure) else "it was deleted in the meantime"
             raise CommandError(f"cannot write the Secret {namespace}/{name}: {cause}")
 
 
-async def delete_secret(cluster: ApiClient, namespace: str, name: str) -> None:
+async def delete_secret(cluster: CommandClient, namespace: str, name: str) -> None:
     await delete(cluster, secret_path(namespace, name), f"Secret {namespace}/{name}")
 
 
-async def delete(cluster: ApiClient, path: str, title: str) -> None:
+async def delete(cluster: CommandClient, path: str, title: str) -> None:
     response = await cluster.request("DELETE", path)
     if isinstance(response, KubeFailure) or not (response.is_success or response.status_code == 404):
         raise CommandError(f"cannot delete the {title}: run the command again")
 
 
-async def change_finalizers(cluster: ApiClient, path: str, item: Raw, change: Callable[[list[str]], list[str]]) -> None:
+async def change_finalizers(
+    cluster: CommandClient, path: str, item: Raw, change: Callable[[list[str]], list[str]]
+) -> None:
     """Changes the finalizers of an object unless it is gone. Metacontroller may be changing them at the same time."""
     uid = meta(item)["uid"]
     cause = ""
@@ -78,14 +80,14 @@ async def change_finalizers(cluster: ApiClient, path: str, item: Raw, change: Ca
         if live.get("uid") != uid or change(finalizers) == finalizers:
             return
         metadata = {"uid": uid, "resourceVersion": live["resourceVersion"], "finalizers": change(finalizers)}
-        result = await cluster.patch(path, {"metadata": metadata}, MANAGER)
+        result = await cluster.patch_path(path, {"metadata": metadata}, MANAGER)
         if isinstance(result, Patched):
             return
         cause = result.text
     raise CommandError(f"cannot change the finalizers of {path}: {cause}. Run the command again")
 
 
-async def is_allowed(cluster: ApiClient, verb: str, resource: str, user: Raw | None = None) -> bool:
+async def is_allowed(cluster: CommandClient, verb: str, resource: str, user: Raw | None = None) -> bool:
     """Whether the caller, or `user`, has a permission in all Namespaces. `resource` is `plural` or `plural.group`."""
     plural, _, group = resource.partition(".")
     kind = "SubjectAccessReview" if user else "SelfSubjectAccessReview"

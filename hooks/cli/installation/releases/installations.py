@@ -11,7 +11,7 @@ from datetime import UTC, datetime, timedelta
 from typing import NamedTuple
 
 from hooks.aruba.kinds import discover
-from hooks.cli.connection.cluster import ARUBA_API, CRD_API, ApiClient, meta
+from hooks.cli.connection.cluster import ARUBA_API, CRD_API, CommandClient, meta
 from hooks.cli.installation.controllers import CONTROLLERS
 from hooks.cli.installation.operators import OperatorChart
 from hooks.cli.installation.recorded_restrictions import RESTRICTIONS, recorded_restrictions
@@ -70,7 +70,9 @@ class ChartInstallation(NamedTuple):
         return f"{self.name}-saved-values"
 
 
-async def find_installation(cluster: ApiClient, helm: Helm, chart: OperatorChart, namespace: str) -> ChartInstallation:
+async def find_installation(
+    cluster: CommandClient, helm: Helm, chart: OperatorChart, namespace: str
+) -> ChartInstallation:
     """Returns the state of an operator. `namespace` is the user's choice for a new installation, or empty."""
     controller = await api.read(cluster, f"{CONTROLLERS}/{chart.main_kind}")
     crd = await api.read(cluster, f"{CRD_API}/customresourcedefinitions/{chart.main_kind}")
@@ -101,12 +103,12 @@ async def find_installation(cluster: ApiClient, helm: Helm, chart: OperatorChart
     )
 
 
-async def save_values(cluster: ApiClient, installation: ChartInstallation, values: Raw, command: str) -> None:
+async def save_values(cluster: CommandClient, installation: ChartInstallation, values: Raw, command: str) -> None:
     data = {"values": json.dumps(values).encode(), "version": installation.version.encode(), "by": command.encode()}
     await api.write_secret(cluster, installation.namespace, installation.values_secret, data)
 
 
-async def forget_changed_restrictions(cluster: ApiClient, chart: OperatorChart, values: Raw) -> None:
+async def forget_changed_restrictions(cluster: CommandClient, chart: OperatorChart, values: Raw) -> None:
     """Removes the record of restrictions if the user has changed one, which the chart might otherwise refuse.
 
     The saved values have the others, and the new release records them again.
@@ -116,10 +118,10 @@ async def forget_changed_restrictions(cluster: ApiClient, chart: OperatorChart, 
     effective = effective_values(chart, values)
     if dig(effective, "crds", chart.crd_switch) and merge_values(effective, recorded) != effective:
         # If this fails, the chart refuses the values with its own message.
-        await cluster.patch(path, {"metadata": {"annotations": {RESTRICTIONS: None}}}, api.MANAGER)
+        await cluster.patch_path(path, {"metadata": {"annotations": {RESTRICTIONS: None}}}, api.MANAGER)
 
 
-async def unlock_release(cluster: ApiClient, installation: ChartInstallation, release: Release) -> None:
+async def unlock_release(cluster: CommandClient, installation: ChartInstallation, release: Release) -> None:
     """Marks a release as failed if an operation on it never ended. Helm would refuse every later upgrade."""
     if not release.status.startswith(("pending", "uninstalling")):
         return
@@ -137,7 +139,7 @@ async def unlock_release(cluster: ApiClient, installation: ChartInstallation, re
     data = api.secret(namespace, name, {"release": b64encode(gzip.compress(json.dumps(record).encode()))})["data"]
     metadata = {"resourceVersion": meta(stored)["resourceVersion"], "labels": {"status": "failed"}}
     # If this fails, Helm refuses the upgrade with its own message.
-    await cluster.patch(api.secret_path(namespace, name), {"metadata": metadata, "data": data}, api.MANAGER)
+    await cluster.patch_path(api.secret_path(namespace, name), {"metadata": metadata, "data": data}, api.MANAGER)
 
 
 def _find_other_manager(found: ChartInstallation, controller: Raw | None, release: Release | None) -> str:
@@ -172,7 +174,7 @@ def _read_restrictions(chart: OperatorChart, crd: Raw | None) -> Raw | None:
     return {section: values for section, values in sections.items() if values}
 
 
-async def _find_kept_groups(cluster: ApiClient) -> tuple[str, ...]:
+async def _find_kept_groups(cluster: CommandClient) -> tuple[str, ...]:
     served = {resource["kind"] for resource in dig(await api.read(cluster, ARUBA_API), "resources") or ()}
     return tuple(sorted({kind.group for kind in discover() if kind.group and str(kind) in served}))
 

@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import Iterable
 
-from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.installation.operators import parse_version
 from hooks.cli.installation.releases import api
 from hooks.cli.installation.releases.installations import ChartInstallation
@@ -28,9 +28,9 @@ PERMISSIONS = (
 """A sample of what the charts need. Somebody who has these permissions can grant themselves all others."""
 
 
-async def check_cluster(cluster: ApiClient) -> str:
+async def check_cluster(cluster: CommandClient) -> str:
     """Checks the version of Kubernetes and the user's permissions, and returns the version."""
-    found = await cluster.get("/version")
+    found = await cluster.get_path("/version")
     if isinstance(found, KubeFailure):
         raise CommandError(f"cannot reach the cluster at {cluster.server}: {found.text}. Check your kubeconfig")
     version = str(dig(found, "gitVersion") or "")

@@ -10,7 +10,7 @@ import zlib
 from base64 import b64decode
 from collections.abc import Collection, Iterable
 
-from hooks.cli.connection.cluster import CRD_API, METACONTROLLER_API, ApiClient, meta
+from hooks.cli.connection.cluster import CRD_API, METACONTROLLER_API, CommandClient, meta
 from hooks.cli.connection.cluster_guard import SESSION_ANNOTATION
 from hooks.cli.installation.controllers import CONTROLLERS, has_lost_service, is_in_group
 from hooks.cli.installation.operators import CHARTS, INSTALL_LABELS, OperatorChart
@@ -22,13 +22,13 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.kube_types.tool_keys import FLUX_RELEASE, HELM_RELEASE
 from hooks.component.model.names import OBJECT_NAME
-from hooks.kube.dynamic import METADATA_LIST
+from hooks.kube.rest import METADATA_LIST
 
 PART_OF = "app.kubernetes.io/part-of"
 _CLUSTER_ROLES = "/apis/rbac.authorization.k8s.io/v1/clusterroles"
 
 
-async def find_setup(cluster: ApiClient, chart: OperatorChart) -> OperatorSetup:
+async def find_setup(cluster: CommandClient, chart: OperatorChart) -> OperatorSetup:
     """Returns the setup of an operator. What cannot be read counts as manifests, whose steps suit every cluster."""
     crds = _in_group(await _list_crds(cluster), chart)
     main_crd = next((crd for crd in crds if meta(crd)["name"] == chart.main_kind), None)
@@ -58,12 +58,12 @@ async def find_setup(cluster: ApiClient, chart: OperatorChart) -> OperatorSetup:
     )
 
 
-async def is_uninstalled(cluster: ApiClient, chart: OperatorChart) -> bool:
+async def is_uninstalled(cluster: CommandClient, chart: OperatorChart) -> bool:
     """Whether the cluster certainly has no more of an operator than what an uninstallation keeps."""
     return await _find_marked_object(cluster, chart) is None
 
 
-async def find_controllers_in_use(cluster: ApiClient, leaving: Collection[OperatorChart] = ()) -> list[str]:
+async def find_controllers_in_use(cluster: CommandClient, leaving: Collection[OperatorChart] = ()) -> list[str]:
     """Returns the names of the controllers that need Metacontroller, once the operators in `leaving` are removed."""
     absent = [chart for chart in CHARTS.values() if chart in leaving or await is_uninstalled(cluster, chart)]
     return [
@@ -74,13 +74,13 @@ async def find_controllers_in_use(cluster: ApiClient, leaving: Collection[Operat
     ]
 
 
-async def runs_local_mode(cluster: ApiClient) -> bool:
+async def runs_local_mode(cluster: CommandClient) -> bool:
     """Whether local mode runs one of the operators in this cluster."""
     crds = await _list_crds(cluster)
     return isinstance(crds, list) and any(map(_is_from_local_mode, crds))
 
 
-async def _list_crds(cluster: ApiClient) -> list[Raw] | KubeFailure | None:
+async def _list_crds(cluster: CommandClient) -> list[Raw] | KubeFailure | None:
     return await cluster.list_items(f"{CRD_API}/customresourcedefinitions", headers={"Accept": METADATA_LIST})
 
 
@@ -88,7 +88,7 @@ def _is_from_local_mode(crd: Raw) -> bool:
     return bool(dig(crd, "metadata", "annotations", SESSION_ANNOTATION))
 
 
-async def find_workload_setup(cluster: ApiClient, workload: Workload, chart: OperatorChart) -> OperatorSetup:
+async def find_workload_setup(cluster: CommandClient, workload: Workload, chart: OperatorChart) -> OperatorSetup:
     """Returns the setup that has installed Metacontroller: that of either operator, or manifests of its own."""
     applier = workload.subject.applier
     for owner in (item for item in CHARTS.values() if workload.labels.get(PART_OF) == item.name):
@@ -104,7 +104,7 @@ def release_of(item: Raw | None) -> tuple[str, str] | None:
     return (name, namespace) if name and namespace else None
 
 
-async def _find_marked_object(cluster: ApiClient, chart: OperatorChart) -> Raw | KubeFailure | None:
+async def _find_marked_object(cluster: CommandClient, chart: OperatorChart) -> Raw | KubeFailure | None:
     """Returns an object with the marks of the tool that has installed the operator, or None if there is none."""
     selector = f"{PART_OF}={chart.name}"
     controllers = await cluster.list_items(CONTROLLERS, slim=True)
@@ -127,7 +127,7 @@ def _applier_of(item: Raw) -> Applier:
     return Applier.of(meta(item))
 
 
-async def _read_release(cluster: ApiClient, chart: OperatorChart, marked: Raw) -> tuple[ReleaseRecord, bool] | None:
+async def _read_release(cluster: CommandClient, chart: OperatorChart, marked: Raw) -> tuple[ReleaseRecord, bool] | None:
     """Returns the release, and whether `install` has marked it.
 
     It is also None if a parent chart made the release: an upgrade with our chart would delete its other objects.

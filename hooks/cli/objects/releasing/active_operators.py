@@ -5,7 +5,7 @@ from typing import Any, NamedTuple
 
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.connection.cluster import CRD_API, ApiClient, meta
+from hooks.cli.connection.cluster import CRD_API, CommandClient, meta
 from hooks.cli.connection.cluster_guard import SESSION_ANNOTATION
 from hooks.cli.installation.controllers import CONTROLLERS
 from hooks.cli.installation.operators import ARUBA
@@ -36,14 +36,14 @@ def explain_stop(operators: Iterable[ActiveOperator]) -> Message:
     return Message(". ".join(texts), tuple(step for step in steps if not isinstance(step, str)))
 
 
-async def find_active_operators(cluster: ApiClient, kind: Kind) -> list[ActiveOperator]:
+async def find_active_operators(cluster: CommandClient, kind: Kind) -> list[ActiveOperator]:
     """Returns the operators that act on objects of this kind. A lookup that fails counts as an active operator."""
     workloads = await list_workloads(cluster)
     webhooks = await _find_webhooks(cluster, kind, workloads if isinstance(workloads, list) else [])
     return [*webhooks, *await _find_local_mode(cluster, kind), *_find_go_operators(workloads)]
 
 
-async def _find_webhooks(cluster: ApiClient, kind: Kind, workloads: list[Workload]) -> list[ActiveOperator]:
+async def _find_webhooks(cluster: CommandClient, kind: Kind, workloads: list[Workload]) -> list[ActiveOperator]:
     found = await cluster.list_items(CONTROLLERS)
     if isinstance(found, KubeFailure):
         unknown = f"a possible CompositeController (lookup failed: {found.text})"
@@ -53,10 +53,12 @@ async def _find_webhooks(cluster: ApiClient, kind: Kind, workloads: list[Workloa
     return [operator for operator in operators if operator]
 
 
-async def _follow_controller(cluster: ApiClient, controller: Raw, workloads: list[Workload]) -> ActiveOperator | None:
+async def _follow_controller(
+    cluster: CommandClient, controller: Raw, workloads: list[Workload]
+) -> ActiveOperator | None:
     """Returns the operator that a controller calls, or None if its Service is deleted or its workload has no Pods."""
     address = called_service(controller)
-    service = await cluster.get(address.api_path) if address else None
+    service = await cluster.get_path(address.api_path) if address else None
     if address and service is None:
         return None
     workload = find_selected_workload(service, address, workloads) if address and isinstance(service, dict) else None
@@ -73,9 +75,9 @@ def _is_parent_kind(kind: Kind, parent: Any) -> bool:
     return group == GROUP and dig(parent, "resource") == kind.names.plural
 
 
-async def _find_local_mode(cluster: ApiClient, kind: Kind) -> list[ActiveOperator]:
+async def _find_local_mode(cluster: CommandClient, kind: Kind) -> list[ActiveOperator]:
     """Finds local mode's built-in Metacontroller, which runs without CompositeControllers."""
-    crd = await cluster.get(f"{CRD_API}/customresourcedefinitions/{kind.names.plural}.{GROUP}")
+    crd = await cluster.get_path(f"{CRD_API}/customresourcedefinitions/{kind.names.plural}.{GROUP}")
     if not isinstance(crd, dict) or SESSION_ANNOTATION not in (meta(crd).get("annotations") or {}):
         return []
     return [ActiveOperator("local mode's Metacontroller", "in local mode, release only objects that are being deleted")]

@@ -8,7 +8,7 @@ repeated, and a failure raises `CommandError`.
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from hooks.cli.connection.cluster import CRD_API, ApiClient, meta, path_name
+from hooks.cli.connection.cluster import CRD_API, CommandClient, meta, path_name
 from hooks.cli.installation.controllers import delete_controllers, has_lost_service, read_controllers
 from hooks.cli.installation.operators import COMPONENT
 from hooks.cli.installation.releases import api
@@ -66,7 +66,7 @@ class ListedObject(NamedTuple):
 
 
 async def list_objects(
-    cluster: ApiClient, collections: Iterable[tuple[str, str]] = _OWN_COLLECTIONS
+    cluster: CommandClient, collections: Iterable[tuple[str, str]] = _OWN_COLLECTIONS
 ) -> list[ListedObject]:
     """Returns all objects of these APIs and plurals, by default the Components and Blueprints."""
     found = []
@@ -76,7 +76,7 @@ async def list_objects(
     return found
 
 
-async def find_idle_controllers(cluster: ApiClient) -> list[Raw]:
+async def find_idle_controllers(cluster: CommandClient) -> list[Raw]:
     """Returns the controllers that an uninstallation has kept. Raises `CommandError` if the operator may still run."""
     controllers = await read_controllers(cluster, COMPONENT)
     for controller in controllers:
@@ -88,7 +88,7 @@ async def find_idle_controllers(cluster: ApiClient) -> list[Raw]:
     return controllers
 
 
-async def release(cluster: ApiClient) -> None:
+async def release(cluster: CommandClient) -> None:
     """Removes our finalizer, and that of SAP's operator from the objects that this operator has taken over."""
     controllers = await find_idle_controllers(cluster)
     objects = await list_objects(cluster)
@@ -103,7 +103,7 @@ async def release(cluster: ApiClient) -> None:
             print(f"{obj}: released")
 
 
-async def hand_back(cluster: ApiClient) -> None:
+async def hand_back(cluster: CommandClient) -> None:
     """Leaves the finalizer of SAP's operator in place of ours."""
     controllers = await find_idle_controllers(cluster)
     objects = await list_objects(cluster)
@@ -131,7 +131,7 @@ def _find_objects_of_sap(objects: list[ListedObject]) -> list[ListedObject]:
 
 
 async def _find_held_dependents(
-    cluster: ApiClient, objects: list[ListedObject], of_sap: list[ListedObject]
+    cluster: CommandClient, objects: list[ListedObject], of_sap: list[ListedObject]
 ) -> list[ListedObject]:
     """Returns the CRDs and APIServices that wait for one of our Components, which may be gone already."""
     cluster_id = dig(await api.read(cluster, "/api/v1/namespaces/kube-system"), "metadata", "uid")
@@ -146,10 +146,12 @@ def _component_names(objects: list[ListedObject]) -> set[str]:
     return {path_name(obj.item) for obj in objects if obj.plural == "components"}
 
 
-async def _add_sap_finalizer(cluster: ApiClient, obj: ListedObject) -> None:
+async def _add_sap_finalizer(cluster: CommandClient, obj: ListedObject) -> None:
     if obj.plural == "components" and not dig(obj.item, "status", "releaseService"):
         # Otherwise this operator would take the status for one of SAP's, even if that operator never starts.
-        response = await cluster.patch(f"{obj.path}/status", {"status": {"releaseService": "Helm"}}, SAP_OPERATOR_NAME)
+        response = await cluster.patch_path(
+            f"{obj.path}/status", {"status": {"releaseService": "Helm"}}, SAP_OPERATOR_NAME
+        )
         if not isinstance(response, Patched):
             raise CommandError(f"{obj} was not released: {response.text}. Run the command again")
     await api.change_finalizers(
@@ -157,7 +159,7 @@ async def _add_sap_finalizer(cluster: ApiClient, obj: ListedObject) -> None:
     )
 
 
-async def _remove_finalizers(cluster: ApiClient, obj: ListedObject, *removed: str) -> None:
+async def _remove_finalizers(cluster: CommandClient, obj: ListedObject, *removed: str) -> None:
     await api.change_finalizers(
         cluster, obj.path, obj.item, lambda names: [name for name in names if name not in removed]
     )

@@ -7,7 +7,7 @@ from hooks.aruba.model.annotations import OPERATOR_ANNOTATIONS, OWNER_LABEL, USE
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.moves import MOVE_LABEL
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.connection.cluster import ApiClient, meta
+from hooks.cli.connection.cluster import CommandClient, meta
 from hooks.cli.objects.releasing.active_operators import ActiveOperator
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
@@ -74,11 +74,11 @@ def read_metadata(kind: Kind, item: Raw) -> OperatorMetadata:
     )
 
 
-async def release_object(cluster: ApiClient, target: ReleaseTarget, apply: bool) -> ReleaseResult:
+async def release_object(cluster: CommandClient, target: ReleaseTarget, apply: bool) -> ReleaseResult:
     """Releases an object, or reports what a release would change. After a conflict, it reads the object once more."""
     previous_uid = target.uid
     for _ in range(MAX_ATTEMPTS):
-        item = await cluster.get(target.path)
+        item = await cluster.get_path(target.path)
         if item is None:
             if previous_uid:
                 return ReleaseResult(True, "deleted in the meantime")
@@ -95,7 +95,7 @@ async def release_object(cluster: ApiClient, target: ReleaseTarget, apply: bool)
     return ReleaseResult(False, message)
 
 
-async def _try_release(cluster: ApiClient, target: ReleaseTarget, item: Raw, apply: bool) -> ReleaseResult | None:
+async def _try_release(cluster: CommandClient, target: ReleaseTarget, item: Raw, apply: bool) -> ReleaseResult | None:
     """Returns None if the object has changed since it was read."""
     metadata = read_metadata(target.kind, item)
     lines = tuple(metadata.format_lines())
@@ -106,7 +106,7 @@ async def _try_release(cluster: ApiClient, target: ReleaseTarget, item: Raw, app
     if not apply:
         message = f"would be released; {_describe_effect(target, metadata)}{_in_flight_warning(target)}"
         return ReleaseResult(True, message, lines)
-    response = await cluster.patch(target.path, _build_patch(item, metadata), FIELD_MANAGER)
+    response = await cluster.patch_path(target.path, _build_patch(item, metadata), FIELD_MANAGER)
     if isinstance(response, Patched):
         return ReleaseResult(True, f"released; {_describe_effect(target, metadata)}{_in_flight_warning(target)}", lines)
     return None if isinstance(response, Stale) else ReleaseResult(False, response.text)

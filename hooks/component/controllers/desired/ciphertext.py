@@ -22,7 +22,7 @@ from hooks.component.model.messages import explain
 from hooks.component.model.status import Key, OperationStage
 from hooks.component.render.generated.fields import GENERATED_SUFFIX, decoded_fields
 from hooks.component.render.sops.ciphertext_check import find_encrypted_fields
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 
 async def check_ciphertext(component: Component, desired: Desired, client: ClusterClient) -> Fault | None:

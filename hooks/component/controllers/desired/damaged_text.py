@@ -27,7 +27,7 @@ from hooks.component.model.helm import ROLLBACK_EVENTS
 from hooks.component.model.messages import sentences
 from hooks.component.model.status import Item, Key, OperationStage, Phase
 from hooks.component.render.text_warnings import Change, TextWarning, describe_warnings, manifest_name
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 
 def refuse_damaged_text(warnings: Sequence[TextWarning], written: Iterable[Key], namespace: str) -> Fault | None:

@@ -25,7 +25,7 @@ from hooks.component.render.generated.calls import CallTable, Field
 from hooks.component.render.generated.check import Holder, Texts
 from hooks.component.render.generated.fields import field_texts, holder_name
 from hooks.component.render.generated.namespaces import HolderName, NamespaceSpelling
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 _HOOK_MANAGERS = (SAP_OPERATOR_NAME, *HELM_MANAGERS)
 _CREATE_DURATION = timedelta(seconds=2)

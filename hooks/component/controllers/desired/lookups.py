@@ -24,7 +24,7 @@ from hooks.component.render.fault import BadInput
 from hooks.component.render.files import select_files, select_path
 from hooks.component.render.job import LOCAL_CLUSTER, UNAVAILABLE, Answer, Query, group_down_error
 from hooks.component.stored.release import SECRET_TYPE as RELEASE_TYPE
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 from hooks.kube.kubeconfig import KubeconfigError
 
 ReadSeed = Callable[[], Awaitable[bytes]]

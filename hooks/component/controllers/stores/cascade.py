@@ -21,7 +21,7 @@ from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.names import PREFIX
 from hooks.component.model.resources import COMPONENT, LEASES
 from hooks.component.model.status import State
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 _MANAGER = f"{PREFIX}cascade"
 _TIMESTAMP_PRECISION = timedelta(seconds=1)

@@ -11,7 +11,7 @@ from hooks.component.engine.read.digest import short_digest
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.model.names import STORED_FOR
 from hooks.component.model.resources import LEASES, WORKLOAD_KINDS
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 
 def _label_value(component: Component) -> str:

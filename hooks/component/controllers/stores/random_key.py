@@ -10,7 +10,7 @@ from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, c
 from hooks.component.model.resources import NAMESPACES
 from hooks.component.names import KEY_SECRET
 from hooks.component.sources.secrets import SECRET
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 KEY_BYTES = 32
 

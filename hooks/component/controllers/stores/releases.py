@@ -48,7 +48,7 @@ from hooks.component.stored.release import (
     unpack_hooks,
 )
 from hooks.component.stored.sealing import seal, unseal
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 SEALED_PREFIX = b"sealed:"
 """Precedes manifests that are encrypted. Compressed data cannot begin with it."""

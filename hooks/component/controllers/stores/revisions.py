@@ -43,7 +43,7 @@ from hooks.component.stored.manifests import (
 from hooks.component.stored.release import gate_secret_names, pack_json, read_part
 from hooks.component.stored.sealing import seal, unseal
 from hooks.component.stored.value_digests import VALUE_DIGESTS_KEY, pack_value_digests, read_value_digests
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 SECRET_TYPE = f"{SAP_OPERATOR_NAME}/revision"
 _NUMBERS = range(1, 21)

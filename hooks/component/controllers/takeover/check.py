@@ -35,7 +35,7 @@ from hooks.component.model.messages import explain, join_messages
 from hooks.component.model.names import OWNER_ID, PREFIX
 from hooks.component.model.status import Key, Operation, OperationStage, Phase, Reason, State, Takeover
 from hooks.component.render.process import RenderResult
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 _TOOL_METADATA = TOOL_KEYS | {MANAGED_BY, ARGO_INSTALLATION}
 """The labels and annotations with which the tools mark their objects. A takeover removes them."""

@@ -36,7 +36,7 @@ from hooks.component.model.resources import WORKLOADS
 from hooks.component.model.status import Key, Operation, OperationStage, OperationType, Takeover
 from hooks.component.render.job import values_digest
 from hooks.component.sources.secrets import SECRET
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 MAX_RECORD_BYTES = 64 * 2**20
 """Limits the unpacked record of a Helm release."""

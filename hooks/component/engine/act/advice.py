@@ -29,7 +29,7 @@ from hooks.component.model.messages import explain, sentences
 from hooks.component.model.names import UPDATE_POLICY
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
 from hooks.component.model.status import Key
-from hooks.kube.dynamic import ClusterClient, WriteResult
+from hooks.kube.interface import ClusterClient, WriteResult
 
 IMMUTABLE_ERRORS = ("immutable", "updates to", "may not change", "may not be changed", "cannot change")
 """Phrases with which the API server refuses to change a field of an existing object."""

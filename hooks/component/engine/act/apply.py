@@ -33,7 +33,7 @@ from hooks.component.model.names import DIGEST, FINALIZERS, OWNER_ID, RESULT_FIN
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
 from hooks.component.model.resources import NAMESPACES
 from hooks.component.model.status import Item, Key
-from hooks.kube.dynamic import ABSENT_VERSION, HELD_BY_PREDECESSOR, ClusterClient, WriteResult
+from hooks.kube.interface import ABSENT_VERSION, HELD_BY_PREDECESSOR, ClusterClient, WriteResult
 
 
 @dataclass

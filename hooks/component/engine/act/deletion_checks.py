@@ -22,7 +22,7 @@ from hooks.component.model.messages import about, explain
 from hooks.component.model.names import GROUP, OWNER_ID
 from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.status import Item, Key
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 
 class Consent(Enum):

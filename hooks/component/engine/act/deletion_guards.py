@@ -23,7 +23,7 @@ from hooks.component.model.names import HOOK_RUN, OWNER_ID
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Item, Key
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 _DERIVED_KINDS = frozenset({"Event", "Endpoints"})
 """Kinds to ignore: Kubernetes derives their objects from others, and Endpoints copy the labels of their Service."""

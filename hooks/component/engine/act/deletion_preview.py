@@ -31,7 +31,7 @@ from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.status import Item, Key, State
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 IN_OTHER_CLUSTER = "it is in another cluster"
 

@@ -16,7 +16,7 @@ from hooks.component.engine.decide.fields.managed_fields import (
 )
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.policies import UpdatePolicy
-from hooks.kube.dynamic import ClusterClient, WriteResult
+from hooks.kube.interface import ClusterClient, WriteResult
 
 _NULL_ERROR = 'Invalid value: "null"'
 """Part of the API server's error for a null that the schema of a custom object does not allow."""

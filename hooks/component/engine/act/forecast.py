@@ -37,7 +37,7 @@ from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.kinds import NAMESPACE, RUN_KINDS
 from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.status import Item, Key, Phase
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 _IN_SYNC = "in sync"
 

@@ -10,7 +10,7 @@ from hooks.common.text import one_line
 from hooks.component.engine.observe.pods import blocks_workload, event_time, find_problem, without_output
 from hooks.component.model.kinds import DEPLOYMENT, JOB
 from hooks.component.model.status import Key
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 MAX_CAUSE_LENGTH = 300
 MAX_PODS = 100

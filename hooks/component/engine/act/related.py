@@ -33,7 +33,7 @@ from hooks.component.model.kinds import COMPONENT_KIND, HPA, POD, PVC, SECRET, S
 from hooks.component.model.names import RESTART_POLICY
 from hooks.component.model.resources import WORKLOAD_KINDS
 from hooks.component.model.status import Item, Key, Readiness
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 POD_GRACE = timedelta(seconds=15)
 """The Pods of a workload are read only after this time, because a normal start needs no explanation."""

@@ -23,7 +23,7 @@ from hooks.component.engine.read.workloads import CLAIM_SIZES, POD_ANNOTATIONS, 
 from hooks.component.model.kinds import deletes_pvcs
 from hooks.component.model.resources import PVCS
 from hooks.component.model.status import Key
-from hooks.kube.dynamic import ClusterClient, WriteResult
+from hooks.kube.interface import ClusterClient, WriteResult
 
 _NO_EXPANSION_ERROR = "must support resize"
 

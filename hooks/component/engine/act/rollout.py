@@ -45,7 +45,7 @@ from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.policies import MissingNamespacesPolicy
 from hooks.component.model.resources import COMPONENT, WORKLOAD_KINDS
 from hooks.component.model.status import Item, Key, OperationType
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 MAX_REPEATED_WRITES = 5
 """How often one pass may make the same write to an object."""

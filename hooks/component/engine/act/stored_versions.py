@@ -6,7 +6,7 @@ The API server refuses a CRD that lacks a version from `status.storedVersions`, 
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, checked
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 
 def is_refused_for_stored_version(result: object) -> bool:

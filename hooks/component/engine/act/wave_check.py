@@ -21,7 +21,7 @@ from hooks.component.engine.decide.steps import Plan, Snapshot, Step
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.read.gitops_annotations import FLUX_SSA
 from hooks.component.model.status import Key
-from hooks.kube.dynamic import HELD_BY_PREDECESSOR
+from hooks.kube.interface import HELD_BY_PREDECESSOR
 
 _SCHEMA_ERROR = "failed to create typed patch"
 """The API server reports an unknown field or a wrong type in a server-side apply with the code 500."""

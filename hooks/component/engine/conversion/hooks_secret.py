@@ -10,7 +10,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import checked, failure_of
 from hooks.component.engine.read.component import Component
 from hooks.component.model.names import SAP_OPERATOR_NAME
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 HOOKS_SECRET_TYPE = f"{SAP_OPERATOR_NAME}/hooks"
 _SECRET = ApiResource("", "v1", "Secret", "secrets", namespaced=True)

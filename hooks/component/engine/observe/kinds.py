@@ -19,7 +19,7 @@ from hooks.component.model.kinds import COMPONENT_KIND, is_custom
 from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME
 from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.status import Key
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 _COMMON_DOMAINS = (SAP_OPERATOR_NAME, "kubernetes.io", "k8s.io", "helm.sh")
 

@@ -19,7 +19,7 @@ from hooks.component.model.descriptions import GroupKind
 from hooks.component.model.kinds import BINDING_KINDS, COMPONENT_KIND, CRD, RBAC_GROUP, covers_kind
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Item, Key, ManagedType, Phase
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 MAX_SINGLE_GETS = 100
 """If more objects of a kind are missing in one Namespace, the Namespace is listed instead."""

@@ -11,7 +11,7 @@ from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, OwnerId
 from hooks.component.model.descriptions import Kinds, default_kinds, may_hold_data
 from hooks.component.model.kinds import COMPONENT_KIND, NAMESPACE, POD, PVC, RUN_KINDS
 from hooks.component.model.status import Key
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 
 def needs_pvc_check(key: Key, kinds: Kinds, deleting: bool) -> bool:

@@ -19,7 +19,7 @@ from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT, NAMESPACES
 from hooks.component.model.status import Key, State
-from hooks.kube.dynamic import ClusterClient
+from hooks.kube.interface import ClusterClient
 
 T = TypeVar("T")
 _DELETING_POLICIES = (DeletePolicy.DELETE, DeletePolicy.ORPHAN_ON_APPLY)

@@ -21,7 +21,7 @@ from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.names import API_VERSION, GROUP, SAP_OPERATOR_NAME, VERSION
 from hooks.component.model.status import Item
 from hooks.kube import KubeClient
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.own_kinds import OwnKinds
 from tests.support.component.cluster import KUBE, FakeCluster
 from tests.unit.component.engine.manifests import (
     applied_object,
@@ -50,7 +50,7 @@ async def create(cluster: FakeCluster, path: str, body: Raw) -> None:
     assert response.status_code == 201, response.text
 
 
-async def define_widgets(cluster: FakeCluster, kube: KubeClient) -> OwnerId:
+async def define_widgets(cluster: FakeCluster, kube: OwnKinds) -> OwnerId:
     """Creates the CRD of Widget as the Component `app` does. Returns the owner ID."""
     uid = await kube.cluster_id()
     assert isinstance(uid, str)
@@ -80,11 +80,11 @@ async def test_a_read_that_began_within_the_settle_time_does_not_prove_absence()
 
     cluster.net.hosts["slow.test"] = slow
     client = AsyncClient(transport=cluster.net, base_url="http://slow.test")
-    kube = KubeClient(client, cluster.clock, GROUP, VERSION, SAP_OPERATOR_NAME)
+    kube = OwnKinds(KubeClient(client, cluster.clock, SAP_OPERATOR_NAME), GROUP, VERSION)
     record = inventory_entry(valid_dependents(config_map(namespace="default"))[0]).model_copy(
         update={"since": cluster.clock.now() - timedelta(seconds=1)}  # since when the object is not needed
     )
-    objects = DynamicClient(client, cluster.clock, SAP_OPERATOR_NAME)  # the name is our field manager
+    objects = KubeClient(client, cluster.clock, SAP_OPERATOR_NAME)  # the name is our field manager
     plan = await Rollout(objects, kube, attempt_id="").apply_waves(deleted_component(cluster, record), {})
     assert isinstance(plan, Plan)
     assert [item.name for item in plan.inventory] == ["a"]  # the record of the ConfigMap is kept
@@ -94,7 +94,7 @@ async def test_a_deletion_finds_dependents_of_a_kind_that_the_discovery_cache_la
     """Another replica has created the CRD and the Widget after this replica cached the served kinds."""
     cluster = await FakeCluster().prepare()
     client = AsyncClient(transport=cluster.net, base_url=f"http://{KUBE}")
-    kube = KubeClient(client, cluster.clock, GROUP, VERSION, SAP_OPERATOR_NAME)
+    kube = OwnKinds(KubeClient(client, cluster.clock, SAP_OPERATOR_NAME), GROUP, VERSION)
     await cluster.objects.resources()  # caches the served kinds before Widget exists
     owner = await define_widgets(cluster, kube)
     _, widget = valid_dependents(crd(), WIDGET)  # `crd()` defines the kind Widget
@@ -109,7 +109,7 @@ async def test_a_deletion_finds_dependents_of_a_kind_that_the_discovery_cache_la
 async def test_a_deletion_finds_foreign_objects_of_a_kind_that_the_discovery_cache_lacks() -> None:
     cluster = await FakeCluster().prepare()
     client = AsyncClient(transport=cluster.net, base_url=f"http://{KUBE}")
-    kube = KubeClient(client, cluster.clock, GROUP, VERSION, SAP_OPERATOR_NAME)
+    kube = OwnKinds(KubeClient(client, cluster.clock, SAP_OPERATOR_NAME), GROUP, VERSION)
     await cluster.objects.resources()
     await define_widgets(cluster, kube)
     await create(cluster, "/apis/x.io/v1/namespaces/default/widgets", WIDGET)
