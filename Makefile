@@ -32,11 +32,58 @@ INSTALL = $(RUN) -m pip install --quiet --disable-pip-version-check --require-ha
 .DEFAULT_GOAL := help
 .PHONY: help demo demo-component demo-environment demo-platform local install test check sweep exhaustive all-kinds generate e2e-setup e2e e2e-node compare-charts compare-imports compare-histories compare-versions compare-takeovers compare-incidents install-charts bench campaign fmt requirements wheel image release sbom audit clean
 
-help: ## list the targets
-	@awk -F ':.*## ' '/^[a-z0-9-]*:.*## / { printf "%-19s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+# Lists each target that has a description after ##, below the heading after ##@.
+help:
+	@awk -F ':.*## ' '/^##@ / { printf "%s%s\n", separator, substr($$0, 5); separator = "\n" } \
+		/^[a-z0-9-]*:.*## / { printf "  %-19s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+
+##@ Daily work
+
+install: $(VENV)/.test ## create the virtual environment with everything that the tests need
 
 demo: $(VENV)/$(if $(filter vault,$(TENANTS)),.vault,.local) ## create and delete a full stack in a simulated cloud on this machine
 	@$(RUN) -m hooks demo --timings "$(TIMINGS)" $(if $(TENANTS),--tenants $(TENANTS))
+
+local: $(VENV)/$(if $(filter component both,$(OPERATOR)),.component,.local) ## run the operators on this machine for use with kubectl: make local [OPERATOR=component|both] [TIMINGS=realistic]
+	@mkdir -p .local-state && ln -sfn aruba/kubeconfig .local-state/kubeconfig
+	@$(RUN) -m hooks local --operator $(OPERATOR) --state-dir .local-state/$(OPERATOR) --timings "$(TIMINGS)" --live
+
+fmt: $(VENV)/.test ## format the code and apply safe lint fixes
+	$(BIN)/ruff check --fix --quiet || true
+	$(BIN)/ruff format
+
+generate: $(VENV)/.test ## regenerate crds/, schemas/, metacontroller/, component-operator/, parts of the charts, samples and reference pages
+	$(RUN) -m hooks generate
+	$(RUN) -m tools.overlays --write
+	$(RUN) -m tools.kubernetes_fields
+	$(RUN) -m tools.docs.derived
+	$(RUN) -m tests.advice.catalog --write
+
+# The workers of mypy halve its time, but fail to start on a busy machine. The second run reports all real errors.
+check: $(VENV)/.test ## lint, and check types, import contracts and generated files
+	$(BIN)/ruff check
+	$(BIN)/ruff format --check
+	$(BIN)/mypy --num-workers auto >/dev/null 2>&1 || $(BIN)/mypy
+	$(BIN)/lint-imports --no-logo
+	$(RUN) -m hooks generate --check
+
+# The tests of both operators run unless the caller names one.
+ONE_OPERATOR = $(if $(filter file,$(origin OPERATOR)),,--operator=$(OPERATOR))
+
+test: check ## run the checks and the quick tests: single modules, main paths and guards against data loss: [OPERATOR=aruba|component]
+	$(RUN) $(QUICK_TESTS) $(ONE_OPERATOR)
+
+sweep: $(VENV)/.test ## run the slow tests: the whole system, searches and fuzzing: [OPERATOR=aruba|component] [TURN=NUMBER|all]
+	$(PYTEST) -m sweep $(ONE_OPERATOR) $(IN_TURN)
+
+e2e: e2e-setup ## run the scenarios against a real control plane and a real Helm: [TURN=NUMBER|all]
+	$(E2E) $(IN_TURN)
+
+.PHONY: docs
+docs: $(VENV)/.docs ## build the documentation site in dist/site; SERVE=1 serves it on loopback
+	NO_MKDOCS_2_WARNING=1 $(RUN) -m mkdocs $(if $(SERVE),serve,build)
+
+##@ More demos
 
 demo-component: $(VENV)/.component ## install a Helm chart in three waves with the Component operator, upgrade it, and delete it
 	@$(RUN) -m hooks demo --operator component
@@ -47,20 +94,10 @@ demo-environment: $(VENV)/.component ## create and delete one Component with a c
 demo-platform: $(VENV)/.component ## create a managed cluster, a database and an application, rotate the password, and delete everything
 	@$(RUN) -m hooks demo --platform
 
-local: $(VENV)/$(if $(filter component both,$(OPERATOR)),.component,.local) ## run the operators on this machine for use with kubectl: make local [OPERATOR=component|both] [TIMINGS=realistic]
-	@mkdir -p .local-state && ln -sfn aruba/kubeconfig .local-state/kubeconfig
-	@$(RUN) -m hooks local --operator $(OPERATOR) --state-dir .local-state/$(OPERATOR) --timings "$(TIMINGS)" --live
+##@ More tests
 
-install: $(VENV)/.test ## create the virtual environment with everything that the tests need
-
-# The tests of both operators run unless the caller names one.
-ONE_OPERATOR = $(if $(filter file,$(origin OPERATOR)),,--operator=$(OPERATOR))
-
-test: check ## run the checks and the quick tests: single modules, main paths and guards against data loss: [OPERATOR=aruba|component]
-	$(RUN) $(QUICK_TESTS) $(ONE_OPERATOR)
-
-sweep: $(VENV)/.test ## run the slow tests: the whole system, searches and fuzzing: [OPERATOR=aruba|component] [TURN=NUMBER|all]
-	$(PYTEST) -m sweep $(ONE_OPERATOR) $(IN_TURN)
+campaign: $(VENV)/.test ## run fault schedules on all cores: make campaign SEEDS=1000 [FIRST=5000] [OPERATOR=managed|groups|rebuild|turns|data|copies|together|schedules|component|previews|gates|omissions|removals]
+	@$(RUN) -m tests.properties.campaign --operator $(OPERATOR) --seeds $(SEEDS) --first $(FIRST) $(IN_TURN)
 
 .PHONY: coverage
 coverage: $(VENV)/.test ## show which lines and branches the quick tests miss, in dist/coverage: [TESTS=PATHS runs these tests instead]
@@ -72,13 +109,21 @@ coverage: $(VENV)/.test ## show which lines and branches the quick tests miss, i
 
 MINUTES ?= 15
 
-.PHONY: freeze
-freeze: $(VENV)/.test ## run a new release once, and write what it stores to tests/compat/frozen/data
-	@$(RUN) -m tests.compat.frozen.record
-
 .PHONY: mutate
 mutate: $(VENV)/.test ## plant bugs in the changed lines of hooks, and list those that the quick tests miss: [SINCE=COMMIT] [FILES=PATHS] [TESTS=PATHS] [MINUTES=15]
 	@$(RUN) -m tools.mutate --files $(FILES) --tests $(TESTS) --since="$(SINCE)" --minutes="$(MINUTES)" --workers=$(QUICK_WORKERS)
+
+exhaustive: e2e-setup ## run all cases of the slow tests; sweep and e2e run only a sample
+	$(PYTEST) --exhaustive -m sample
+	$(E2E) --exhaustive -m sample
+
+all-kinds: $(VENV)/.test ## run the per-kind tests for every kind: make all-kinds [KIND=Snapshot]
+	$(PYTEST) --kind $(or $(KIND),all)
+
+# Make passes OPENAPI_REVISION on to the tests only if the caller sets it.
+.PHONY: contract
+contract: $(VENV)/.test openapi ## download Aruba's OpenAPI files, and run the contract tests: [OPENAPI_REVISION=HEAD for the newest files]
+	$(PYTEST) tests/fakes/contract
 
 # The Python of the images. Its environment has the pins of the tests, without the largest tools.
 IMAGE_PYTHON_VERSION = $(shell sed -n 's/^ARG BASE=.*python:\([0-9.]*\).*/\1/p' Containerfile)
@@ -103,59 +148,14 @@ $(IMAGE_VENV)/.test: requirements/test.txt | $(IMAGE_PYTHON)/bin/python
 		-r $(IMAGE_VENV)/requirements.txt
 	@touch $@
 
-exhaustive: e2e-setup ## run all cases of the slow tests; sweep and e2e run only a sample
-	$(PYTEST) --exhaustive -m sample
-	$(E2E) --exhaustive -m sample
-
-all-kinds: $(VENV)/.test ## run the per-kind tests for every kind: make all-kinds [KIND=Snapshot]
-	$(PYTEST) --kind $(or $(KIND),all)
-
-# The workers of mypy halve its time, but fail to start on a busy machine. The second run reports all real errors.
-check: $(VENV)/.test ## lint, and check types, import contracts and generated files
-	$(BIN)/ruff check
-	$(BIN)/ruff format --check
-	$(BIN)/mypy --num-workers auto >/dev/null 2>&1 || $(BIN)/mypy
-	$(BIN)/lint-imports --no-logo
-	$(RUN) -m hooks generate --check
-
-generate: $(VENV)/.test ## regenerate crds/, schemas/, metacontroller/, component-operator/, parts of the charts, samples and reference pages
-	$(RUN) -m hooks generate
-	$(RUN) -m tools.overlays --write
-	$(RUN) -m tools.kubernetes_fields
-	$(RUN) -m tools.docs.derived
-	$(RUN) -m tests.advice.catalog --write
-
-# The commit of Aruba's repository against which the contract tests run by default. Its files are never committed here.
-OPENAPI_URL ?= https://github.com/Arubacloud/api.git
-OPENAPI_REVISION ?= cfeb3c502005057be0932f14eb5a1f708a35ec1e
-OPENAPI_FOLDER = .downloads/openapi-$(shell printf %.7s "$(OPENAPI_REVISION)" | tr / -)
-
-.PHONY: openapi
-openapi: ## download Aruba's OpenAPI files for the contract tests into .downloads: [OPENAPI_URL=MIRROR]
-	@rm -rf .downloads/draft && git init --quiet .downloads/draft
-	git --git-dir=.downloads/draft/.git fetch --quiet --depth=1 "$(OPENAPI_URL)" $(OPENAPI_REVISION)
-	@git -C .downloads/draft -c core.autocrlf=false checkout --quiet FETCH_HEAD -- static/openapi
-	@rm -rf $(OPENAPI_FOLDER) && mv .downloads/draft/static/openapi $(OPENAPI_FOLDER) && rm -rf .downloads/draft
-
-# Make passes OPENAPI_REVISION on to the tests only if the caller sets it.
-.PHONY: contract
-contract: $(VENV)/.test openapi ## download Aruba's OpenAPI files, and run the contract tests: [OPENAPI_REVISION=HEAD for the newest files]
-	$(PYTEST) tests/fakes/contract
-
-.PHONY: ci-setup
-ci-setup: ## prepare the Debian container of the CI workflow for .ci/run (as root)
-	@.ci/setup
-
-e2e-setup: $(VENV)/.test ## download and build what e2e needs (needs micromamba and Go)
-	@$(RUN) -m tests.e2e.programs
-	@.ci/packages
-	@$(RUN) -m tests.e2e.debian
-
-e2e: e2e-setup ## run the scenarios against a real control plane and a real Helm: [TURN=NUMBER|all]
-	$(E2E) $(IN_TURN)
-
 e2e-node: $(VENV)/.test ## run both operators in real Pods, on an emulated node: make e2e-node METACONTROLLER=PROGRAM
 	@$(RUN) -m tests.e2e.node
+
+##@ Benchmarks and comparisons
+
+bench: $(VENV)/.test ## run the benchmarks and print NAME VALUE UNIT lines: make bench ONLY=life:20,rest WRITE=1
+	@$(if $(METACONTROLLER),$(RUN) -m tests.e2e.programs $(REAL))
+	@$(RUN) -m benchmarks --only "$(ONLY)" $(if $(filter 1,$(WRITE)),--write)
 
 compare-charts: $(VENV)/.test ## compare our rendering of charts with helm template: make compare-charts CHARTS=DIR [HELM=PROGRAM]
 	@$(if $(HELM),,$(RUN) -m tests.e2e.programs helm)
@@ -189,20 +189,28 @@ install-charts: $(VENV)/.test ## install, upgrade and delete charts, and count t
 	@$(RUN) -m tests.e2e.programs $(REAL)
 	@$(RUN) -m comparisons.installing "$(CHARTS)"
 
-bench: $(VENV)/.test ## run the benchmarks and print NAME VALUE UNIT lines: make bench ONLY=life:20,rest WRITE=1
-	@$(if $(METACONTROLLER),$(RUN) -m tests.e2e.programs $(REAL))
-	@$(RUN) -m benchmarks --only "$(ONLY)" $(if $(filter 1,$(WRITE)),--write)
+##@ Setup and dependencies
 
-campaign: $(VENV)/.test ## run fault schedules on all cores: make campaign SEEDS=1000 [FIRST=5000] [OPERATOR=managed|groups|rebuild|turns|data|copies|together|schedules|component|previews|gates|omissions|removals]
-	@$(RUN) -m tests.properties.campaign --operator $(OPERATOR) --seeds $(SEEDS) --first $(FIRST) $(IN_TURN)
+e2e-setup: $(VENV)/.test ## download and build what e2e needs (needs micromamba and Go)
+	@$(RUN) -m tests.e2e.programs
+	@.ci/packages
+	@$(RUN) -m tests.e2e.debian
 
-.PHONY: docs
-docs: $(VENV)/.docs ## build the documentation site in dist/site; SERVE=1 serves it on loopback
-	NO_MKDOCS_2_WARNING=1 $(RUN) -m mkdocs $(if $(SERVE),serve,build)
+.PHONY: ci-setup
+ci-setup: ## prepare the Debian container of the CI workflow for .ci/run (as root)
+	@.ci/setup
 
-fmt: $(VENV)/.test ## format the code and apply safe lint fixes
-	$(BIN)/ruff check --fix --quiet || true
-	$(BIN)/ruff format
+# The commit of Aruba's repository against which the contract tests run by default. Its files are never committed here.
+OPENAPI_URL ?= https://github.com/Arubacloud/api.git
+OPENAPI_REVISION ?= cfeb3c502005057be0932f14eb5a1f708a35ec1e
+OPENAPI_FOLDER = .downloads/openapi-$(shell printf %.7s "$(OPENAPI_REVISION)" | tr / -)
+
+.PHONY: openapi
+openapi: ## download Aruba's OpenAPI files for the contract tests into .downloads: [OPENAPI_URL=MIRROR]
+	@rm -rf .downloads/draft && git init --quiet .downloads/draft
+	git --git-dir=.downloads/draft/.git fetch --quiet --depth=1 "$(OPENAPI_URL)" $(OPENAPI_REVISION)
+	@git -C .downloads/draft -c core.autocrlf=false checkout --quiet FETCH_HEAD -- static/openapi
+	@rm -rf $(OPENAPI_FOLDER) && mv .downloads/draft/static/openapi $(OPENAPI_FOLDER) && rm -rf .downloads/draft
 
 # Releases younger than a week wait: most bad ones are withdrawn by then. The smaller lists follow the largest one.
 # pip rejects a list with hashes if a needed extra is not named in it, so the extras stay.
@@ -231,6 +239,15 @@ requirements: $(RUN) ## update the pins to the newest allowed versions; UPGRADE=
 kustomize-pins: | $(RUN) ## update the pins of the image's kustomize after an edit of requirements/kustomize/go.mod (needs Go)
 	$(RUN) -m tools.go.kustomize pin
 
+audit: $(VENV)/.test $(VENV)/.audit $(VENV)/.docs ## check pins, licences and known vulnerabilities; AUDIT_STRICT=1 treats "not checked" as a finding
+	@$(RUN) -m tools.release audit
+
+clean: ## remove the output of the other targets, except the virtual environment and .downloads
+	rm -rf dist .local-state .hypothesis .mypy_cache .pytest_cache .ruff_cache .import_linter_cache
+	find . -path ./$(VENV) -prune -o -type d -name __pycache__ -exec rm -rf {} +
+
+##@ Builds and releases
+
 wheel: $(VENV)/.test ## build dist/*.whl, without the network
 	$(RUN) -m hatchling build --target wheel
 
@@ -240,6 +257,13 @@ image: | $(RUN) ## build the container image: make image IMAGE=registry.example/
 .PHONY: images
 images: | $(RUN) ## build both images and push them for `install --registry`: make images REGISTRY=registry.example/team PLATFORM=linux/amd64 [IMAGE_TAG=build-2]
 	@$(RUN) -m tools.release images "$(REGISTRY)" $(if $(IMAGE_TAG),--tag "$(IMAGE_TAG)") $(if $(BASE),--base $(BASE)) $(if $(PLATFORM),--platform $(PLATFORM))
+
+sbom: $(VENV)/.audit $(VENV)/.component ## write a CycloneDX SBOM for each image: dist/sbom.cdx.json, dist/sbom-component.cdx.json
+	@$(RUN) -m tools.release sbom
+
+.PHONY: freeze
+freeze: $(VENV)/.test ## run a new release once, and write what it stores to tests/compat/frozen/data
+	@$(RUN) -m tests.compat.frozen.record
 
 release: $(VENV)/.test ## build the wheel, charts, images, SBOMs, notes and checksums in dist/release-VERSION
 	@$(RUN) -m tools.release release $(if $(BASE),--base $(BASE)) $(if $(ENGINE),--engine $(ENGINE))
@@ -262,16 +286,6 @@ release-charts: $(VENV)/.test ## push the indexes and charts of this commit, and
 
 release-page: $(VENV)/.test ## tag the images and charts with the version, and publish dist/publish as the GitHub release of TAG
 	@$(PUBLISH) page
-
-sbom: $(VENV)/.audit $(VENV)/.component ## write a CycloneDX SBOM for each image: dist/sbom.cdx.json, dist/sbom-component.cdx.json
-	@$(RUN) -m tools.release sbom
-
-audit: $(VENV)/.test $(VENV)/.audit $(VENV)/.docs ## check pins, licences and known vulnerabilities; AUDIT_STRICT=1 treats "not checked" as a finding
-	@$(RUN) -m tools.release audit
-
-clean: ## remove the output of the other targets, except the virtual environment and .downloads
-	rm -rf dist .local-state .hypothesis .mypy_cache .pytest_cache .ruff_cache .import_linter_cache
-	find . -path ./$(VENV) -prune -o -type d -name __pycache__ -exec rm -rf {} +
 
 $(RUN):
 	@command -v $(firstword $(PYTHON)) >/dev/null || \
