@@ -9,9 +9,9 @@ from __future__ import annotations
 from comparisons.incidents.manifests import in_namespace, manifest
 from comparisons.incidents.repository import REQUESTED_AT
 from comparisons.incidents.sides import Components, Kustomizations, Options, Progress
+from hooks.common.kube_types.keys import Key
 from hooks.component.importing.flux_setup import FluxSetup
 from hooks.component.importing.switch import import_flux
-from hooks.component.model.status import Key
 from tests.support.artifacts import GROUP, Repository
 from tests.support.checks import condition
 from tests.support.types import Object

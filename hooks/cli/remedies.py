@@ -18,7 +18,7 @@ START_PROXY = Remedy(
     first="give aruba-hooks a kubeconfig whose server is http://127.0.0.1:8001",
 )
 
-# The everyday commands. `ObjectKey.advise` provides `{plugin}` and `{object}`.
+# The everyday commands. `advise_command` provides `{plugin}` and `{object}`.
 
 EXPLAIN = Remedy(
     "explain-stuck-object",

@@ -8,8 +8,9 @@ from types import MappingProxyType
 from typing import Any, NamedTuple
 
 from hooks.aruba.model.annotations import OPERATOR_ANNOTATIONS, REPLACED, RESOURCE_ID
-from hooks.common.advice import Advice, Message, ObjectName, Remedy, Tool
+from hooks.common.advice import Advice, Message, Remedy, Tool
 from hooks.common.advice.details import read_message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.tool_keys import DELETION_CONFIRMED
 from tests.advice.harness import Case, advised_change
 from tests.advice.shell import run_line
@@ -59,8 +60,8 @@ class CloudProblem:
 
     def __init__(self, system: System, tool: Tool, case: CloudCase) -> None:
         self.system, self.tool, self._case = system, tool, case
-        self.key = ObjectName("", "", "")  # the object that shows the advice; `produce` sets it
-        self.manifests: dict[ObjectName, Object] = {}
+        self.key = Key("", "", "", "")  # the object that shows the advice; `produce` sets it
+        self.manifests: dict[Key, Object] = {}
         """What the tool has in its source."""
         self._resources: dict[str, str] = {}  # the kind of each resource before the advice, by ID
 
@@ -73,12 +74,12 @@ class CloudProblem:
 
         self.system.apply = apply_with_tool_metadata
         await self.system.ensure_namespace("default")
-        await self._patch(ObjectName("Namespace", "", "default"), TOOL_METADATA[self.tool])
+        await self._patch(Key("", "Namespace", "", "default"), TOOL_METADATA[self.tool])
         subject = await self._case.produce(self.system)
         kind, name, namespace, *_ = (
             (subject, kinds.name(subject), "default") if isinstance(subject, str) else (*subject, "default")
         )
-        self.key = ObjectName(kind, namespace, name)
+        self.key = Key("", kind, namespace, name)
         await self.until(self._is_shown)
         self._resources = {row["id"]: row["kind"] for row in await self.system.resources()}
         namespace = (await self.system.kube.get("/api/v1/namespaces/default")).json()
@@ -86,12 +87,12 @@ class CloudProblem:
             return
         for item in (namespace, *await self.system.objects(), *filter(None, [await self.live()])):
             if "deletionTimestamp" not in (meta := item["metadata"]):
-                self.manifests[ObjectName(item["kind"], meta.get("namespace", ""), meta["name"])] = _manifest_of(item)
+                self.manifests[Key("", item["kind"], meta.get("namespace", ""), meta["name"])] = _manifest_of(item)
 
     async def _is_shown(self) -> bool:
         return any(advice.name == self._case.remedy.name for advice in (await self.message()).advice)
 
-    async def live(self, key: ObjectName | None = None) -> Object | None:
+    async def live(self, key: Key | None = None) -> Object | None:
         response = await self.system.kube.get(self._path(key or self.key))
         return response.json() if response.status_code == 200 else None
 
@@ -104,7 +105,7 @@ class CloudProblem:
     async def data(self) -> set[str]:
         return {row["id"] for row in await self.system.resources() if row["kind"] not in REPLACEABLE}
 
-    async def edit_manifest(self, key: ObjectName, annotation: str, value: str | None) -> None:
+    async def edit_manifest(self, key: Key, annotation: str, value: str | None) -> None:
         annotations = self.manifests[key]["metadata"]["annotations"]
         annotations.pop(annotation, None)
         if value is not None:
@@ -154,15 +155,15 @@ class CloudProblem:
         if self._case.loses and self.tool not in (Tool.HAND, Tool.COMPONENT) and not await self._is_shown():
             for live in await self.system.objects():
                 if status_condition(live, "Ready").get("reason") == "ConfirmationRequired":
-                    key = ObjectName(live["kind"], live["metadata"]["namespace"], live["metadata"]["name"])
+                    key = Key("", live["kind"], live["metadata"]["namespace"], live["metadata"]["name"])
                     await self._patch(key, {"annotations": {DELETION_CONFIRMED: live["metadata"]["uid"]}})
 
-    def _path(self, key: ObjectName) -> str:
+    def _path(self, key: Key) -> str:
         if key.kind == "Namespace":
             return f"/api/v1/namespaces/{key.name}"
         return f"{self.system.path({'kind': key.kind, 'metadata': {'namespace': key.namespace}})}/{key.name}"
 
-    async def _patch(self, key: ObjectName, metadata: Object) -> None:
+    async def _patch(self, key: Key, metadata: Object) -> None:
         patch = {"metadata": metadata}
         (await self.system.kube.patch(self._path(key), json=patch, headers=MERGE_PATCH_HEADERS)).raise_for_status()
 

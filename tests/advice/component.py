@@ -12,9 +12,10 @@ from typing import Any, NamedTuple
 
 import yaml
 
-from hooks.common.advice import Advice, Message, ObjectName, Remedy, Tool
+from hooks.common.advice import Advice, Message, Remedy, Tool
 from hooks.common.advice.details import read_message
 from hooks.common.clock import seeded_random
+from hooks.common.kube_types.keys import Key
 from hooks.component.model.names import RECONCILE_AT
 from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
 from hooks.fakes.kubernetes.registry.patch import json_patch, merge_patch
@@ -112,8 +113,8 @@ class ComponentProblem:
             str(item["data"]) for items in found[2:] for item in items if item["metadata"]["name"] == "data"
         }
 
-    async def edit_manifest(self, key: ObjectName, annotation: str, value: str | None) -> None:
-        assert key == ObjectName("Component", "default", "app")
+    async def edit_manifest(self, key: Key, annotation: str, value: str | None) -> None:
+        assert key == Key("", "Component", "default", "app")
         self.manifest = merge_patch(self.manifest, {"metadata": {"annotations": {annotation: value}}})
 
     async def take_manual_steps(self, advice: Advice) -> None:

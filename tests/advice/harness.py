@@ -14,7 +14,8 @@ from typing import Any, NamedTuple, Protocol
 
 import pytest
 
-from hooks.common.advice import Advice, Message, ObjectName, Remedy, Tool
+from hooks.common.advice import Advice, Message, Remedy, Tool
+from hooks.common.kube_types.keys import Key
 
 # `_SET` and `_REMOVE` find the edits of manifests that a sentence of advice asks for.
 _SET = re.compile(r"give (?P<kind>\w+) (?P<path>\S+) the annotation (?P<key>[^=\s]+)=(?P<value>\S*) in the ")
@@ -35,7 +36,7 @@ class Problem(Protocol):
     async def data(self) -> set[str]:
         """Returns the identities of all things that hold data, such as the IDs of volumes and the UIDs of PVCs."""
 
-    async def edit_manifest(self, key: ObjectName, annotation: str, value: str | None) -> None:
+    async def edit_manifest(self, key: Key, annotation: str, value: str | None) -> None:
         """Sets or removes an annotation where the tool keeps the manifest."""
 
     async def take_manual_steps(self, advice: Advice) -> None:
@@ -99,7 +100,7 @@ async def follow(case: Case, tool: Tool) -> None:
 
         for step in (*_REMOVE.finditer(advice.action), *_SET.finditer(advice.action)):
             namespace, _, name = step["path"].rpartition("/")
-            key = ObjectName(step["kind"], namespace, name)
+            key = Key("", step["kind"], namespace, name)
             value = step.groupdict().get("value")
             assert f"{step['key']}={value}" not in advice.command, "Git could not remove what is also set by hand"
             await problem.edit_manifest(key, step["key"], value)

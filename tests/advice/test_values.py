@@ -4,9 +4,10 @@ import shlex
 
 import pytest
 
-from hooks.common.advice import Advice, Applier, Message, ObjectName, Remedy, Subject, Tool
+from hooks.common.advice import Advice, Applier, Message, Remedy, Subject, Tool
 from hooks.common.advice.details import details_of, read_message
 from hooks.common.advice.subject import summarize_managers
+from hooks.common.kube_types.keys import Key
 
 KEEP = Remedy("keep", "", "To keep {target}", annotations={"a.b/policy": "orphan"})  # name, when, action
 FLUX = {"kustomize.toolkit.fluxcd.io/name": "apps", "kustomize.toolkit.fluxcd.io/namespace": "flux"}
@@ -101,7 +102,7 @@ def test_destructive_advice_is_omitted_if_the_safe_advice_before_it_does_not_fit
 
 
 def test_stored_advice_is_ignored_if_an_older_release_has_replaced_the_text_of_the_message():
-    message = Message("cause", (SAFE, UNSAFE), (ObjectName("Disk", "team", "data"),))
+    message = Message("cause", (SAFE, UNSAFE), (Key("", "Disk", "team", "data"),))
     status = {"details": details_of(message)}  # the cause, advice and objects as JSON
     assert read_message(status, str(message)) == message
     assert read_message(status, "other").advice == ()

@@ -13,8 +13,9 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds, samples
 from hooks.aruba.model.marks import PASSWORD  # the type of a Secret that holds a password
 from hooks.aruba.model.remedies import RETYPE_SECRET
-from hooks.common.advice import ObjectName, Subject
+from hooks.common.advice import Subject
 from hooks.common.http import AsyncClient, Response
+from hooks.common.kube_types.keys import Key
 from tests.e2e.controlplane.cluster import ControlPlane, merge_patch
 from tests.e2e.crd_copies import COPY_GROUP, install_crd_copy
 from tests.e2e.install_environment import AdminShell
@@ -134,7 +135,7 @@ async def test_the_advised_command_changes_the_type_of_a_secret_and_keeps_its_va
     data, path = {"password": b64encode(b"Example-only-1").decode()}, "/api/v1/namespaces/default/secrets"
     async with cluster.client() as kube:
         assert (await kube.post(path, json={"metadata": {"name": "opaque-password"}, "data": data})).is_success
-        subject = Subject(ObjectName("Secret", "default", "opaque-password"))  # the object that the advice is about
+        subject = Subject(Key("", "Secret", "default", "opaque-password"))  # the object that the advice is about
         advice = RETYPE_SECRET.advise(subject, patch=f'{{"type":"{PASSWORD}"}}')
         await AdminShell(cluster, tmp_path).sh(advice.command_line)
         secret = (await kube.get(f"{path}/opaque-password")).json()

@@ -19,6 +19,7 @@ from datetime import timedelta
 from functools import cache
 from typing import NamedTuple
 
+from hooks.common.kube_types.keys import Key
 from hooks.component.engine.decide.applying import waves as engine
 from hooks.component.engine.decide.applying.records import mark_unneeded
 from hooks.component.engine.decide.pruning import late_creates
@@ -26,7 +27,7 @@ from hooks.component.engine.decide.steps import Snapshot, WriteAction
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.report.outcome import DELETED as DELETED_OUTCOME
 from hooks.component.engine.report.outcome import deletion_outcome
-from hooks.component.model.status import ExistingObjects, Item, Key
+from hooks.component.model.status import ExistingObjects, Item
 from tests.properties.exploration import without_garbage_collection
 from tests.support.time import EPOCH
 from tests.unit.component.engine.manifests import applied_object, config_map, inventory_entry, valid_dependents

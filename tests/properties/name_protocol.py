@@ -21,6 +21,7 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.wire import Listing, Reading
 from hooks.aruba.planning.shadow_cluster import ShadowObjects
+from hooks.common.kube_types.keys import Key
 from hooks.common.times import format_time
 from hooks.common.webhook_api.replies import FinalizeReply, RetryLater
 from hooks.common.webhook_api.requests import Parent, SyncCall
@@ -129,10 +130,10 @@ class SimulatedRun(CloudWithoutLimits):
             # 130 s are more than two create windows of 60 s.
             self.time, self.killed = self.time + timedelta(seconds=130 if quiet else 2), False
 
-    async def _pass(self, key: tuple[str, str, str]) -> None:
+    async def _pass(self, key: Key) -> None:
         if (item := self.kube.get(key)) is None:
             return
-        parent, self.actor = Parent.model_validate(item), key[2]  # the key ends with the object's name
+        parent, self.actor = Parent.model_validate(item), key.name
         related = self.kube.watch_related(key, parent)
         call = SyncCall(parent=parent, related=related, finalizing=key in self.kube.deleted)
         ports = Ports(self, self.kube, self)
@@ -166,7 +167,7 @@ class SimulatedRun(CloudWithoutLimits):
     def _path(self, service: str) -> str:
         return PATH.format(service, self.kind.collection.name)
 
-    def _status(self, key: tuple[str, str, str]) -> dict[str, Any]:
+    def _status(self, key: Key) -> dict[str, Any]:
         return (self.kube.get(key) or {}).get("status") or {}
 
     def _live(self, path: str) -> Live | None:

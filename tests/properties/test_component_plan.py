@@ -12,6 +12,7 @@ from datetime import timedelta
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.applying.waves import plan_waves
 from hooks.component.engine.decide.pruning.late_creates import (
@@ -22,7 +23,7 @@ from hooks.component.engine.observe.ownership import has_owner, is_owned_by, own
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.policies import AdoptionPolicy
-from hooks.component.model.status import Item, Key, Phase
+from hooks.component.model.status import Item, Phase
 from tests.support.time import EPOCH
 from tests.unit.component.engine.manifests import (
     applied_object,

@@ -7,12 +7,14 @@ therefore comes from a pass that has seen the final state of its references and 
 from bisect import bisect_left, insort
 from collections import defaultdict
 from collections.abc import Iterable
+from operator import attrgetter
 
 from hooks.aruba.engine.read.resize import WAITING_FOR_TURN
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.states import States
-from hooks.aruba.planning.shadow_cluster import ObjectKey, ShadowObjects
+from hooks.aruba.planning.shadow_cluster import ShadowObjects
 from hooks.common.kube_types.conditions import condition_of
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, raw_at
 
 POLLING_SERVERS = 2
@@ -23,20 +25,20 @@ class _TurnQueues:
     """The servers that wait until one other server is replaced. Each of their passes would list all servers."""
 
     def __init__(self) -> None:
-        self._projects: dict[ObjectKey, str] = {}
-        self._queues: dict[str, list[ObjectKey]] = defaultdict(list)
+        self._projects: dict[Key, str] = {}
+        self._queues: dict[str, list[Key]] = defaultdict(list)
 
-    def is_far_behind(self, key: ObjectKey) -> bool:
+    def is_far_behind(self, key: Key) -> bool:
         if key not in self._projects:
             return False
-        return bisect_left(self._queues[self._projects[key]], _path(key), key=_path) >= POLLING_SERVERS
+        return bisect_left(self._queues[self._projects[key]], key.path, key=attrgetter("path")) >= POLLING_SERVERS
 
-    def join(self, key: ObjectKey, project_id: str) -> None:
+    def join(self, key: Key, project_id: str) -> None:
         if key not in self._projects:
             self._projects[key] = project_id
-            insort(self._queues[project_id], key, key=_path)
+            insort(self._queues[project_id], key, key=attrgetter("path"))
 
-    def leave(self, key: ObjectKey) -> list[ObjectKey]:
+    def leave(self, key: Key) -> list[Key]:
         """Returns the servers that are now at the front of its queue."""
         if key not in self._projects:
             return []
@@ -48,21 +50,21 @@ class _TurnQueues:
 class PassFilter:
     """Knows which objects only wait for other objects or for the cloud, and which ones are complete."""
 
-    def __init__(self, catalog: Catalog, objects: ShadowObjects, keys: Iterable[ObjectKey]) -> None:
+    def __init__(self, catalog: Catalog, objects: ShadowObjects, keys: Iterable[Key]) -> None:
         self._catalog = catalog
         self._objects = objects
         self._new = {key for key in keys if objects.is_new(key)}
         self._unready = set(self._new)
-        self._awaited: dict[ObjectKey, list[ObjectKey]] = {}
-        self._first_lookup: dict[ObjectKey, int] = {}
+        self._awaited: dict[Key, list[Key]] = {}
+        self._first_lookup: dict[Key, int] = {}
         """The time from which a pass looks for the resource that this plan has created."""
-        self._complete: set[ObjectKey] = set()
+        self._complete: set[Key] = set()
         self._turns = _TurnQueues()
         self._is_stopped = False
-        self.postponed: dict[ObjectKey, None] = {}
+        self.postponed: dict[Key, None] = {}
         """The objects whose last pass was left out."""
 
-    def postpones(self, key: ObjectKey, now: float) -> bool:
+    def postpones(self, key: Key, now: float) -> bool:
         """Decides whether a pass that is due is left out, and remembers that."""
         self.postponed.pop(key, None)
         if self._is_stopped or key in self._objects.deleted:
@@ -73,15 +75,15 @@ class PassFilter:
             self.postponed[key] = None
         return key in self.postponed
 
-    def is_complete(self, key: ObjectKey) -> bool:
+    def is_complete(self, key: Key) -> bool:
         """Whether this plan has created the resource, and the object is Ready. Only other objects can change that."""
         return key in self._complete
 
-    def needs_timer(self, key: ObjectKey) -> bool:
+    def needs_timer(self, key: Key) -> bool:
         """Whether a postponed object must be considered again soon, although no other object wakes it."""
         return not (self.is_complete(key) or self._turns.is_far_behind(key))
 
-    def record_pass(self, key: ObjectKey, now: float, *, is_retried: bool) -> list[ObjectKey]:
+    def record_pass(self, key: Key, now: float, *, is_retried: bool) -> list[Key]:
         """Reads what the object waits for after a pass. Returns the postponed objects that must now continue."""
         item = self._objects.get(key) or {}
         status = item.get("status") or {}
@@ -97,14 +99,14 @@ class PassFilter:
             return []
         return [other for other in self._turns.leave(key) if other in self.postponed]
 
-    def stop(self) -> list[ObjectKey]:
+    def stop(self) -> list[Key]:
         """Lets all further passes run. Returns the objects whose last pass was left out."""
         postponed = list(self.postponed)
         self.postponed.clear()
         self._is_stopped = True
         return postponed
 
-    def _record_creation(self, key: ObjectKey, item: Raw, ready: Raw, now: float) -> None:
+    def _record_creation(self, key: Key, item: Raw, ready: Raw, now: float) -> None:
         reason = ready.get("reason")
         self._awaited[key] = self._named_objects(item["status"]) if reason == "WaitingForReferences" else []
         if reason == "Created" and key not in self._first_lookup:
@@ -113,11 +115,6 @@ class PassFilter:
         if ready.get("status") == "True":
             self._unready.discard(key)
 
-    def _named_objects(self, status: Raw) -> list[ObjectKey]:
+    def _named_objects(self, status: Raw) -> list[Key]:
         named = raw_at(status, "details.objects") or ()
         return [self._objects.key_of(other["kind"], f"{other.get('namespace')}/{other['name']}") for other in named]
-
-
-def _path(key: ObjectKey) -> str:
-    """Returns the text by which the engine sorts the servers that wait for their turn."""
-    return f"{key[1]}/{key[2]}"

@@ -13,12 +13,14 @@ from hooks.aruba.engine.read.resize import RESIZING_REASON, WAITING_FOR_TURN
 from hooks.aruba.model.annotations import ADOPTION_POLICY, RESOURCE_ID, RESOURCE_NAME, SCHEDULED_FOR
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Cause
+from hooks.aruba.model.keys import cloud_key
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.model.published import repeats_refused_value
 from hooks.aruba.planning.secret_keys import followed_keys, written_keys
 from hooks.aruba.planning.suspension import infer_defaults, resume
 from hooks.common.kube_types.conditions import condition_of, conditions_by_type
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.labels import selector_matches
 from hooks.common.kube_types.merging import merge_applied
 from hooks.common.kube_types.objects import Changes, FencedObject, Raw, raw_at, with_annotations
@@ -28,11 +30,9 @@ from hooks.common.reconcile.ports import KubePort
 from hooks.common.webhook_api.replies import RelatedRule
 from hooks.common.webhook_api.requests import Parent, Related
 
-ObjectKey = tuple[str, str, str]
-"""Plural, namespace, name."""
 SecretName = tuple[str, str]
 """Namespace and name."""
-Followers = dict[ObjectKey, set[str]]
+Followers = dict[Key, set[str]]
 """The objects that follow a Secret, each with the keys that it uses."""
 _IndexKey = tuple[str, ...]
 """What a rule of `customize` selects by: plural, namespace and name; or plural and `label` or `label=value`."""
@@ -57,13 +57,13 @@ class ShadowObjects(KubePort):
 
     def __init__(self, catalog: Catalog, objects: Iterable[Raw], namespaces: Mapping[str, Raw]) -> None:
         self._catalog = catalog
-        self._plurals = {kind.names.kind: kind.names.plural for kind in catalog}
-        self._items: dict[ObjectKey, Raw] = {}
-        self._index: dict[_IndexKey, dict[ObjectKey, None]] = defaultdict(dict)
-        self._watchers: dict[_IndexKey, dict[ObjectKey, None]] = defaultdict(dict)
-        self._rules: dict[ObjectKey, _CachedRules] = {}
+        self._kinds = {kind.names.plural: kind.names.kind for kind in catalog}
+        self._items: dict[Key, Raw] = {}
+        self._index: dict[_IndexKey, dict[Key, None]] = defaultdict(dict)
+        self._watchers: dict[_IndexKey, dict[Key, None]] = defaultdict(dict)
+        self._rules: dict[Key, _CachedRules] = {}
         self._changed: set[_IndexKey] = set()
-        self._new_deletions: list[ObjectKey] = []
+        self._new_deletions: list[Key] = []
         self.names: dict[str, str] = {}
         """`namespace/name` by the ID of the resource."""
         self._namespaces = dict(namespaces)
@@ -72,9 +72,9 @@ class ShadowObjects(KubePort):
         self._writes = 0
         self.events: list[str] = []
         """The reasons of the Events."""
-        self.deleted: dict[ObjectKey, None] = {}
+        self.deleted: dict[Key, None] = {}
         """The objects whose deletion this plan asks for, in that order."""
-        self.refused: dict[ObjectKey, int] = {}
+        self.refused: dict[Key, int] = {}
         """The generation that the cloud has refused."""
         for item in objects:
             self._put(self.key(item), item)
@@ -84,19 +84,25 @@ class ShadowObjects(KubePort):
                 self.refused[self.key(item)] = int(ready.get("observedGeneration") or 0)
         self._reported_defaults = infer_defaults(self._items.values())
 
-    def key(self, item: Raw) -> ObjectKey:
+    def key(self, item: Raw) -> Key:
         meta = item["metadata"]
-        return self._plurals[item["kind"]], str(meta.get("namespace") or "default"), str(meta["name"])
+        return cloud_key(item["kind"], str(meta.get("namespace") or "default"), str(meta["name"]))
 
-    def key_of(self, kind: str, path: str) -> ObjectKey:
+    def key_of(self, kind: str, path: str) -> Key:
         """Returns the key for a kind and `namespace/name`."""
         namespace, _, name = path.partition("/")
-        return self._plurals.get(kind, ""), namespace, name
+        return cloud_key(kind, namespace, name)
 
-    def get(self, key: ObjectKey) -> Raw | None:
+    def plural_of(self, key: Key) -> str:
+        return self._catalog[key.kind].names.plural
+
+    def _key_by_plural(self, plural: str, namespace: str, name: str) -> Key:
+        return cloud_key(self._kinds.get(plural, ""), namespace, name)
+
+    def get(self, key: Key) -> Raw | None:
         return self._items.get(key)
 
-    def is_new(self, key: ObjectKey) -> bool:
+    def is_new(self, key: Key) -> bool:
         """Whether the object exists, and has had no pass."""
         return key in self._items and not self._items[key].get("status")
 
@@ -108,7 +114,7 @@ class ShadowObjects(KubePort):
         """Returns the objects that are not being deleted."""
         return [item for item in self._items.values() if not item["metadata"].get("deletionTimestamp")]
 
-    def apply(self, manifest: Raw, now: str, replaces: bool = False) -> ObjectKey:
+    def apply(self, manifest: Raw, now: str, replaces: bool = False) -> Key:
         """Creates or changes an object like `kubectl apply`; `now` is used as the creationTimestamp.
 
         With `replaces`, it also removes the fields that other managers have set and the manifest does not have.
@@ -117,7 +123,7 @@ class ShadowObjects(KubePort):
         applied = deepcopy(manifest["metadata"])
         old = self._items.get(key)
         if old is None:
-            meta = applied | {"namespace": key[1], "uid": f"planned-{len(self._items)}", "generation": 1}
+            meta = applied | {"namespace": key.namespace, "uid": f"planned-{len(self._items)}", "generation": 1}
             self._write(key, {**deepcopy(manifest), "status": None}, meta | {"creationTimestamp": now})
         else:
             meta, before = dict(old["metadata"]), old if replaces else last_applied(old)
@@ -162,22 +168,22 @@ class ShadowObjects(KubePort):
         except ValueError:
             return False
 
-    def followed_secrets(self, keys: Iterable[ObjectKey] | None = None) -> dict[SecretName, Followers]:
+    def followed_secrets(self, keys: Iterable[Key] | None = None) -> dict[SecretName, Followers]:
         """Returns the Secrets that these objects follow, or all objects."""
         secrets: dict[SecretName, Followers] = defaultdict(dict)
         for key in self._items if keys is None else keys:
             item = self._items[key]
             for name, members in followed_keys(self._catalog[item["kind"]], item.get("spec") or {}).items():
-                secrets[key[1], name][key] = members
+                secrets[key.namespace, name][key] = members
         return secrets
 
-    def written_secrets(self, keys: Iterable[ObjectKey] | None = None) -> dict[SecretName, set[str]]:
+    def written_secrets(self, keys: Iterable[Key] | None = None) -> dict[SecretName, set[str]]:
         """Returns the Secrets that the operator writes for these objects, or for all, each with its expected keys."""
         secrets: dict[SecretName, set[str]] = {}
         for key in self._items if keys is None else keys:
             item = self._items[key]
             for name, members in written_keys(self._catalog[item["kind"]], item.get("spec") or {}).items():
-                secrets[key[1], name] = members
+                secrets[key.namespace, name] = members
         return secrets
 
     def can_compare(self, followers: Followers, manifest: Raw) -> bool:
@@ -205,7 +211,7 @@ class ShadowObjects(KubePort):
         """Adds a Secret that the operator is going to write. Its keys are known, but not their values."""
         self._expected_keys[name] = members
 
-    def with_replacements(self, keys: list[ObjectKey]) -> list[ObjectKey]:
+    def with_replacements(self, keys: list[Key]) -> list[Key]:
         """Adds the servers of the same projects that are being replaced or wait for it, because they go first."""
         servers = {key: item for key, item in self._items.items() if self._catalog[item["kind"]].resize}
         projects = {raw_at(servers[key], "status.projectID") for key in keys if key in servers}
@@ -215,7 +221,7 @@ class ShadowObjects(KubePort):
     def annotate(self, item: Raw, annotations: Mapping[str, str]) -> None:
         self._write(self.key(item), with_annotations(item, annotations), {})
 
-    def retry(self, item: Raw, annotations: Mapping[str, str]) -> ObjectKey:
+    def retry(self, item: Raw, annotations: Mapping[str, str]) -> Key:
         """Annotates an object so that it repeats a refused request, or continues its deletion."""
         key = self.key(item)
         self.annotate(item, annotations)
@@ -224,7 +230,7 @@ class ShadowObjects(KubePort):
             self.deleted[key] = None
         return key
 
-    def stays_refused(self, key: ObjectKey) -> bool:
+    def stays_refused(self, key: Key) -> bool:
         """Whether the object would repeat a request that the real cloud refused. The shadow cloud would accept it."""
         meta = self._items[key]["metadata"]
         return key in self.refused and key not in self.deleted and self.refused[key] == meta.get("generation")
@@ -236,25 +242,25 @@ class ShadowObjects(KubePort):
         """
         keys = {self.key(item) for item in manifests if self._catalog.get(item["kind"])}
         namespaces = {item["metadata"]["namespace"] for item in manifests}
-        others = (item for key, item in self._items.items() if key not in keys and key[1] in namespaces)
+        others = (item for key, item in self._items.items() if key not in keys and key.namespace in namespaces)
         applied = (item for item in others if SCHEDULED_FOR not in (item["metadata"].get("annotations") or {}))
         return [item for item in applied if selector_matches(selector, item)]
 
-    def delete_all(self, manifests: Iterable[Raw], namespaces: Collection[str]) -> list[ObjectKey]:
+    def delete_all(self, manifests: Iterable[Raw], namespaces: Collection[str]) -> list[Key]:
         """Asks for deletions like `kubectl delete`. Dependents that are being deleted already take part."""
         keys = dict.fromkeys(key for key in map(self.key, manifests) if key in self._items)
-        keys |= dict.fromkeys(key for key in self._items if key[1] in namespaces)
+        keys |= dict.fromkeys(key for key in self._items if key.namespace in namespaces)
         for key in self.with_referrers(keys):
             if key in keys or self._items[key]["metadata"].get("deletionTimestamp"):
                 self._request_deletion(key)
         return list(self.deleted)
 
-    def _request_deletion(self, key: ObjectKey) -> None:
+    def _request_deletion(self, key: Key) -> None:
         if key not in self.deleted:
             self.deleted[key] = None
             self._new_deletions.append(key)
 
-    def set_deletion_timestamps(self, now: str) -> list[ObjectKey]:
+    def set_deletion_timestamps(self, now: str) -> list[Key]:
         """Sets the deletionTimestamps that were asked for. Returns the objects that got one."""
         keys, self._new_deletions = self._new_deletions, []
         existing = (key for key in keys if key in self._items)
@@ -267,14 +273,14 @@ class ShadowObjects(KubePort):
         """Returns the objects whose deletion has begun and not ended, whether or not this plan has asked for it."""
         return [item for item in self._items.values() if item["metadata"].get("deletionTimestamp")]
 
-    def remove(self, key: ObjectKey) -> None:
+    def remove(self, key: Key) -> None:
         item = self._items.pop(key)
         self.names.pop(_resource_id(item), None)
-        for entry in _index_keys(key, item):
+        for entry in _index_keys(self.plural_of(key), key, item):
             del self._index[entry][key]
             self._changed.add(entry)
 
-    def with_referrers(self, applied: Iterable[ObjectKey]) -> list[ObjectKey]:
+    def with_referrers(self, applied: Iterable[Key]) -> list[Key]:
         """Returns the applied objects and all objects that refer to them, directly or indirectly."""
         found = dict.fromkeys(applied)
         references = {key: set(self._referenced_keys(key)) for key in self._items if key not in found}
@@ -284,14 +290,14 @@ class ShadowObjects(KubePort):
             found.update(dict.fromkeys(more))
         return list(found)
 
-    def _referenced_keys(self, key: ObjectKey) -> Iterator[ObjectKey]:
+    def _referenced_keys(self, key: Key) -> Iterator[Key]:
         item = self._items[key]
         kind = self._catalog[item["kind"]]
-        for field, ref in named_references(kind, item.get("spec") or {}, key[1], item.get("status")):
+        for field, ref in named_references(kind, item.get("spec") or {}, key.namespace, item.get("status")):
             if field.to is not None:
-                yield self._plurals[field.to.kind], ref.namespace, ref.name
+                yield cloud_key(field.to.kind, ref.namespace, ref.name)
 
-    def watch_related(self, key: ObjectKey, parent: Parent) -> Related:
+    def watch_related(self, key: Key, parent: Parent) -> Related:
         """Returns the related objects that Metacontroller would send with this one, and watches them for it."""
         meta = parent.metadata
         version = meta.uid, meta.generation, meta.deleting
@@ -308,20 +314,20 @@ class ShadowObjects(KubePort):
         for entry in entries:
             for other in self._index.get(entry, ()):
                 item = self._items[other]
-                groups.setdefault(f"{item['kind']}.{API_VERSION}", {})[f"{other[1]}/{other[2]}"] = item
+                groups.setdefault(f"{item['kind']}.{API_VERSION}", {})[other.path] = item
         return groups
 
-    def watch_again(self, key: ObjectKey) -> None:
+    def watch_again(self, key: Key) -> None:
         """Watches the related objects of the last pass."""
         for entry in self._rules[key].entries:
             self._watchers[entry][key] = None
 
-    def pop_triggered(self) -> set[ObjectKey]:
+    def pop_triggered(self) -> set[Key]:
         """Returns and forgets the objects whose related objects have changed since their last pass."""
         changed, self._changed = self._changed, set()
         return {key for entry in changed for key in self._watchers.pop(entry, ())}
 
-    def write_status(self, key: ObjectKey, status: Raw) -> bool:
+    def write_status(self, key: Key, status: Raw) -> bool:
         """Writes the status. Returns whether it has changed."""
         item = self._items[key]
         if item.get("status") == status:
@@ -329,15 +335,16 @@ class ShadowObjects(KubePort):
         self._write(key, {**item, "status": status}, {})
         return True
 
-    def _write(self, key: ObjectKey, item: Raw, metadata: Raw) -> None:
+    def _write(self, key: Key, item: Raw, metadata: Raw) -> None:
         self._writes += 1
         version = {"resourceVersion": f"planned-{self._writes}"}
         self._put(key, {**item, "metadata": item["metadata"] | metadata | version})
 
-    def _put(self, key: ObjectKey, item: Raw) -> None:
+    def _put(self, key: Key, item: Raw) -> None:
         """Stores an object, which nobody may change afterwards."""
-        before, entries = self._items.get(key), _index_keys(key, item)
-        for entry in _index_keys(key, before) - entries if before else ():
+        plural = self.plural_of(key)
+        before, entries = self._items.get(key), _index_keys(plural, key, item)
+        for entry in _index_keys(plural, key, before) - entries if before else ():
             del self._index[entry][key]
             self._changed.add(entry)
         for entry in entries:
@@ -346,9 +353,9 @@ class ShadowObjects(KubePort):
         self._items[key] = item
         self.names.pop(_resource_id(before or {}), None)
         if resource_id := _resource_id(item):
-            self.names[resource_id] = f"{key[1]}/{key[2]}"
+            self.names[resource_id] = key.path
 
-    def _without_label(self, plural: str, label: str) -> list[ObjectKey]:
+    def _without_label(self, plural: str, label: str) -> list[Key]:
         everything, labelled = self._index[plural, ""], self._index[plural, label]
         return [] if len(everything) == len(labelled) else [key for key in everything if key not in labelled]
 
@@ -357,21 +364,22 @@ class ShadowObjects(KubePort):
     async def patch_metadata(
         self, target: FencedObject, annotations: Changes, labels: Changes
     ) -> Patched | Stale | KubeFailure:
-        item = self._items.get(target[:3])
+        target_key = self._key_by_plural(*target[:3])
+        item = self._items.get(target_key)
         if item is None or item["metadata"].get("resourceVersion") != target.resource_version:
             return Stale("the object has changed since")
         meta = dict(item["metadata"])
         for part, changes in (("annotations", annotations), ("labels", labels)):
             merged = {**(meta.get(part) or {}), **changes}
             meta[part] = {key: value for key, value in merged.items() if value is not None}
-        self._write(target[:3], item, meta)
-        return Patched(self._items[target[:3]])
+        self._write(target_key, item, meta)
+        return Patched(self._items[target_key])
 
     async def set_finalizers(self, target: FencedObject, finalizers: list[str]) -> Patched | Stale | KubeFailure:
-        return Patched(self._items[target[:3]])
+        return Patched(self._items[self._key_by_plural(*target[:3])])
 
     async def get_object(self, plural: str, namespace: str, name: str) -> Raw | KubeFailure | None:
-        return self._items.get((plural, namespace, name))
+        return self._items.get(self._key_by_plural(plural, namespace, name))
 
     async def get_namespace(self, name: str) -> Raw | KubeFailure | None:
         return self._namespaces.get(name)
@@ -402,7 +410,7 @@ class ShadowObjects(KubePort):
         return [self._items[key] for term in dict.fromkeys(labels) for key in self._index.get((plural, term), ())]
 
     async def delete(self, plural: str, namespace: str, name: str, uid: str) -> Stale | KubeFailure | None:
-        self._request_deletion((plural, namespace, name))
+        self._request_deletion(self._key_by_plural(plural, namespace, name))
         return None
 
     def record_event(self, raw: Raw, kind: str, warning: bool, reason: str, message: str, occasion: str = "") -> None:
@@ -440,11 +448,11 @@ def _resource_id(item: Raw) -> str:
     return str((item.get("status") or {}).get("resourceID") or "").lower()
 
 
-def _index_keys(key: ObjectKey, item: Raw) -> set[_IndexKey]:
+def _index_keys(plural: str, key: Key, item: Raw) -> set[_IndexKey]:
     """Returns the index keys of an object. They include the empty label, because the empty selector selects all."""
     labels = item["metadata"].get("labels") or {}
     terms = ("", *labels, *(f"{label}={value}" for label, value in labels.items()))
-    return {key, *((key[0], term) for term in terms)}
+    return {(plural, key.namespace, key.name), *((plural, term) for term in terms)}
 
 
 def _rule_index_keys(rule: RelatedRule) -> list[_IndexKey]:

@@ -31,12 +31,13 @@ from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.wire import Call
 from hooks.aruba.planning.pass_filter import PassFilter
 from hooks.aruba.planning.shadow_cloud import ShadowCloud
-from hooks.aruba.planning.shadow_cluster import ObjectKey, ShadowObjects
+from hooks.aruba.planning.shadow_cluster import ShadowObjects
 from hooks.aruba.planning.values import FieldChange, changed_values, created_values, disruptions, removed_items
 from hooks.common.advice import Message
 from hooks.common.advice.details import read_message
 from hooks.common.deadline import own_deadline
 from hooks.common.kube_types.conditions import condition_of
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.tool_keys import CONFIRMATION_REQUIRED, CONFIRMED_DATA, DELETION_CONFIRMED
 from hooks.common.times import format_time
@@ -135,22 +136,22 @@ class _WorkQueue:
     """The next pass of each object. Those that are due at the same time run in the order of their arrival."""
 
     def __init__(self) -> None:
-        self.positions: dict[ObjectKey, int] = {}
-        self._due: dict[ObjectKey, float] = {}
-        self._heap: list[tuple[float, int, ObjectKey]] = []
+        self.positions: dict[Key, int] = {}
+        self._due: dict[Key, float] = {}
+        self._heap: list[tuple[float, int, Key]] = []
         self._last = 0.0, -1
 
-    def add(self, key: ObjectKey, due: float) -> None:
+    def add(self, key: Key, due: float) -> None:
         if key not in self._due or due < self._due[key]:
             self._due[key] = due
             heapq.heappush(self._heap, (due, self.positions.setdefault(key, len(self.positions)), key))
 
-    def wake(self, key: ObjectKey) -> None:
+    def wake(self, key: Key) -> None:
         """Queues an object in this round or, if the round is already past its position, in the next round."""
         now, position = self._last
         self.add(key, now if self.positions.get(key, position + 1) > position else now + TICK)
 
-    def pop(self, before: float) -> tuple[float, ObjectKey] | None:
+    def pop(self, before: float) -> tuple[float, Key] | None:
         while self._heap and self._heap[0][0] < before:
             due, position, key = heapq.heappop(self._heap)
             if self._due.get(key) == due:
@@ -170,18 +171,17 @@ class PlanSimulation:
         settings: EngineSettings,
     ) -> None:
         self._catalog = catalog
-        self._kinds = {kind.names.plural: kind for kind in catalog}
         self._objects = objects
         self._resources = resources
         self._clock = clock
         self._settings = settings
         self._ports = Ports(resources, objects, clock)
-        self._replaced: set[ObjectKey] = set()
+        self._replaced: set[Key] = set()
         self._last_replaced: dict[str, str] = {}
         """By the ID of the project: the server whose replacement has ended last."""
         self.planned: list[PlannedAction] = []
 
-    async def run(self, keys: list[ObjectKey], on_pass: Callable[[], None]) -> None:
+    async def run(self, keys: list[Key], on_pass: Callable[[], None]) -> None:
         """Runs the passes when they are due. A change queues its object and the objects that watch it."""
         queue, start, changed_at = _WorkQueue(), self._clock.at, 0.0
         for key in (*keys, *self._objects.set_deletion_timestamps(format_time(start))):
@@ -207,7 +207,7 @@ class PlanSimulation:
                 changed_at = now
             on_pass()
 
-    async def _run_and_requeue(self, key: ObjectKey, now: float, queue: _WorkQueue, passes: PassFilter) -> bool:
+    async def _run_and_requeue(self, key: Key, now: float, queue: _WorkQueue, passes: PassFilter) -> bool:
         """Runs a pass, and queues the passes that follow from it. Returns whether it has changed anything."""
         changed, after, is_retried = await self._run_pass(key)
         woken = passes.record_pass(key, now, is_retried=is_retried)
@@ -222,22 +222,22 @@ class PlanSimulation:
             queue.wake(other)
         return changed
 
-    async def confirm_deletions(self, keys: list[ObjectKey], on_pass: Callable[[], None]) -> set[ObjectKey]:
+    async def confirm_deletions(self, keys: list[Key], on_pass: Callable[[], None]) -> set[Key]:
         """Answers each question as the command `confirm` would, and continues. Returns the objects that have asked."""
         objects, first = self._objects, len(self.planned)
-        answered: set[ObjectKey] = set()
+        answered: set[Key] = set()
         while asking := [key for key in objects.deleted if key not in answered and _asks(objects.get(key))]:
             for item in filter(None, map(objects.get, asking)):
                 consent = {DELETION_CONFIRMED: item["metadata"]["uid"], CONFIRMED_DATA: ""}
-                is_permission = self._kinds[objects.key(item)[0]].allows
+                is_permission = self._catalog[item["kind"]].allows
                 objects.annotate(item, {DELETE_POLICY: "delete"} if is_permission else consent)
             answered.update(asking)
             await self.run([*keys, *objects.deleted], on_pass)
         self.planned[first:] = [action._replace(after_confirmation=True) for action in self.planned[first:]]
         return answered
 
-    async def _run_pass(self, key: ObjectKey) -> _PassResult:
-        kind, item = self._kinds[key[0]], self._objects.get(key)
+    async def _run_pass(self, key: Key) -> _PassResult:
+        kind, item = self._catalog[key.kind], self._objects.get(key)
         finalizing = key in self._objects.deleted
         deleted_before = item is not None and item["metadata"].get("deletionTimestamp") and not finalizing
         if item is None or deleted_before or self._objects.stays_refused(key):
@@ -266,9 +266,9 @@ class PlanSimulation:
             after = min(after, MAX_RESYNC)
         return _PassResult(changed or self._objects.get(key) != item, after)
 
-    def _record_resize(self, key: ObjectKey, call: Call, name: str, item: Raw) -> None:
+    def _record_resize(self, key: Key, call: Call, name: str, item: Raw) -> None:
         """Records the DELETE of a resize or a rebuild, which frees the volumes and the address for the new server."""
-        kind, record = self._kinds[key[0]], item["status"].get("resize") or {}
+        kind, record = self._catalog[key.kind], item["status"].get("resize") or {}
         rebuilt = record.get("rebuiltFields") or []
         changes = [_rebuilt_value(kind, field, item) for field in rebuilt]
         if item["status"].get(name, item["spec"][name]) != item["spec"][name]:
@@ -280,7 +280,7 @@ class PlanSimulation:
             warnings.append("the new server starts from the other boot volume, without the files on the old one")
         elif "keyPairReference" in rebuilt:
             warnings.append("the old SSH key stays on the boot volume, and still works until you remove it there")
-        path = f"{key[1]}/{key[2]}"
+        path = key.path
         remark = f"{call.path.rpartition('/')[2]}, replaced for a {'rebuild' if rebuilt else 'resize'}"
         self.planned.append(
             PlannedAction(str(kind), path, call, PlanVerb.DESTROY, tuple(changes), remark, warnings=tuple(warnings))
@@ -294,10 +294,10 @@ class PlanSimulation:
             for used_id in ids_in(status, field.id_field):
                 self._resources.release(used_id)
 
-    def _record_change(self, key: ObjectKey, call: Call, states: tuple[Live, Live], events: list[str]) -> None:
+    def _record_change(self, key: Key, call: Call, states: tuple[Live, Live], events: list[str]) -> None:
         """Records a change, and the destruction of each item that it removes from a keyed list."""
-        kind = self._kinds[key[0]]
-        action = partial(PlannedAction, kind.names.kind, f"{key[1]}/{key[2]}")
+        kind = self._catalog[key.kind]
+        action = partial(PlannedAction, kind.names.kind, key.path)
         fields = tuple(changed_values(kind, *states, self._objects.names))
         if kind.rotation and call.rotates:
             fields += (FieldChange(kind.rotation.field, "(hidden)", "(the value of the Secret)"),)
@@ -312,9 +312,9 @@ class PlanSimulation:
             for detached_id in before - after:
                 self._resources.release(detached_id)
 
-    def _record_calls(self, key: ObjectKey, calls: list[Call], events: list[str], status: Raw) -> None:
-        kind, item = self._kinds[key[0]], self._objects.get(key) or {}
-        action = partial(PlannedAction, kind.names.kind, f"{key[1]}/{key[2]}")
+    def _record_calls(self, key: Key, calls: list[Call], events: list[str], status: Raw) -> None:
+        kind, item = self._catalog[key.kind], self._objects.get(key) or {}
+        action = partial(PlannedAction, kind.names.kind, key.path)
         for call in calls:
             if kind.occupies:
                 self._resources.occupy(call)
@@ -355,20 +355,19 @@ async def simulate(
     resources: ShadowCloud,
     clock: ShadowClock,
     settings: EngineSettings,
-    keys: Iterable[ObjectKey],
+    keys: Iterable[Key],
     on_pass: Callable[[], None] = lambda: None,
 ) -> tuple[list[PlannedAction], list[FinalStatus]]:
     """Returns the actions for these objects in order, and the final status of each. Calls `on_pass` after each pass."""
     applied = list(keys)
     simulation = PlanSimulation(catalog, objects, resources, clock, settings)
     await simulation.run(applied, on_pass)
-    kinds = {kind.names.plural: kind.names.kind for kind in catalog}
-    done = {key for key in (*applied, *objects.deleted) if _final_status(kinds[key[0]], key, objects).done}
+    done = {key for key in (*applied, *objects.deleted) if _final_status(key, objects).done}
     answered = await simulation.confirm_deletions(applied, on_pass)
     reported = dict.fromkeys((*(key for key in applied if not _has_moved(objects.get(key))), *objects.deleted))
     outcomes = []
     for key in reported:
-        outcome = _final_status(kinds[key[0]], key, objects)
+        outcome = _final_status(key, objects)
         outcomes.append(outcome._replace(asks=key in answered, after_confirmation=outcome.done and key not in done))
     return simulation.planned, outcomes
 
@@ -404,12 +403,12 @@ def _is_ready(status: Raw) -> bool:
     return any(c["type"] == "Ready" and c["status"] == "True" for c in status.get("conditions") or ())
 
 
-def _final_status(kind: str, key: ObjectKey, objects: ShadowObjects) -> FinalStatus:
+def _final_status(key: Key, objects: ShadowObjects) -> FinalStatus:
     item = objects.get(key) or {}
     status = item.get("status") or {}
     message = read_message(status, str(status.get("message") or ""))
     done, goal = (not item, "gone") if key in objects.deleted else (_is_ready(status), "Ready")
     reason = condition_of(status, "Ready").get("reason")
     is_invalid = reason in (Reason.VALIDATION_FAILED, Reason.INTENTION_FAILED)
-    path, phase = f"{key[1]}/{key[2]}", str(status.get("phase") or "")
-    return FinalStatus(kind, path, phase, done, message, goal, is_invalid, is_observed=reason == "Observing")
+    phase = str(status.get("phase") or "")
+    return FinalStatus(key.kind, key.path, phase, done, message, goal, is_invalid, is_observed=reason == "Observing")

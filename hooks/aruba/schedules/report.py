@@ -162,7 +162,7 @@ def _find_problems(schedule: Schedule, facts: ScheduleFacts, outcome: ScheduleOu
             "WaitingForReferences",
             Message(
                 f"No copy is created or deleted, because {facts.source_problem}: {advice}",
-                objects=(facts.source.object_name,),
+                objects=(facts.source.object_key,),
             ),
         )
     if outcome.failure:
@@ -186,7 +186,7 @@ def _find_run_problems(
         cause = read_message(last.object.status, str(last.object.status.get("message") or "")).cause
         yield (
             "CopyFailed",
-            Message(f"The last copy, {last.object}, has failed. {cause}", advice, (last.object.object_name,)),
+            Message(f"The last copy, {last.object}, has failed. {cause}", advice, (last.object.object_key,)),
         )
     if now >= overdue:
         hint = ": see the message of the copy in status.lastCopy" if may_act(facts) else ""

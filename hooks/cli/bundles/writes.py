@@ -10,8 +10,9 @@ from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.installation.setup.detection import runs_local_mode
 from hooks.cli.installation.setup.remedies import INSTALL, RUN_BOTH_LOCALLY
 from hooks.cli.objects.object_client import CommandError
-from hooks.common.advice import ObjectName, Subject
+from hooks.common.advice import Subject
 from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import format_precise
@@ -117,7 +118,7 @@ async def send_write(cluster: CommandClient, write: WriteRequest, **query: str) 
         raise DeployError(f"cannot write the {write.kind}: {response.text}")
     text = to_failure(response).text
     if is_not_found(response, "namespaces"):
-        namespace = Subject(ObjectName("Namespace", "", dig(json_body(response), "details", "name")))
+        namespace = Subject(Key("", "Namespace", "", dig(json_body(response), "details", "name")))
         cause = f"cannot write the {write.kind}: its Namespace does not exist"
         raise DeployError(cause, CREATE_NAMESPACE.advise(namespace))
     if 'unknown field "spec.binaryFiles"' in text:

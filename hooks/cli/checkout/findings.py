@@ -5,8 +5,8 @@ from __future__ import annotations
 from enum import StrEnum
 from typing import NamedTuple
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.component.model.status import Key
 
 
 class FileOrigin(NamedTuple):

@@ -25,13 +25,13 @@ from hooks.cli.checkout.folder import Checkout
 from hooks.cli.checkout.ignore_rules import GIT_IGNORE
 from hooks.cli.checkout.sources import OwnSources
 from hooks.cli.installation.operators import check_installed
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.documents import find_objects
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.model.kinds import CRD
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import Key
 from hooks.component.planning.cluster_facts import ClusterFacts
 from hooks.component.render.files import MAX_FOLDER_BYTES
 from hooks.component.render.pool import WorkerPool

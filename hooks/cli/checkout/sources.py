@@ -7,9 +7,9 @@ from contextlib import suppress
 
 from hooks.cli.checkout.discovery import is_component, path_of_component
 from hooks.cli.checkout.findings import CheckedObject
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dig
 from hooks.component.model.spec import SourceRef
-from hooks.component.model.status import Key
 from hooks.component.sources import flux
 from hooks.component.sources.registry import find_source
 

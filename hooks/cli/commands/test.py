@@ -7,8 +7,9 @@ from hooks.cli.connection.cluster import CommandClient, meta
 from hooks.cli.installation.setup.remedies import READ_LOG
 from hooks.cli.objects.arguments import run_with_objects
 from hooks.cli.objects.component_lookup import annotate_component, component_path, find_component
+from hooks.cli.objects.keys import advise_command
 from hooks.cli.objects.object_client import CommandError, ObjectClient
-from hooks.cli.objects.views import component_key, message_of
+from hooks.cli.objects.views import message_of
 from hooks.cli.output.formatting import print_message, wrap_message
 from hooks.common.advice import Message, Subject
 from hooks.common.kube_types.objects import Raw, dig
@@ -16,6 +17,7 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import format_precise
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.gate import waiting_release
+from hooks.component.model.keys import component_key
 from hooks.component.model.kinds import POD, RUN_KINDS
 from hooks.component.model.names import TEST_AT
 from hooks.component.model.status import HookResult, Item, Phase, State
@@ -60,7 +62,7 @@ def _require_ready(raw: Raw) -> Component:
     component, key = read_component(raw), component_key(meta(raw)["namespace"], meta(raw)["name"])
     is_current = dig(raw, "status", "observedGeneration") == meta(raw).get("generation")
     if not isinstance(component, Component) or component.status.state is not State.READY or not is_current:
-        raise CommandError(f"{key} is not Ready, so its tests cannot run", key.advise(remedies.EXPLAIN))
+        raise CommandError(f"{key} is not Ready, so its tests cannot run", advise_command(key, remedies.EXPLAIN))
     if waiting_release(raw):
         message = message_of(raw)
         raise CommandError(message.with_cause(f"the tests of {key} cannot run while a release waits. {message.cause}"))
@@ -110,7 +112,7 @@ def _describe_run(item: Item) -> str:
 
 async def _print_logs(cluster: CommandClient, component: Component, item: Item, tail: int) -> None:
     if component.spec and component.spec.kubeConfig:
-        subject = Subject(item.key.object_name, cluster="the target cluster")
+        subject = Subject(item.key, cluster="the target cluster")
         print(*wrap_message(Message("", (READ_LOG.advise(subject, flags=()),))), sep="\n")
         return
     pods = await _find_pods(cluster, item)

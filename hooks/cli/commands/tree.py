@@ -15,16 +15,18 @@ from hooks.cli.objects.arguments import describe_scope, is_component_plugin, run
 from hooks.cli.objects.billable import summarize_billable
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.facts import ObjectFacts, combine_facts, needed_objects, read_facts
-from hooks.cli.objects.inventory import inventory_of
+from hooks.cli.objects.inventory import inventory_of, local_entries
+from hooks.cli.objects.keys import AnyKey, advise_command, cluster_of, is_component, is_schedule, key_as_json
 from hooks.cli.objects.lookup import find_named_objects, list_installed
 from hooks.cli.objects.object_client import CommandError, ObjectClient
 from hooks.cli.objects.object_tree import ObjectTree, TreeNode
-from hooks.cli.objects.views import ObjectKey, ObjectView
+from hooks.cli.objects.views import ObjectView
 from hooks.cli.output.colours import Colour, colour_of_state
 from hooks.cli.output.formatting import format_table, print_message, print_stderr
 from hooks.common.advice import Message
 from hooks.common.advice.responses import split_response
 from hooks.common.kube_types.conditions import condition_of
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first, one_line
 from hooks.component.model.resources import COMPONENT
@@ -51,14 +53,14 @@ async def print_tree(objects: ObjectClient, namespace: str, args: Namespace) -> 
         if roots is None and is_component_plugin(args):
             if failure := listing.failures.get(COMPONENT.kind):
                 raise CommandError(f"cannot list the kind {COMPONENT.kind}: {failure.text}")
-            roots = [obj for obj in listing.by_key.values() if obj.key.is_component]
+            roots = [obj for obj in listing.by_key.values() if is_component(obj.key)]
         views = await _add_inventory_objects(reader, listing.by_key, roots)
         nodes = _build_nodes(views, roots)
         views |= await _read_last_copies(reader, views)
         everywhere = await _list_all_namespaces(objects, nodes, namespace)
         edits = await _find_live_edits(objects, nodes)
     # The inventory of a Component tells enough about the objects that cannot be read.
-    problems = [] if roots is not None and all(obj.key.is_component for obj in roots) else listing.problems
+    problems = [] if roots is not None and all(is_component(obj.key) for obj in roots) else listing.problems
     elsewhere = None if everywhere is None else _count_in_other_namespaces(everywhere, nodes, namespace)
     needed = (key for obj in everywhere or () for key in needed_objects(obj))
     facts = combine_facts({key: read_facts(obj) for key, obj in views.items()}, needed)
@@ -84,26 +86,26 @@ async def print_tree(objects: ObjectClient, namespace: str, args: Namespace) -> 
 
 
 async def _add_inventory_objects(
-    reader: CachedReader, listed: dict[ObjectKey, ObjectView], roots: list[ObjectView] | None
-) -> dict[ObjectKey, ObjectView]:
+    reader: CachedReader, listed: dict[Key, ObjectView], roots: list[ObjectView] | None
+) -> dict[Key, ObjectView]:
     """Adds the cloud objects and Components that Components have in other namespaces."""
     views = listed | {obj.key: obj for obj in roots or ()}
-    todo = [obj for obj in (views.values() if roots is None else roots) if obj.key.is_component]
+    todo = [obj for obj in (views.values() if roots is None else roots) if is_component(obj.key)]
     visited = {obj.key for obj in todo}
     while todo:
-        entries = inventory_of(todo.pop())
-        for key in (obj.key for obj in entries if reader.objects.supports(obj.key) and obj.key not in visited):
+        entries = local_entries(todo.pop())
+        for key in (key for key, _ in entries if reader.objects.supports(key) and key not in visited):
             visited.add(key)
             if isinstance(found := views.get(key) or await reader.get_view(key), ObjectView):
                 views[key] = found
-                todo += [found] * key.is_component
+                todo += [found] * is_component(key)
     return views
 
 
-async def _read_last_copies(reader: CachedReader, views: dict[ObjectKey, ObjectView]) -> dict[ObjectKey, ObjectView]:
+async def _read_last_copies(reader: CachedReader, views: dict[Key, ObjectView]) -> dict[Key, ObjectView]:
     """Reads the newest complete copy of each schedule. In another namespace, no list and no inventory has it."""
     copies = {}
-    for schedule in (obj for obj in views.values() if obj.key.is_schedule):
+    for schedule in (obj for obj in views.values() if is_schedule(obj.key)):
         kind = dig(schedule.raw, "spec", "template", "kind")
         name = dig(schedule.raw, "status", "lastCompleteCopy")
         key = schedule.key._replace(kind=kind, name=name)
@@ -113,20 +115,20 @@ async def _read_last_copies(reader: CachedReader, views: dict[ObjectKey, ObjectV
     return copies
 
 
-def _build_nodes(views: dict[ObjectKey, ObjectView], roots: list[ObjectView] | None) -> list[TreeNode]:
+def _build_nodes(views: dict[Key, ObjectView], roots: list[ObjectView] | None) -> list[TreeNode]:
     """Returns the rows of the tree. A named cloud object has all its dependents below it, also those of Components."""
     tree = ObjectTree(views.values())
     if roots is None:
         return list(tree.walk())
-    nodes = list(tree.walk(obj for obj in roots if obj.key.is_component))
+    nodes = list(tree.walk(obj for obj in roots if is_component(obj.key)))
     visible = {node.item.key for node in nodes}
-    cloud = ObjectTree(obj for obj in views.values() if not obj.key.is_component)
+    cloud = ObjectTree(obj for obj in views.values() if not is_component(obj.key))
     return [*nodes, *cloud.walk(obj for obj in roots if obj.key not in visible)]
 
 
-def _cloud_objects_of(nodes: list[TreeNode]) -> dict[ObjectKey, ObjectView]:
+def _cloud_objects_of(nodes: list[TreeNode]) -> dict[Key, ObjectView]:
     items = (node.item for node in nodes)
-    return {item.key: item for item in items if isinstance(item, ObjectView) and not item.key.is_component}
+    return {item.key: item for item in items if isinstance(item, ObjectView) and not is_component(item.key)}
 
 
 async def _list_all_namespaces(objects: ObjectClient, nodes: list[TreeNode], namespace: str) -> list[ObjectView] | None:
@@ -150,13 +152,13 @@ def _count_in_other_namespaces(everywhere: list[ObjectView], nodes: list[TreeNod
     return dict(sorted(Counter(key.namespace for key in unlisted if key.namespace != namespace).items()))
 
 
-async def _find_live_edits(objects: ObjectClient, nodes: list[TreeNode]) -> dict[ObjectKey, LiveEdits]:
-    components = [node.item for node in nodes if isinstance(node.item, ObjectView) and node.item.key.is_component]
+async def _find_live_edits(objects: ObjectClient, nodes: list[TreeNode]) -> dict[AnyKey, LiveEdits]:
+    components = [node.item for node in nodes if isinstance(node.item, ObjectView) and is_component(node.item.key)]
     finder = LiveEditFinder(objects.cluster, reads_history=len(components) <= MAX_HISTORIES)
     return {obj.key: await finder.find(obj.raw) for obj in components}
 
 
-def _mark_edited(nodes: list[TreeNode], edits: dict[ObjectKey, LiveEdits]) -> list[TreeNode]:
+def _mark_edited(nodes: list[TreeNode], edits: dict[AnyKey, LiveEdits]) -> list[TreeNode]:
     """Gives edited and deleted objects a reason that says so, unless they are not ready for another reason."""
     reasons = {edit.key: "Deleted" if edit.deleted else "Edited" for found in edits.values() for edit in found.edits}
     return [
@@ -168,7 +170,7 @@ def _mark_edited(nodes: list[TreeNode], edits: dict[ObjectKey, LiveEdits]) -> li
 
 def _mark_dropped(nodes: list[TreeNode]) -> list[TreeNode]:
     """Gives a reason to the Components and cloud objects that look healthy, but that their Component has dropped."""
-    components = (node.item for node in nodes if isinstance(node.item, ObjectView) and node.item.key.is_component)
+    components = (node.item for node in nodes if isinstance(node.item, ObjectView) and is_component(node.item.key))
     dropped = {entry.key for obj in components for entry in inventory_of(obj) if entry.is_dropped}
     return [
         node._replace(item=node.item._replace(reason=Phase.SCHEDULED_FOR_DELETION))
@@ -191,7 +193,7 @@ def _describe_attempts(nodes: list[TreeNode]) -> Iterator[Message]:
         yield Message(f"{list_first(keys)} {verb} not finished applying version {revision} of the source.")
 
 
-def _describe_edits(edits: dict[ObjectKey, LiveEdits]) -> Iterator[Message]:
+def _describe_edits(edits: dict[AnyKey, LiveEdits]) -> Iterator[Message]:
     for key, found in edits.items():
         if found.edits:
             *first, last = (Message(f"  {paragraph}") for paragraph in found.describe())
@@ -200,30 +202,30 @@ def _describe_edits(edits: dict[ObjectKey, LiveEdits]) -> Iterator[Message]:
         yield Message(f"Live edits are unknown for objects of these Components: {list_first(unread)}.")
 
 
-def _facts_of(node: TreeNode, facts: dict[ObjectKey, ObjectFacts]) -> ObjectFacts:
+def _facts_of(node: TreeNode, facts: dict[Key, ObjectFacts]) -> ObjectFacts:
     return facts[node.item.key] if isinstance(node.item, ObjectView) else ObjectFacts()
 
 
 def _summarize_billable(
-    nodes: list[TreeNode], facts: dict[ObjectKey, ObjectFacts], *, has_failed_lists: bool
+    nodes: list[TreeNode], facts: dict[Key, ObjectFacts], *, has_failed_lists: bool
 ) -> Iterator[str]:
     keys = [node.item.key for node in nodes]
     has_unread = any(key.group == GROUP and key not in facts for key in keys)
-    shown = {key: facts[key] for key in keys if key in facts}
+    shown = {key: facts[key] for key in keys if isinstance(key, Key) and key in facts}
     return summarize_billable(shown, is_complete=not (has_unread or has_failed_lists))
 
 
 def _node_as_json(node: TreeNode, facts: ObjectFacts, edits: LiveEdits | None) -> Raw:
     obj = node.item
     state: Raw = {"phase": obj.phase, "ready": obj.ready, "reason": obj.reason, "message": str(obj.message)}
-    if isinstance(obj, ObjectView) and obj.key.is_component:
+    if isinstance(obj, ObjectView) and is_component(obj.key):
         state["revisions"] = obj.revisions._asdict()
     state["facts"] = facts.as_json()
     state |= {"liveEdits": edits.as_json()} if edits else {}
-    return obj.key.as_json() | state | {"parent": node.parent and node.parent.as_json(), "depth": node.depth}
+    return key_as_json(obj.key) | state | {"parent": node.parent and key_as_json(node.parent), "depth": node.depth}
 
 
-def _format_rows(nodes: list[TreeNode], facts: dict[ObjectKey, ObjectFacts], namespace: str) -> Iterator[str]:
+def _format_rows(nodes: list[TreeNode], facts: dict[Key, ObjectFacts], namespace: str) -> Iterator[str]:
     lines = [_facts_of(node, facts).line for node in nodes]
     rows = [("NAMESPACE", "NAME", "PHASE", "READY", "REASON", "MESSAGE"), *map(_format_row, nodes, lines)]
     in_one_namespace = namespace and all(node.item.key.namespace in ("", namespace) for node in nodes)
@@ -257,7 +259,7 @@ def _draw_lines_below(node: TreeNode, *, has_children: bool) -> str:
 
 def _summarize(nodes: list[TreeNode], elsewhere: dict[str, int] | None) -> Iterator[Message]:
     waiting = [node.item for node in nodes if not node.item.ready]
-    advice = [obj.key.advise(remedies.EXPLAIN) for obj in waiting if isinstance(obj, ObjectView)]
+    advice = [advise_command(obj.key, remedies.EXPLAIN) for obj in waiting if isinstance(obj, ObjectView)]
     yield Message(f"{len(nodes) - len(waiting)} of {len(nodes)} Ready.", tuple(advice[:1]))
     if elsewhere is None:
         yield Message("Other Namespaces cannot be listed, and may have more dependents.")
@@ -270,7 +272,7 @@ def _format_row(node: TreeNode, facts: str) -> tuple[str, ...]:
     obj, key = node.item, node.item.key
     trunks = ["   " if last else "│  " for last in node.is_last[:-1]]
     lines = "".join([*trunks, *("└─ " if last else "├─ " for last in node.is_last[-1:])])
-    message = split_response(obj.message.cause)[0] or (f"in the cluster {key.cluster}" if key.cluster else "")
+    message = split_response(obj.message.cause)[0] or (f"in the cluster {cluster_of(key)}" if cluster_of(key) else "")
     if isinstance(obj, ObjectView) and (applied := obj.revisions.shortened().applied):
         message = f"[{applied}] {message}"  # in the last column, so that the others keep their positions
     if facts and obj.ready:
@@ -279,5 +281,5 @@ def _format_row(node: TreeNode, facts: str) -> tuple[str, ...]:
         message = f"{message} [{facts}]"
     name = lines + one_line(f"{key.kind}/{key.name}")
     is_unknown = isinstance(obj, ObjectView) and condition_of(obj.raw.get("status"), "Ready").get("status") == "Unknown"
-    ready = "Unknown" if is_unknown and not obj.key.is_component else str(obj.ready)
+    ready = "Unknown" if is_unknown and not is_component(obj.key) else str(obj.ready)
     return one_line(key.namespace), name, one_line(obj.phase), ready, one_line(obj.reason), message

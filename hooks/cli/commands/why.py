@@ -12,10 +12,12 @@ from hooks.cli.diagnosis.diagnosis import Diagnosis
 from hooks.cli.diagnosis.search import diagnose_objects
 from hooks.cli.objects.arguments import run_with_objects
 from hooks.cli.objects.cached_reader import CachedReader
+from hooks.cli.objects.keys import AnyKey
 from hooks.cli.objects.lookup import find_named_objects
 from hooks.cli.objects.object_client import ObjectClient
-from hooks.cli.objects.views import ObjectKey, ObjectView
+from hooks.cli.objects.views import ObjectView
 from hooks.cli.output.formatting import report_failure
+from hooks.common.kube_types.keys import Key
 
 
 def run(args: Namespace) -> int:
@@ -45,8 +47,8 @@ async def explain(objects: ObjectClient, namespace: str, args: Namespace) -> int
     return 0
 
 
-async def _root_causes(reader: CachedReader, diagnoses: dict[ObjectKey, Diagnosis]) -> list[ObjectView]:
+async def _root_causes(reader: CachedReader, diagnoses: dict[AnyKey, Diagnosis]) -> list[ObjectView]:
     """Returns the cloud objects that are not ready and wait for no other object."""
-    keys = (key for key, item in diagnoses.items() if not (item.ready or item.causes))
+    keys = (key for key, item in diagnoses.items() if isinstance(key, Key) and not (item.ready or item.causes))
     views = [await reader.get_view(key) for key in keys if key.group == GROUP and reader.objects.catalog.get(key.kind)]
     return [view for view in views if isinstance(view, ObjectView)]

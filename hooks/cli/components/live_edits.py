@@ -14,10 +14,12 @@ from hooks.cli.components.edit_fate import AUTOSCALED, Fate, cannot_apply, fate_
 from hooks.cli.components.owned_objects import OwnedObjectReader
 from hooks.cli.components.revisions import current_revision, read_revision
 from hooks.cli.connection.cluster import CommandClient
-from hooks.cli.objects.views import ObjectKey, parse_component
+from hooks.cli.objects.keys import advise_command, key_as_json
+from hooks.cli.objects.views import parse_component
 from hooks.common.advice import Advice
 from hooks.common.advice.details import advice_as_json
 from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.common.text import list_first
@@ -35,7 +37,7 @@ from hooks.component.model.descriptions import Kinds, default_kinds
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import HPA, JOB, has_ttl, is_custom
 from hooks.component.model.names import DIGEST, MOVED, SAP_OPERATOR_NAME
-from hooks.component.model.status import Item, Key, Phase
+from hooks.component.model.status import Item, Phase
 from hooks.component.stored import StoredManifests
 from hooks.kube import KubeClient
 
@@ -46,7 +48,7 @@ _WRITTEN_PHASES = (Phase.CREATING, Phase.UPDATING, Phase.READY)
 class LiveEdit(NamedTuple):
     """The edits of one object that have the same fate, or the deletion of the object if `fields` is empty."""
 
-    key: ObjectKey
+    key: Key
     fields: tuple[FieldEdit, ...]
     fate: Fate
     summary: str
@@ -72,7 +74,7 @@ class LiveEdit(NamedTuple):
             for edit in self.fields
         ]
         fate = {"reverted": self.fate.reverted, "revertedAfter": _format(self.fate.after)}
-        return self.key.as_json() | {"deleted": self.deleted, "fields": fields} | fate | {"message": self.message}
+        return key_as_json(self.key) | {"deleted": self.deleted, "fields": fields} | fate | {"message": self.message}
 
 
 class LiveEdits(NamedTuple):
@@ -135,7 +137,7 @@ class LiveEditFinder:
         self._reader = OwnedObjectReader(cluster)
         self._reads_history = reads_history
         self._kinds, self._has_read_kinds = default_kinds(), False
-        self._edited: dict[ObjectKey, tuple[Item, Raw]] = {}
+        self._edited: dict[Key, tuple[Item, Raw]] = {}
 
     async def find(self, raw: Raw, manifests: Mapping[Key, Raw] | None = None) -> LiveEdits:
         """`manifests` are those that were applied. By default, they are read from the history."""
@@ -196,7 +198,7 @@ class LiveEditFinder:
             live = live if isinstance(whole, KubeFailure) else whole
         if isinstance(live, KubeFailure):
             return live
-        key, now = ObjectKey(item.kind, item.namespace, item.name, item.group), self._cluster.now()
+        key, now = item.key, self._cluster.now()
         if live is None:
             expires = item.key[:2] == JOB and (manifest is None or has_ttl(manifest))
             return [] if expires else [LiveEdit(key, (), fate_of_deletion(component, item), "")]
@@ -244,12 +246,12 @@ def _advise(component: Component, edits: tuple[LiveEdit, ...]) -> Iterator[Advic
         yield from obj.advise_resume("To keep an edit, put it into the source first. To revert all edits")
     if not any(edit.fate.reverted is not False for edit in edits):
         return
-    yield obj.key.advise(remedies.KEEP_EDIT, obj.subject)
+    yield advise_command(obj.key, remedies.KEEP_EDIT, obj.subject)
     if cannot_apply(component) and not any(edit.deleted for edit in edits):
         return
     # After an automatic rollback, `reconcile` would deploy the failed version again.
     if dig(component.raw, "status", "operation", "rollback", "failure") is None:
-        yield obj.key.advise(remedies.RECONCILE, verb="revert")
+        yield advise_command(obj.key, remedies.RECONCILE, verb="revert")
 
 
 def _format(time: datetime | None) -> str | None:

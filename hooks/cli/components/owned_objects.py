@@ -5,10 +5,10 @@ from collections import Counter
 from hooks.cli.connection.cluster import CommandClient, meta, path_if_served
 from hooks.cli.objects.cached_reader import MAX_NAMESPACED_REQUESTS
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.model.names import OWNER_ID
-from hooks.component.model.status import Key
 from hooks.kube.rest import METADATA_LIST, METADATA_ONLY
 
 MAX_GETS_WITHOUT_LIST = 10

@@ -4,15 +4,15 @@ from hooks.cli.components.fetching import SourceState, fetch_state
 from hooks.cli.connection.cluster import path_if_served
 from hooks.cli.objects.inventory import source_of
 from hooks.cli.objects.object_client import FIELD_MANAGER, POLL_INTERVAL, CommandError, ObjectClient, require
-from hooks.cli.objects.views import ObjectKey, ObjectView
+from hooks.cli.objects.views import ObjectView
 from hooks.cli.output.formatting import print_message
 from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, Patched
 from hooks.common.times import format_precise
 from hooks.component.model.source_revisions import matches_revision, short_revision
-from hooks.component.model.status import Key
 from hooks.component.sources import flux
 from hooks.component.sources.blueprints import revision_of
 from hooks.component.sources.flux_origins import FLUX_GROUPS, origins_of
@@ -25,7 +25,7 @@ class SourceClient:
         self._cluster = objects.cluster
         self._resources: ApiResources | None = None
 
-    async def fetch(self, key: ObjectKey, waiting: tuple[ObjectKey, ...] = ()) -> SourceState:
+    async def fetch(self, key: Key, waiting: tuple[Key, ...] = ()) -> SourceState:
         """Makes Flux fetch a source, and before it all that the source is built from. Raises `CommandError`.
 
         `waiting` are the objects that are built from this one. Generators can form a cycle.
@@ -48,7 +48,7 @@ class SourceClient:
             await clock.sleep(POLL_INTERVAL)
         return state
 
-    async def request_fetch(self, key: ObjectKey) -> str:
+    async def request_fetch(self, key: Key) -> str:
         """Returns why the request could not be made, or an empty text."""
         change = {"metadata": {"annotations": {flux.FETCH_REQUEST: format_precise(self._cluster.now())}}}
         path = await self._path(key)
@@ -56,19 +56,19 @@ class SourceClient:
         result = await self._cluster.patch_path(path, change, FIELD_MANAGER)
         return "" if isinstance(result, Patched) else f"cannot ask Flux to fetch {key}: {result.text}"
 
-    async def _require(self, key: ObjectKey) -> Raw:
+    async def _require(self, key: Key) -> Raw:
         live = require(await self.get(key), f"cannot read {key}")
         if live is None:
             raise CommandError(f"{key} does not exist")
         return live
 
-    async def get(self, key: ObjectKey) -> Raw | KubeFailure | None:
+    async def get(self, key: Key) -> Raw | KubeFailure | None:
         """Reads only the metadata of a Blueprint, because its files can be large."""
         path = await self._path(key)
         headers = None if key.group in FLUX_GROUPS else METADATA_ONLY
         return await self._cluster.get_path(path, headers) if isinstance(path, str) else path
 
-    async def _path(self, key: ObjectKey) -> str | KubeFailure | None:
+    async def _path(self, key: Key) -> str | KubeFailure | None:
         resources = self._resources or await self._cluster.resources(fresh=True)
         if isinstance(resources, KubeFailure):
             return resources
@@ -76,7 +76,7 @@ class SourceClient:
         return path_if_served(resources, key.group, resources.find(key.group, key.kind), key.namespace, key.name)
 
 
-def describe_source(key: ObjectKey, live: Raw | KubeFailure | None) -> SourceState | None:
+def describe_source(key: Key, live: Raw | KubeFailure | None) -> SourceState | None:
     """Returns the version that a source has now, or None if the user may not read the source."""
     if isinstance(live, KubeFailure):
         return None if live.permanent else SourceState(message=Message(f"cannot read {key}: {live.text}"))
@@ -90,7 +90,7 @@ def describe_source(key: ObjectKey, live: Raw | KubeFailure | None) -> SourceSta
     return fetch_state(live)
 
 
-def find_origins(key: ObjectKey, live: Raw) -> list[ObjectKey]:
+def find_origins(key: Key, live: Raw) -> list[Key]:
     """Returns the objects from which Flux builds this one."""
     origins = origins_of(Key(key.group, key.kind, key.namespace, key.name), live)
     return [key._replace(**origin._asdict()) for origin in origins]

@@ -3,14 +3,17 @@
 from typing import NamedTuple
 
 from hooks.aruba.kinds import discover
+from hooks.aruba.model.keys import cloud_key
 from hooks.cli.objects.cached_reader import CachedReader
-from hooks.cli.objects.inventory import inventory_of
-from hooks.cli.objects.views import ObjectKey, ObjectView, parse_object
+from hooks.cli.objects.inventory import local_entries
+from hooks.cli.objects.keys import display_order, is_component, is_schedule
+from hooks.cli.objects.views import ObjectView, parse_object
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dict_at, dig
 from hooks.common.kube_types.results import KubeFailure
 
 
-def last_copy_of(schedule: ObjectView) -> list[ObjectKey]:
+def last_copy_of(schedule: ObjectView) -> list[Key]:
     """Returns the newest copy, if there is one."""
     kind, name = dig(schedule.raw, "spec", "template", "kind"), dig(schedule.raw, "status", "lastCopy")
     return [schedule.key._replace(kind=kind, name=name)] if kind and name else []
@@ -19,7 +22,7 @@ def last_copy_of(schedule: ObjectView) -> list[ObjectKey]:
 def _needs_person(obj: ObjectView) -> bool:
     """Whether a Component is suspended, rolled back or waiting for a consent. Its parent can be Ready meanwhile."""
     paths = (("spec", "suspend"), ("status", "operation", "rollback"), ("status", "unconfirmed"))
-    return obj.key.is_component and any(dig(obj.raw, *path) for path in paths)
+    return is_component(obj.key) and any(dig(obj.raw, *path) for path in paths)
 
 
 def _is_unhealthy(obj: ObjectView) -> bool:
@@ -40,7 +43,7 @@ class FailureFinder:
 
     def __init__(self, reader: CachedReader) -> None:
         self._reader = reader
-        self._by_owner: dict[ObjectKey, dict[ObjectKey | None, list[ObjectKey]] | None] = {}
+        self._by_owner: dict[Key, dict[Key | None, list[Key]] | None] = {}
 
     async def find(self, top: ObjectView) -> Findings:
         failing: list[ObjectView] = []
@@ -55,28 +58,28 @@ class FailureFinder:
                         (failing if has_problem else todo).append(found)
                     elif found is not None:
                         unread.append(str(key))
-        return Findings(sorted(failing, key=lambda obj: obj.key), list(dict.fromkeys(unread)))
+        return Findings(sorted(failing, key=lambda obj: display_order(obj.key)), list(dict.fromkeys(unread)))
 
-    async def _keys_below(self, obj: ObjectView, unread: list[str]) -> list[ObjectKey]:
-        keys = [] if obj.ready else [ObjectKey(*name) for name in obj.message.objects]
-        if obj.key.is_component:
-            return [*keys, *(entry.key for entry in inventory_of(obj))]
-        if obj.key.is_schedule:
+    async def _keys_below(self, obj: ObjectView, unread: list[str]) -> list[Key]:
+        keys = [] if obj.ready else list(obj.message.objects)
+        if is_component(obj.key):
+            return [*keys, *(key for key, _ in local_entries(obj))]
+        if is_schedule(obj.key):
             return [*keys, *last_copy_of(obj)]
         catalog = self._reader.objects.catalog
         for kind in catalog.children(catalog[obj.key.kind]):
-            by_owner = await self._list_by_owner(ObjectKey(str(kind), "", ""))
+            by_owner = await self._list_by_owner(cloud_key(str(kind), "", ""))
             if by_owner is None:
-                by_owner = await self._list_by_owner(ObjectKey(str(kind), obj.key.namespace, ""))
+                by_owner = await self._list_by_owner(cloud_key(str(kind), obj.key.namespace, ""))
                 unread.append(f"the kind {kind}" if by_owner is None else "other Namespaces")
             keys += (by_owner or {}).get(obj.key, ())
         return keys
 
-    async def _list_by_owner(self, collection: ObjectKey) -> dict[ObjectKey | None, list[ObjectKey]] | None:
+    async def _list_by_owner(self, collection: Key) -> dict[Key | None, list[Key]] | None:
         """Returns None if the collection cannot be listed."""
         if collection not in self._by_owner:
             listed = await self._reader.list_collection(collection)
-            by_owner: dict[ObjectKey | None, list[ObjectKey]] = {}
+            by_owner: dict[Key | None, list[Key]] = {}
             for key, raw in listed.items() if isinstance(listed, dict) else ():
                 by_owner.setdefault(parse_object(self._reader.objects.catalog, key, raw).owner, []).append(key)
             self._by_owner[collection] = None if isinstance(listed, KubeFailure) else by_owner

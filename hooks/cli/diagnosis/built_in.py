@@ -4,19 +4,21 @@ from hooks.cli.diagnosis import remedies, service, workload
 from hooks.cli.diagnosis.diagnosis import Candidate, Cause, Diagnosis, SearchContext
 from hooks.cli.objects.arguments import describe_scope
 from hooks.cli.objects.cached_reader import CachedReader
+from hooks.cli.objects.keys import advise_command
 from hooks.cli.objects.object_client import CommandError, require
-from hooks.cli.objects.views import ObjectKey, component_key
 from hooks.cli.remedies import EXPLAIN
-from hooks.common.advice import Message
+from hooks.common.advice import Message, Subject
 from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.observe.ownership import is_deleting, owner_of
 from hooks.component.engine.observe.pods import blocks_workload
+from hooks.component.model.keys import component_key
 from hooks.component.model.kinds import NAMESPACE, POD, SERVICE, SHORT_NAMES
 
 
-async def split_arguments(reader: CachedReader, namespace: str, words: list[str]) -> tuple[list[ObjectKey], list[str]]:
+async def split_arguments(reader: CachedReader, namespace: str, words: list[str]) -> tuple[list[Key], list[str]]:
     """Returns the objects of these kinds that the words name, and the other words.
 
     The first word is a kind, as in `job migrate`, unless a Component or cloud object has that word as its name.
@@ -30,16 +32,16 @@ async def split_arguments(reader: CachedReader, namespace: str, words: list[str]
     return [key for _, key in parsed if key], [word for word, key in parsed if key is None]
 
 
-def _parse_key(argument: str, namespace: str) -> ObjectKey | None:
+def _parse_key(argument: str, namespace: str) -> Key | None:
     """Returns the object of an argument `KIND/NAME`, if it has one of these kinds in a spelling of kubectl."""
     prefix, _, name = argument.rpartition("/")
     for (group, kind), short_name in SHORT_NAMES.items():
         if prefix.lower().removesuffix(f".{group}") in (kind.lower(), f"{kind.lower()}s", short_name):
-            return ObjectKey(kind, "" if (group, kind) == NAMESPACE else namespace, name, group)
+            return Key(group, kind, "" if (group, kind) == NAMESPACE else namespace, name)
     return None
 
 
-async def examine(context: SearchContext, key: ObjectKey) -> Cause:
+async def examine(context: SearchContext, key: Key) -> Cause:
     """Returns where the search for causes begins. Raises `CommandError` if the object cannot be read."""
     is_namespace = (key.group, key.kind) == NAMESPACE
     if not is_namespace and not key.namespace:
@@ -83,7 +85,7 @@ async def _refer_to_component(context: SearchContext, raw: Raw) -> Message:
         problem = "waits for a confirmation"
     else:
         return Message()
-    return Message(f"It belongs to {key}, which {problem}.", (key.advise(EXPLAIN),))
+    return Message(f"It belongs to {key}, which {problem}.", (advise_command(key, EXPLAIN),))
 
 
 def _is_ready(context: SearchContext, obj: Candidate) -> bool:
@@ -94,7 +96,7 @@ def _is_ready(context: SearchContext, obj: Candidate) -> bool:
     return workload.readiness_of(context, obj).ready
 
 
-async def _diagnose_namespace(context: SearchContext, key: ObjectKey, raw: Raw) -> Diagnosis:
+async def _diagnose_namespace(context: SearchContext, key: Key, raw: Raw) -> Diagnosis:
     """Continues with the Components and cloud objects that are not ready, or that a deletion waits for."""
     listing = await context.reader.list_all(key.name)
     if listing.incomplete:
@@ -105,5 +107,5 @@ async def _diagnose_namespace(context: SearchContext, key: ObjectKey, raw: Raw) 
         return Diagnosis(key, "Active", message=message, causes=causes, ready=True, despite_causes=True)
     conditions = conditions_by_type(dig(raw, "status", "conditions")).values()
     obstacles = ". ".join(str(item.get("message")) for item in conditions if item.get("status") == "True")
-    steps = Message() if causes else Message("", (remedies.DESCRIBE.advise(key.subject),))
+    steps = Message() if causes else Message("", (remedies.DESCRIBE.advise(Subject(key)),))
     return Diagnosis(key, "Terminating", message=Message(obstacles), steps=steps, causes=causes)

@@ -23,9 +23,11 @@ from hooks.cli.diagnosis.diagnosis import (
 )
 from hooks.cli.diagnosis.remedies import SHOW_REQUESTS
 from hooks.cli.objects.deleters import advise_cancellation, find_deleter, is_namespace_deleting
-from hooks.cli.objects.views import IN_PROGRESS_REASONS, ObjectKey, ObjectView
+from hooks.cli.objects.keys import advise_command, display_order, is_component, is_schedule
+from hooks.cli.objects.views import IN_PROGRESS_REASONS, ObjectView
 from hooks.common.advice import Advice, Message
 from hooks.common.kube_types.conditions import condition_of
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.model.messages import without_advice
@@ -48,7 +50,7 @@ _INVALID_REQUEST = re.compile(r"\(HTTP (400|422)\b")
 
 async def _find_causes(context: SearchContext, obj: ObjectView) -> list[Cause]:
     """Returns the other objects that keep this one from being ready, or from being deleted."""
-    causes: dict[ObjectKey, Cause] = {}
+    causes: dict[Key, Cause] = {}
     for key in _possible_causes(context.reader.objects.catalog, obj):
         other = await context.reader.get_view(key)
         if isinstance(other, KubeFailure):
@@ -59,7 +61,7 @@ async def _find_causes(context: SearchContext, obj: ObjectView) -> list[Cause]:
         elif other is not None and (other.deleting or (not obj.deleting and _is_blocked_by(obj, other))):
             causes[key] = Candidate(key, other.raw)
     run_failed = condition_of(obj.raw.get("status"), LAST_RUN_FAILED).get("status") == "True"
-    for key in last_copy_of(obj) if obj.key.is_schedule and run_failed else ():
+    for key in last_copy_of(obj) if is_schedule(obj.key) and run_failed else ():
         if isinstance(copy := await context.reader.get_view(key), ObjectView) and not copy.ready:
             causes[key] = Candidate(key, copy.raw)
     return list(causes.values())
@@ -71,7 +73,7 @@ async def diagnose(context: SearchContext, obj: ObjectView) -> Diagnosis:
     cancellation = (
         await advise_cancellation(context.reader, deleter) if obj.deleting or UNDELETE in obj.annotations else ()
     )
-    if deleter.key.is_component or (obj.deleting and not cancellation):
+    if is_component(deleter.key) or (obj.deleting and not cancellation):
         obj = obj._replace(message=without_advice(obj.message, UNDELETE_OBJECT, UNDELETE_APPLIED))
     steps = Message() if causes else _next_steps(obj, deleter, cancellation)
     if obj.deleting and not (causes or cancellation) and _can_cancel(obj, deleter):
@@ -80,7 +82,7 @@ async def diagnose(context: SearchContext, obj: ObjectView) -> Diagnosis:
             "resource, and import it into another Namespace."
         )
         steps = Message(remark, (KEEP_RESOURCE.advise(obj.subject),))
-    elif not (obj.deleting or obj.key.is_schedule) and await is_namespace_deleting(context.reader, obj):
+    elif not (obj.deleting or is_schedule(obj.key)) and await is_namespace_deleting(context.reader, obj):
         remark = (
             "Its Namespace is being deleted, and waits for it. Without its protection, its resource is deleted too."
         )
@@ -96,7 +98,7 @@ async def diagnose(context: SearchContext, obj: ObjectView) -> Diagnosis:
     return await context.with_failures_below(obj, diagnosis._replace(is_fine=not has_remark))
 
 
-def _possible_causes(catalog: Catalog, obj: ObjectView) -> list[ObjectKey]:
+def _possible_causes(catalog: Catalog, obj: ObjectView) -> list[Key]:
     """Returns the possible causes. A missing reference is one even if the status complains about a mismatch."""
     if obj.is_healthy or obj.suspended or not obj.reason:
         return []
@@ -105,13 +107,20 @@ def _possible_causes(catalog: Catalog, obj: ObjectView) -> list[ObjectKey]:
         if obj.reason == RESIZE_BLOCKED:
             return [key for key in keys if key in _awaited(obj)]
         if obj.reason in WAITING_REASONS:  # a server also waits for rules and other servers, without a reference
-            return [*keys, *(key for key in sorted(_awaited(obj)) if key not in keys and catalog.get(key.kind))]
+            return [
+                *keys,
+                *(key for key in sorted(_awaited(obj), key=display_order) if key not in keys and catalog.get(key.kind)),
+            ]
         return keys if obj.reason.endswith("Mismatch") else []
-    return [key for key in sorted(_awaited(obj)) if obj.reason in WAITING_REASONS and catalog.get(key.kind)]
+    return [
+        key
+        for key in sorted(_awaited(obj), key=display_order)
+        if obj.reason in WAITING_REASONS and catalog.get(key.kind)
+    ]
 
 
-def _awaited(obj: ObjectView) -> set[ObjectKey]:
-    return {ObjectKey(*name) for name in obj.message.objects}
+def _awaited(obj: ObjectView) -> set[Key]:
+    return set(obj.message.objects)
 
 
 def _is_blocked_by(obj: ObjectView, other: ObjectView) -> bool:
@@ -130,12 +139,12 @@ def _next_steps(obj: ObjectView, deleter: ObjectView, cancellation: tuple[Advice
         return Message("", obj.advise_resume())
     if obj.is_outdated:
         return not_processed(obj)
-    if obj.reason == PAUSED and not deleter.key.is_component:
+    if obj.reason == PAUSED and not is_component(deleter.key):
         return Message()  # the operator's message has the command, and the manifest is back already
     if obj.deleting and not obj.deletion_sent:
         return Message("", cancellation)
     if dig(obj.raw, "status", "nextAttemptTime") and obj.reason not in IN_PROGRESS_REASONS:
-        return Message("", (obj.key.advise(remedies.RECONCILE, verb="retry"), *_advise_on_refusal(obj)))
+        return Message("", (advise_command(obj.key, remedies.RECONCILE, verb="retry"), *_advise_on_refusal(obj)))
     return Message("", _advise_on_refusal(obj))
 
 
@@ -143,7 +152,7 @@ def _advise_on_refusal(obj: ObjectView) -> tuple[Advice, ...]:
     """Points to the request if the cloud has called it invalid, also in a form that the operator does not know."""
     is_invalid = _INVALID_REQUEST.search(str(dig(obj.raw, "status", "lastError") or "")) is not None
     has_advice = any(advice.name == OVERRIDE_MEMBER.name for advice in obj.message.advice)
-    return (obj.key.advise(SHOW_REQUESTS),) if is_invalid and not (obj.ready or has_advice) else ()
+    return (advise_command(obj.key, SHOW_REQUESTS),) if is_invalid and not (obj.ready or has_advice) else ()
 
 
 def _can_cancel(obj: ObjectView, deleter: ObjectView) -> bool:
@@ -151,6 +160,6 @@ def _can_cancel(obj: ObjectView, deleter: ObjectView) -> bool:
     is_unfinished = UNDELETE in obj.annotations
     if obj.deletion_sent and not is_unfinished:
         return False
-    if deleter.key.is_component:
+    if is_component(deleter.key):
         return True
     return deleter.annotations.get(DELETE_POLICY, "delete") == "delete" and (is_unfinished or not deleter.deletion_sent)

@@ -14,10 +14,19 @@ from hooks.cli.diagnosis.diagnosis import (
     unreadable_diagnosis,
 )
 from hooks.cli.diagnosis.unseen_inputs import find_unseen_inputs
-from hooks.cli.objects.inventory import InventoryEntry, dependencies_of, inventory_of, source_of, summary_of
-from hooks.cli.objects.views import ObjectKey, ObjectView, component_key, parse_object
+from hooks.cli.objects.inventory import (
+    InventoryEntry,
+    dependencies_of,
+    inventory_of,
+    local_entries,
+    source_of,
+    summary_of,
+)
+from hooks.cli.objects.keys import AnyKey, RemoteKey, advise_command, display_order, is_component, without_cluster
+from hooks.cli.objects.views import ObjectView, parse_object
 from hooks.cli.remedies import EXPLAIN, RECONCILE
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import capitalize, list_first
@@ -39,8 +48,8 @@ async def diagnose(context: SearchContext, obj: ObjectView) -> Diagnosis:
         causes = await _deletion_blockers(context, obj) or await _dependent_causes(context, obj)
     elif obj.is_healthy:
         causes = [*await _source_causes(context, obj), *await _outdated_daemon_sets(context, obj)]
-    elif (parent := parent_of(obj.raw)) and _is_about(obj, component_key(*parent)) and obj.phase != State.ERROR:
-        causes = await _parent_causes(context, component_key(*parent))
+    elif (parent := parent_of(obj.raw)) and _is_about(obj, parent) and obj.phase != State.ERROR:
+        causes = await _parent_causes(context, parent)
     elif not (obj.suspended or obj.is_outdated):
         causes = [*await _source_causes(context, obj), *await _dependency_causes(context, obj)]
         causes = causes or await _dependent_causes(context, obj)
@@ -87,8 +96,8 @@ def _way_out(obj: ObjectView, component: Component, causes: list[Cause]) -> Mess
         return None
     retry = Message() if causes else _next_steps(obj)
     if component.status.history and (previous := component.status.history[-1]).secret:
-        return retry.with_advice(obj.key.advise(remedies.ROLL_BACK, revision=previous.revision))
-    if causes and all(cause.key.is_component for cause in causes):
+        return retry.with_advice(advise_command(obj.key, remedies.ROLL_BACK, revision=previous.revision))
+    if causes and all(is_component(cause.key) for cause in causes):
         return retry  # nothing of this Component has failed
     return retry.with_cause(
         "No earlier revision is stored. To go back, deploy the previous files and values, or revert the commit."
@@ -108,7 +117,7 @@ async def with_notable_children(context: SearchContext, obj: ObjectView, diagnos
     finder = LiveEditFinder(context.reader.objects.cluster, reads_history=False)
     held, edited, todo, visited = [], [], [obj], {obj.key}
     while todo and diagnosis.is_fine:
-        for key in (entry.key for entry in inventory_of(todo.pop()) if entry.key.is_component):
+        for key in (entry.key for entry in inventory_of(todo.pop()) if is_component(entry.key)):
             if key not in visited and isinstance(child := await context.reader.get_view(key), ObjectView):
                 visited.add(key)
                 todo.append(child)
@@ -121,7 +130,7 @@ async def with_notable_children(context: SearchContext, obj: ObjectView, diagnos
     if not remarks:
         return diagnosis
     first = (held or edited)[0]
-    return diagnosis._replace(steps=Message(" ".join(remarks), (first.advise(EXPLAIN),)), is_fine=False)
+    return diagnosis._replace(steps=Message(" ".join(remarks), (advise_command(first, EXPLAIN),)), is_fine=False)
 
 
 def _next_steps(obj: ObjectView) -> Message:
@@ -134,7 +143,7 @@ def _next_steps(obj: ObjectView) -> Message:
     if not may_help:
         return Message()
     remark = "If the mistake is in the files or the values, correct them, because a retry does not help then."
-    return Message(remark, (obj.key.advise(RECONCILE, verb="retry"),))
+    return Message(remark, (advise_command(obj.key, RECONCILE, verb="retry"),))
 
 
 def _needs_attention(obj: ObjectView) -> bool:
@@ -145,8 +154,8 @@ def _needs_attention(obj: ObjectView) -> bool:
     return any((obj.message.advice, status.get("staleSource"), status.get("unconfirmed"), is_unstored, keeps_objects))
 
 
-def _is_about(obj: ObjectView, key: ObjectKey) -> bool:
-    return key.subject.key in obj.message.objects
+def _is_about(obj: ObjectView, key: AnyKey) -> bool:
+    return without_cluster(key) in obj.message.objects
 
 
 async def _source_causes(context: SearchContext, obj: ObjectView) -> list[Cause]:
@@ -166,7 +175,7 @@ async def _source_causes(context: SearchContext, obj: ObjectView) -> list[Cause]
     return await workload.find_failing_origins(context, source) if key.kind == EXTERNAL_ARTIFACT else []
 
 
-async def _parent_causes(context: SearchContext, key: ObjectKey) -> list[Cause]:
+async def _parent_causes(context: SearchContext, key: Key) -> list[Cause]:
     """Returns the parent of a child that waits for its new spec or for its deletion.
 
     The search ends at a healthy parent, because the advice for its other children could be mistaken for this one's.
@@ -179,7 +188,7 @@ async def _parent_causes(context: SearchContext, key: ObjectKey) -> list[Cause]:
 
 async def _outdated_daemon_sets(context: SearchContext, obj: ObjectView) -> list[Cause]:
     """Returns the DaemonSets that count as ready, although their Pods are updated only when somebody deletes them."""
-    keys = (entry.key for entry in inventory_of(obj) if not entry.key.cluster)
+    keys = (key for key, _ in local_entries(obj))
     found = {key: await context.reader.get(key) for key in keys if (key.group, key.kind) == workload.DAEMON_SET}
     return [
         Candidate(key, raw)
@@ -206,9 +215,8 @@ async def _deletion_blockers(context: SearchContext, obj: ObjectView) -> list[Ca
     """Returns the Components that must be deleted first. They can be in any namespace."""
     if obj.phase != State.DELETION_PENDING:
         return []
-    keys = [ObjectKey(*name) for name in obj.message.objects]
     causes: list[Cause] = []
-    for key in (key for key in keys if key.is_component and key != obj.key):
+    for key in (key for key in obj.message.objects if is_component(key) and key != obj.key):
         other = await context.reader.get_view(key)
         if isinstance(other, ObjectView) and obj.key in dependencies_of(other):
             steps = Message("", (remedies.DROP_DEPENDENCY.advise(other.subject, dependency=obj.key.name),))
@@ -230,7 +238,7 @@ async def _dependent_causes(context: SearchContext, obj: ObjectView) -> list[Cau
     checked = rules_of(health_checks.spec_of(obj))
     found = [
         await _dependent_cause(context, entry, (entry.key.group, entry.key.kind) in checked)
-        for entry in sorted(waiting, key=lambda entry: entry.key)
+        for entry in sorted(waiting, key=lambda entry: display_order(entry.key))
     ]
     return [cause for cause in found if cause is not None]
 
@@ -238,7 +246,7 @@ async def _dependent_causes(context: SearchContext, obj: ObjectView) -> list[Cau
 async def _dependent_cause(context: SearchContext, entry: InventoryEntry, by_expression: bool) -> Cause | None:
     """`by_expression`: a health check decides its readiness, so the operator's result is repeated."""
     key = entry.key
-    if key.cluster:
+    if isinstance(key, RemoteKey):
         steps = Message(f"It is in the cluster {key.cluster}. Inspect it there.")
         return Diagnosis(key, entry.phase, entry.reason, entry.message, steps)
     found = await context.reader.get(key)
@@ -253,7 +261,7 @@ async def _dependent_cause(context: SearchContext, entry: InventoryEntry, by_exp
     return Diagnosis(key, entry.phase, entry.reason, entry.message) if by_expression else None
 
 
-def _is_healthy(context: SearchContext, key: ObjectKey, raw: Raw) -> bool:
+def _is_healthy(context: SearchContext, key: Key, raw: Raw) -> bool:
     objects = context.reader.objects
     if objects.supports(key):
         return parse_object(objects.catalog, key, raw).is_healthy

@@ -10,8 +10,10 @@ from hooks.cli import remedies
 from hooks.cli.components.live_edits import LiveEdits
 from hooks.cli.diagnosis.below import FailureFinder
 from hooks.cli.objects.cached_reader import CachedReader
-from hooks.cli.objects.views import ObjectKey, ObjectView
+from hooks.cli.objects.keys import AnyKey, advise_command, is_component
+from hooks.cli.objects.views import ObjectView
 from hooks.common.advice import Advice, Message, Subject, Tool
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
@@ -27,7 +29,7 @@ MAX_SUGGESTIONS = 10
 class Candidate(NamedTuple):
     """An object that is still to be examined."""
 
-    key: ObjectKey
+    key: Key
     raw: Raw
 
     @property
@@ -36,7 +38,7 @@ class Candidate(NamedTuple):
 
 
 class Diagnosis(NamedTuple):
-    key: ObjectKey
+    key: AnyKey
     phase: str
     reason: str = ""
     message: Message = Message()
@@ -83,14 +85,16 @@ Cause = Diagnosis | Candidate
 def diagnosis_of(obj: ObjectView, steps: Message, causes: list[Cause]) -> Diagnosis:
     diagnosis = Diagnosis(obj.key, obj.phase, obj.reason, obj.message, steps, tuple(causes), obj.is_healthy)
     diagnosis = diagnosis._replace(failing=obj.failing)
-    return diagnosis._replace(revisions=obj.revisions) if obj.key.is_component else diagnosis
+    return diagnosis._replace(revisions=obj.revisions) if is_component(obj.key) else diagnosis
 
 
 def not_processed(obj: ObjectView) -> Message:
-    return Message("The operator has not processed the latest change yet.", (obj.key.advise(remedies.CHECK_OPERATOR),))
+    return Message(
+        "The operator has not processed the latest change yet.", (advise_command(obj.key, remedies.CHECK_OPERATOR),)
+    )
 
 
-def unreadable_diagnosis(key: ObjectKey, failure: KubeFailure, message: str = "") -> Diagnosis:
+def unreadable_diagnosis(key: Key, failure: KubeFailure, message: str = "") -> Diagnosis:
     """Returns the diagnosis of an object that cannot be read. `message` is what other objects report about it."""
     return Diagnosis(key, UNREADABLE, message=Message(f"{message} ({failure.text})" if message else failure.text))
 
@@ -100,7 +104,7 @@ class SearchContext:
 
     def __init__(self, reader: CachedReader) -> None:
         self.reader = reader
-        self._suggestions: dict[ObjectKey, str] = {}
+        self._suggestions: dict[Key, str] = {}
         self._failures = FailureFinder(reader)
 
     async def with_failures_below(self, obj: ObjectView, diagnosis: Diagnosis) -> Diagnosis:
@@ -112,7 +116,7 @@ class SearchContext:
             return diagnosis._replace(steps=steps, is_fine=False)
         return diagnosis.with_problems_below([Candidate(other.key, other.raw) for other in failing])
 
-    async def diagnose_missing(self, key: ObjectKey, field: str, user: Subject) -> Diagnosis:
+    async def diagnose_missing(self, key: Key, field: str, user: Subject) -> Diagnosis:
         """Returns the diagnosis of an object that does not exist, although a field of `user` names it."""
         if key not in self._suggestions and len(self._suggestions) < MAX_SUGGESTIONS:
             self._suggestions[key] = await self._suggest_name(key)
@@ -120,7 +124,7 @@ class SearchContext:
         remark = f"Create it, or correct {field} of {user.key}{place}.{self._suggestions.get(key, '')}"
         return Diagnosis(key, NOT_FOUND, steps=Message(remark))
 
-    async def _suggest_name(self, key: ObjectKey) -> str:
+    async def _suggest_name(self, key: Key) -> str:
         listing = await self.reader.list_collection(key._replace(namespace="", name=""))
         if isinstance(listing, KubeFailure):  # few people may list all namespaces
             listing = await self.reader.list_collection(key._replace(name=""))

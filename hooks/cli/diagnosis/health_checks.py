@@ -5,9 +5,11 @@ from typing import NamedTuple
 
 from hooks.cli.diagnosis import remedies
 from hooks.cli.diagnosis.diagnosis import NOT_READY, Candidate, Diagnosis, SearchContext
-from hooks.cli.objects.inventory import inventory_of
-from hooks.cli.objects.views import ObjectKey, ObjectView
+from hooks.cli.objects.inventory import inventory_of, local_entries
+from hooks.cli.objects.keys import is_component
+from hooks.cli.objects.views import ObjectView
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import capitalize, list_first
@@ -22,7 +24,7 @@ _PATCH = '{"spec":{"bundledHealthChecks":true}}'
 
 
 class _Findings(NamedTuple):
-    problems: dict[ObjectKey, Diagnosis]
+    problems: dict[Key, Diagnosis]
     unread: list[str]
 
 
@@ -33,7 +35,7 @@ async def with_checked_objects(context: SearchContext, obj: ObjectView, diagnosi
     while todo:
         component = todo.pop()
         await _check_objects(context, component, findings)
-        for key in (entry.key for entry in inventory_of(component) if entry.key.is_component):
+        for key in (entry.key for entry in inventory_of(component) if is_component(entry.key)):
             if key not in visited and obj.is_healthy:
                 visited.add(key)
                 child = await context.reader.get_view(key)
@@ -51,10 +53,9 @@ async def with_checked_objects(context: SearchContext, obj: ObjectView, diagnosi
 
 async def _check_objects(context: SearchContext, obj: ObjectView, findings: _Findings) -> None:
     rules = _rules_for(obj)
-    for entry in inventory_of(obj):
-        key = entry.key
+    for key, entry in local_entries(obj):
         rule = rules.get((key.group, key.kind))
-        if rule is None or key.cluster or entry.is_dropped or entry.reason == "Hook" or not entry.started:
+        if rule is None or entry.is_dropped or entry.reason == "Hook" or not entry.started:
             continue
         raw = await context.reader.get(key)
         if isinstance(raw, KubeFailure) and not _waits_for_checks(obj):
@@ -89,7 +90,7 @@ def _reports_failures(obj: ObjectView) -> bool:
     return spec is None or spec.bundledHealthChecks is not False
 
 
-def _assess(context: SearchContext, key: ObjectKey, raw: Raw, rule: Rule) -> ReadinessResult:
+def _assess(context: SearchContext, key: Key, raw: Raw, rule: Rule) -> ReadinessResult:
     from hooks.component.render.health_checks import evaluate  # noqa: PLC0415 - slow to import
 
     live = {"apiVersion": f"{key.group}/v1", "kind": key.kind, **raw}  # the items of a list may lack their kind

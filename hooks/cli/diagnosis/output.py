@@ -1,6 +1,6 @@
 """Writes the diagnoses of `why` for people and for programs."""
 
-from collections.abc import Callable, Hashable, Iterator
+from collections.abc import Callable, Hashable, Iterator, Sequence
 from typing import NamedTuple
 
 from hooks.aruba.engine.decide.failures import DELETE_RULES, WRITE_RULES
@@ -10,7 +10,8 @@ from hooks.aruba.model.phases import GROUP
 from hooks.cli.components.live_edits import LiveEdits
 from hooks.cli.diagnosis.diagnosis import NOT_FOUND, NOT_READY, UNREADABLE, Diagnosis
 from hooks.cli.objects.consents import with_confirm_command
-from hooks.cli.objects.views import ObjectKey, format_revisions
+from hooks.cli.objects.keys import AnyKey, cluster_of, is_component, key_as_json, without_cluster
+from hooks.cli.objects.views import format_revisions
 from hooks.cli.output.colours import Colour, colour_of_state, paint
 from hooks.cli.output.formatting import wrap_message
 from hooks.common.advice import Advice, Message
@@ -43,10 +44,10 @@ class Paragraph(NamedTuple):
     colour: Colour | None = None
 
 
-def as_json(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis], with_flags: WithFlags) -> Raw:
+def as_json(requested: Sequence[AnyKey], diagnoses: dict[AnyKey, Diagnosis], with_flags: WithFlags) -> Raw:
     """Returns the diagnoses as a flat list, because causes can be shared and can form a cycle."""
     objects = [
-        item.key.as_json()
+        key_as_json(item.key)
         | {
             "phase": item.phase,
             "ready": item.ready,
@@ -55,17 +56,17 @@ def as_json(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis], w
             "advice": str(Message(item.remark, tuple(map(with_flags, item.advice)))),
             "remedies": [advice_as_json(with_flags(advice)) for advice in _all_advice(item)],
         }
-        | {"causes": [cause.key.as_json() for cause in item.causes]}
+        | {"causes": [key_as_json(cause.key) for cause in item.causes]}
         | ({"revisions": item.revisions._asdict()} if item.revisions else {})
         | ({"liveEdits": item.live_edits.as_json()} if item.live_edits else {})
         for item in diagnoses.values()
     ]
     roots = [item.key for item in diagnoses.values() if not item.causes and not (item.ready and item.key in requested)]
-    asked = [key.as_json() for key in requested]
-    return {"asked": asked, "objects": objects, "rootCauses": [key.as_json() for key in roots]}
+    asked = [key_as_json(key) for key in requested]
+    return {"asked": asked, "objects": objects, "rootCauses": [key_as_json(key) for key in roots]}
 
 
-def as_text(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis], with_flags: WithFlags) -> Iterator[str]:
+def as_text(requested: Sequence[AnyKey], diagnoses: dict[AnyKey, Diagnosis], with_flags: WithFlags) -> Iterator[str]:
     for paragraph in as_paragraphs(requested, diagnoses, with_flags):
         indent = "  " * paragraph.depth
         if paragraph.is_headline:
@@ -76,7 +77,7 @@ def as_text(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis], w
 
 
 def as_paragraphs(
-    requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis], with_flags: WithFlags
+    requested: Sequence[AnyKey], diagnoses: dict[AnyKey, Diagnosis], with_flags: WithFlags
 ) -> Iterator[Paragraph]:
     """Yields each object once, with its causes below it, and then what to do. Advice that destroys data ends it."""
     advised: dict[Advice, int] = {}  # with its depth. Less indentation would make it look like the recommendation
@@ -85,7 +86,11 @@ def as_paragraphs(
             yield part
             continue
         item, depth = part
-        new = [advice for advice in with_confirm_command(_all_advice(item), item.key) if advice not in advised]
+        new = [
+            advice
+            for advice in with_confirm_command(_all_advice(item), without_cluster(item.key))
+            if advice not in advised
+        ]
         advised |= dict.fromkeys(new, depth)
         edits = item.live_edits or LiveEdits()
         # Below a failure, what could not be checked would only distract from the cause.
@@ -105,12 +110,12 @@ def _all_advice(item: Diagnosis) -> tuple[Advice, ...]:
 
 
 def _walk(
-    requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis]
+    requested: Sequence[AnyKey], diagnoses: dict[AnyKey, Diagnosis]
 ) -> Iterator[Paragraph | tuple[Diagnosis, int]]:
     """Yields the paragraphs about each object. After those of its causes, it yields the diagnosis with its depth."""
-    printed: set[ObjectKey] = set()
+    printed: set[AnyKey] = set()
     same_error = _group_by_error(diagnoses)
-    stack: list[tuple[ObjectKey | Diagnosis | list[str], int, list[str] | None, str]]
+    stack: list[tuple[AnyKey | Diagnosis | list[str], int, list[str] | None, str]]
     stack = [(key, 0, None, "") for key in reversed(requested)]
     while stack:
         key, depth, same_causes, conjunction = stack.pop()
@@ -143,15 +148,15 @@ def _walk(
         siblings: list[str] = []
         stack += ((item, depth + 1, None, ""), (siblings, depth + 1, None, ""))
         summed, conjunction = (
-            siblings if key.is_component and causes[1:] else None,
+            siblings if is_component(key) and causes[1:] else None,
             "but " if item.despite_causes else "because ",
         )
         stack += ((cause, depth + 1, summed, conjunction) for cause in reversed(causes))
 
 
-def _group_by_error(diagnoses: dict[ObjectKey, Diagnosis]) -> dict[ObjectKey, list[ObjectKey]]:
+def _group_by_error(diagnoses: dict[AnyKey, Diagnosis]) -> dict[AnyKey, list[AnyKey]]:
     """Returns for each cloud object with an error of the cloud all objects that have this error."""
-    groups: dict[Hashable, list[ObjectKey]] = {}
+    groups: dict[Hashable, list[AnyKey]] = {}
     for key, item in diagnoses.items():
         if key.group == GROUP and item.reason in _CLOUD_ERROR_REASONS and not item.causes:
             groups.setdefault(_identify_error(item), []).append(key)
@@ -166,7 +171,7 @@ def _identify_error(item: Diagnosis) -> Hashable:
     return item.reason, cause, item.message.advice, item.remark
 
 
-def _list_affected(keys: list[ObjectKey]) -> str:
+def _list_affected(keys: list[AnyKey]) -> str:
     names = ", ".join(map(str, keys[:MAX_AFFECTED]))
     rest = ", and others that -o json lists" if len(keys) > MAX_AFFECTED else ""
     return f"The same cause affects {len(keys)} more: {names}{rest}"
@@ -184,7 +189,7 @@ def _describe_state(item: Diagnosis) -> tuple[str, str]:
     """Returns the verb of the headline, unless the state includes it, and the state."""
     if item.phase in (NOT_FOUND, UNREADABLE):
         return "", "does not exist" if item.phase == NOT_FOUND else "may not be Ready"
-    no_status = not item.key.cluster and (item.key.group == GROUP or item.key.is_component) and "no status yet"
+    no_status = not cluster_of(item.key) and (item.key.group == GROUP or is_component(item.key)) and "no status yet"
     reason = "" if item.reason == item.phase else item.reason or no_status
     phase = "not ready" if item.phase == NOT_READY else item.phase
     return "is ", one_line(f"{phase} ({reason})" if reason else phase)

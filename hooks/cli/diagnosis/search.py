@@ -10,20 +10,22 @@ from hooks.cli.diagnosis import built_in, cloud, component, output, service, wor
 from hooks.cli.diagnosis.diagnosis import Candidate, Cause, Diagnosis, SearchContext
 from hooks.cli.diagnosis.sync_errors import with_sync_error
 from hooks.cli.objects.cached_reader import CachedReader
+from hooks.cli.objects.keys import AnyKey, is_component
 from hooks.cli.objects.object_client import ObjectClient
-from hooks.cli.objects.views import ObjectKey, ObjectView, parse_object
+from hooks.cli.objects.views import ObjectView, parse_object
+from hooks.common.kube_types.keys import Key
 
 
 async def diagnose_objects(
-    reader: CachedReader, selected: list[ObjectView], built_in_keys: Sequence[ObjectKey] = ()
-) -> dict[ObjectKey, Diagnosis]:
+    reader: CachedReader, selected: list[ObjectView], built_in_keys: Sequence[Key] = ()
+) -> dict[AnyKey, Diagnosis]:
     """Returns the diagnoses of the objects that a user has asked about, with their live edits and their causes."""
     context = SearchContext(reader)
     candidates: list[Cause] = [Candidate(obj.key, obj.raw) for obj in selected]
     candidates += [await built_in.examine(context, key) for key in built_in_keys]
     diagnoses = await find_root_causes(context, candidates)
     finder = LiveEditFinder(reader.objects.cluster)
-    for obj in (obj for obj in selected if obj.key.is_component):
+    for obj in (obj for obj in selected if is_component(obj.key)):
         diagnosis = component.with_live_edits(diagnoses[obj.key], await finder.find(obj.raw))
         diagnoses[obj.key] = await component.with_notable_children(context, obj, diagnosis)
         if obj.is_healthy:
@@ -33,7 +35,7 @@ async def diagnose_objects(
     return diagnoses
 
 
-async def describe_causes(objects: ObjectClient, key: ObjectKey, args: Namespace) -> list[str]:
+async def describe_causes(objects: ObjectClient, key: Key, args: Namespace) -> list[str]:
     """Returns the lines that `why` prints for an object, for a command that has waited for it in vain."""
     reader = CachedReader(objects)
     if not isinstance(raw := await reader.get(key), dict):
@@ -44,9 +46,9 @@ async def describe_causes(objects: ObjectClient, key: ObjectKey, args: Namespace
     return list(output.as_text([key], diagnoses, partial(with_cluster_flags, args=args)))
 
 
-async def find_root_causes(context: SearchContext, candidates: Sequence[Cause]) -> dict[ObjectKey, Diagnosis]:
+async def find_root_causes(context: SearchContext, candidates: Sequence[Cause]) -> dict[AnyKey, Diagnosis]:
     """Examines each object once, so that shared causes cost nothing more and cycles end."""
-    diagnoses: dict[ObjectKey, Diagnosis] = {}
+    diagnoses: dict[AnyKey, Diagnosis] = {}
     stack: list[Cause] = [*reversed(candidates)]
     while stack:
         if (obj := stack.pop()).key not in diagnoses:
@@ -60,6 +62,6 @@ async def _diagnose(context: SearchContext, obj: Candidate) -> Diagnosis:
     objects = context.reader.objects
     if not objects.supports(obj.key):
         return await workload.diagnose(context, obj)
-    diagnose = component.diagnose if obj.key.is_component else cloud.diagnose
+    diagnose = component.diagnose if is_component(obj.key) else cloud.diagnose
     view = parse_object(objects.catalog, *obj)
     return await with_sync_error(context, view, await diagnose(context, view))

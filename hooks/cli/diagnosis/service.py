@@ -2,9 +2,10 @@
 
 from hooks.cli.diagnosis import remedies, workload
 from hooks.cli.diagnosis.diagnosis import NOT_READY, Candidate, Cause, Diagnosis, SearchContext
-from hooks.cli.objects.inventory import inventory_of
-from hooks.cli.objects.views import ObjectKey, ObjectView
+from hooks.cli.objects.inventory import local_entries
+from hooks.cli.objects.views import ObjectView
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.observe.pods import blocks_workload
@@ -20,9 +21,8 @@ async def find_problems_of_component(context: SearchContext, component: ObjectVi
     The state of the workloads is left out, because the Component reports it, and zero replicas can be intended.
     """
     problems = []
-    for entry in inventory_of(component):
-        key = entry.key
-        is_elsewhere = bool(key.cluster) or key.namespace != component.key.namespace
+    for key, entry in local_entries(component):
+        is_elsewhere = key.namespace != component.key.namespace
         if (key.group, key.kind) != SERVICE or is_elsewhere or entry.is_dropped or entry.reason == "Hook":
             continue
         raw = await context.reader.get(key)
@@ -54,7 +54,7 @@ async def find_problem(context: SearchContext, service: Candidate) -> Diagnosis 
 
 async def _select_pods(context: SearchContext, service: Candidate) -> list[Raw] | KubeFailure:
     """Returns the Pods that match the selector and have not finished."""
-    pods = await context.reader.list_collection(ObjectKey("Pod", service.key.namespace, "", ""))
+    pods = await context.reader.list_collection(Key("", "Pod", service.key.namespace, ""))
     if isinstance(pods, KubeFailure):
         return pods
     active = (pod for pod in (pods or {}).values() if dig(pod, "status", "phase") not in ("Succeeded", "Failed"))
@@ -99,7 +99,7 @@ async def _select_workloads(context: SearchContext, service: Candidate) -> tuple
     workloads: list[Candidate] = []
     failure = None
     for group, kind in (DEPLOYMENT, STATEFUL_SET, DAEMON_SET):
-        listed = await context.reader.list_collection(ObjectKey(kind, service.key.namespace, "", group))
+        listed = await context.reader.list_collection(Key(group, kind, service.key.namespace, ""))
         if isinstance(listed, KubeFailure):
             failure = listed
             continue
@@ -109,7 +109,7 @@ async def _select_workloads(context: SearchContext, service: Candidate) -> tuple
     return workloads, failure
 
 
-def _pod_labels(key: ObjectKey, raw: Raw) -> list[Raw]:
+def _pod_labels(key: Key, raw: Raw) -> list[Raw]:
     """Returns the label sets of a workload's Pods. A StatefulSet adds labels by which a Service can select one Pod."""
     labels = dig(raw, "spec", "template", "metadata", "labels") or {}
     if (key.group, key.kind) != STATEFUL_SET:

@@ -3,7 +3,8 @@
 from datetime import datetime, timedelta
 
 from hooks.cli.diagnosis.diagnosis import Diagnosis, SearchContext
-from hooks.cli.objects.views import ObjectKey, ObjectView
+from hooks.cli.objects.views import ObjectView
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import one_line
@@ -19,7 +20,7 @@ _MAX_DOUBLINGS = 20
 
 async def with_sync_error(context: SearchContext, obj: ObjectView, diagnosis: Diagnosis) -> Diagnosis:
     """Adds the current error, if there is one. Events only add detail, so a failed list is ignored."""
-    events = await context.reader.list_related(ObjectKey("Event", obj.key.namespace, "", ""), obj.raw)
+    events = await context.reader.list_related(Key("", "Event", obj.key.namespace, ""), obj.raw)
     now = context.reader.objects.cluster.now()
     error = None if isinstance(events, KubeFailure) else _current_error(obj, events, now)
     if error is None:

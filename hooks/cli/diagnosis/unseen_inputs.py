@@ -2,9 +2,11 @@
 
 from hooks.cli.diagnosis.diagnosis import SearchContext
 from hooks.cli.objects.inventory import source_of
-from hooks.cli.objects.views import ObjectKey, ObjectView
+from hooks.cli.objects.keys import advise_command
+from hooks.cli.objects.views import ObjectView
 from hooks.cli.remedies import RECONCILE, RESUME_SOURCE
-from hooks.common.advice import Message
+from hooks.common.advice import Message, Subject
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dig
 from hooks.common.text import list_first
 from hooks.common.times import format_duration, parse_time
@@ -17,11 +19,11 @@ from hooks.component.sources.secrets import referenced_objects
 
 async def find_unseen_inputs(context: SearchContext, obj: ObjectView, component: Component) -> Message:
     """Returns a remark with advice, or an empty message if the Component has seen all its inputs."""
-    apply_now = (obj.key.advise(RECONCILE, verb="apply it"),)
+    apply_now = (advise_command(obj.key, RECONCILE, verb="apply it"),)
     key = source_of(obj)
     source = await context.reader.get(key) if key and not is_pinned(obj.raw) else None
     if key and isinstance(source, dict) and dig(source, "spec", "suspend"):
-        return Message(f"{key} is suspended, so no change arrives.", (RESUME_SOURCE.advise(key.subject),))
+        return Message(f"{key} is suspended, so no change arrives.", (RESUME_SOURCE.advise(Subject(key)),))
     revision = dig(source, "status", "artifact", "revision") if isinstance(source, dict) else None
     if revision not in (None, component.status.lastAttemptedRevision):
         return Message(f"Its source is at {short_revision(str(revision))}, which it has not read yet.", apply_now)
@@ -43,7 +45,7 @@ async def _changed_config(context: SearchContext, component: Component) -> list[
     since = max(observed, context.reader.objects.cluster.now() - component.requeue_interval)
     changed = []
     for kind, name in sorted(referenced_objects(component.spec)):
-        found = await context.reader.get(key := ObjectKey(kind, component.namespace, name, ""))
+        found = await context.reader.get(key := Key("", kind, component.namespace, name))
         entries = dig(found, "metadata", "managedFields") if isinstance(found, dict) else None
         times = (parse_time(entry.get("time")) for entry in entries or () if entry.get("manager") != INPUT_MANAGER)
         if any(time and time > since for time in times):

@@ -7,9 +7,9 @@ from hooks.cli.connection.cluster import meta
 from hooks.cli.diagnosis import finalizers, remedies
 from hooks.cli.diagnosis.diagnosis import NOT_FOUND, NOT_READY, OUTDATED, Candidate, Cause, Diagnosis, SearchContext
 from hooks.cli.installation.setup.remedies import READ_LOG
-from hooks.cli.objects.views import ObjectKey
-from hooks.common.advice import Message
+from hooks.common.advice import Message, Subject
 from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import capitalize
@@ -83,7 +83,7 @@ async def _with_manual_update(context: SearchContext, obj: Candidate, diagnosis:
     kind, status = (obj.key.group, obj.key.kind), obj.raw.get("status") or {}
     if kind not in (DAEMON_SET, STATEFUL_SET):
         return diagnosis
-    collection = ObjectKey("Pod", obj.key.namespace, "", "")
+    collection = Key("", "Pod", obj.key.namespace, "")
     owned = await context.reader.list_related(collection, obj.raw)
     pods = sorted(owned if isinstance(owned, list) else (), key=lambda raw: meta(raw).get("creationTimestamp") or "")
     if kind == DAEMON_SET:
@@ -104,7 +104,7 @@ async def _with_manual_update(context: SearchContext, obj: Candidate, diagnosis:
             return diagnosis
         reason = "OutdatedPod"
         remark = "A StatefulSet does not replace a Pod that is not ready."
-    advice = (remedies.REPLACE_POD.advise(collection._replace(name=meta(raw)["name"]).subject) for raw in pods[:1])
+    advice = (remedies.REPLACE_POD.advise(Subject(collection._replace(name=meta(raw)["name"]))) for raw in pods[:1])
     return diagnosis._replace(reason=reason, steps=Message(remark, tuple(advice)))
 
 
@@ -154,7 +154,7 @@ async def _replica_set_causes(context: SearchContext, obj: Candidate) -> list[Ca
 
 
 async def _pod_causes(context: SearchContext, obj: Candidate) -> list[Cause] | KubeFailure:
-    owned = await context.reader.list_related(ObjectKey("Pod", obj.key.namespace, "", ""), obj.raw)
+    owned = await context.reader.list_related(Key("", "Pod", obj.key.namespace, ""), obj.raw)
     if isinstance(owned, KubeFailure):
         return owned
     return await diagnose_unready_pods(context, obj.key.namespace, owned, job=(obj.key.group, obj.key.kind) == JOB)
@@ -166,7 +166,7 @@ async def diagnose_unready_pods(context: SearchContext, namespace: str, pods: li
     for raw in sorted(pods, key=lambda raw: meta(raw).get("creationTimestamp") or "", reverse=True):
         if blocks_workload(raw, job=job):
             problem = find_problem(raw)
-            candidate = Candidate(ObjectKey("Pod", namespace, meta(raw)["name"], ""), raw)
+            candidate = Candidate(Key("", "Pod", namespace, meta(raw)["name"]), raw)
             similar.setdefault((problem.reason, problem.container), []).append(candidate)
     return [await _diagnose_pod(context, first, others) for first, *others in similar.values()]
 
@@ -183,7 +183,7 @@ async def _diagnose_pod(context: SearchContext, obj: Candidate, similar: list[Ca
     steps = Message(problem.remark)
     if problem.log_flags is not None:
         steps = steps.with_advice(
-            READ_LOG.advise(key.subject, flags=("-c", problem.container, *problem.log_flags.split()))
+            READ_LOG.advise(Subject(key), flags=("-c", problem.container, *problem.log_flags.split()))
         )
     phase, message = dig(obj.raw, "status", "phase") or "Pending", ". ".join(text.rstrip(".") for text in texts)
     return Diagnosis(
@@ -201,7 +201,7 @@ async def _reference_causes(context: SearchContext, obj: Candidate, reason: str,
         refs = required_config(obj.raw) if reason in NOT_CREATED_REASONS else []
     causes: list[Cause] = []
     for kind, name in dict.fromkeys(refs):
-        key = ObjectKey(kind, obj.key.namespace, name, "")
+        key = Key("", kind, obj.key.namespace, name)
         found = await context.reader.get(key)
         if found is None:
             steps = Message("Create it, or correct its name in the Pod template.")
@@ -217,7 +217,7 @@ async def _list_events(context: SearchContext, obj: Candidate, *, only_warnings:
     The operator's own Events are left out. They may be about an earlier commit, and a Component shows its current
     error.
     """
-    found = await context.reader.list_related(ObjectKey("Event", obj.key.namespace or "default", "", ""), obj.raw)
+    found = await context.reader.list_related(Key("", "Event", obj.key.namespace or "default", ""), obj.raw)
     listed = [] if isinstance(found, KubeFailure) else found
     events = (event for event in listed if event.get("reportingComponent") != SAP_OPERATOR_NAME)
     return sorted((obj for obj in events if obj.get("type") == "Warning" or not only_warnings), key=event_time)[::-1]

@@ -13,6 +13,7 @@ from hooks.cli.installation.operators import OperatorChart
 from hooks.cli.objects.object_client import require
 from hooks.cli.objects.views import ObjectView, parse_cloud_object, parse_component
 from hooks.common.advice.subject import Applier
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.tool_keys import CONFIRMATION_REQUIRED, DELETION_CONFIRMED
 from hooks.component.engine.decide.pruning.advance_consent import allows_deletion_of_data
@@ -21,7 +22,7 @@ from hooks.component.engine.read.confirmation import is_deletion_confirmed
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.names import API_VERSION
 from hooks.component.model.policies import PrunePolicy
-from hooks.component.model.status import Key, Phase
+from hooks.component.model.status import Phase
 from hooks.component.sources.untrusted_http import is_allowed
 
 

@@ -10,9 +10,11 @@ from hooks.cli.connection.cluster import CommandClient, meta
 from hooks.cli.inspection import remedies
 from hooks.cli.inspection.finding import Finding, not_checked, ok, warn
 from hooks.cli.inspection.rbac import GROUPS_OF_ALL, SYSTEM_NAMESPACES, Grant, Grantee, Rbac, read_rbac
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
+from hooks.component.model.kinds import BLUEPRINT_KIND
 from hooks.component.model.names import GROUP
 from hooks.component.sources import flux
 
@@ -20,7 +22,7 @@ TOPIC = "teams"
 GUIDE = "docs/operate/teams.md"
 _QUOTA = f"count/components.{GROUP}"
 _USER_ROLES = ("view", "edit", "admin", "cluster-admin")
-_SOURCES = {"blueprint": (GROUP, "blueprints"), **{kind.field: (flux.GROUP, kind.plural) for kind in flux.KINDS}}
+_SOURCES = {"blueprint": BLUEPRINT_KIND, **{kind.field: (flux.GROUP, kind.name) for kind in flux.KINDS}}
 
 
 class TeamSetup(NamedTuple):
@@ -31,18 +33,6 @@ class TeamSetup(NamedTuple):
     rbac: Rbac
     components: Sequence[Raw] = ()
     quotas: Sequence[Raw] = ()
-
-
-class Input(NamedTuple):
-    """An object that a Component reads."""
-
-    namespace: str
-    group: str
-    plural: str
-    name: str
-
-    def __str__(self) -> str:
-        return f"{self.plural} {self.namespace}/{self.name}"
 
 
 async def check_teams(
@@ -69,11 +59,11 @@ def describe_metacontroller(namespace: str) -> Finding:
     return ok(text)._replace(topic=TOPIC)
 
 
-def find_source(component: Raw) -> Input | None:
+def find_source(component: Raw) -> Key | None:
     """Returns the Blueprint or the Flux source of a Component."""
-    for field, (group, plural) in _SOURCES.items():
+    for field, (group, kind) in _SOURCES.items():
         if ref := dig(component, "spec", "sourceRef", field):
-            return Input(ref.get("namespace") or meta(component)["namespace"], group, plural, ref["name"])
+            return Key(group, kind, ref.get("namespace") or meta(component)["namespace"], ref["name"])
     return None
 
 

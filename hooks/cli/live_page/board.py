@@ -19,10 +19,12 @@ from hooks.cli.live_page.rows import BoardRow, build_rows, select_component, str
 from hooks.cli.objects.billable import summarize_billable
 from hooks.cli.objects.facts import ObjectFacts, combine_facts, read_facts
 from hooks.cli.objects.inventory import InventoryEntry, inventory_of
+from hooks.cli.objects.keys import is_component, without_cluster
 from hooks.cli.objects.object_tree import ObjectTree
-from hooks.cli.objects.views import ObjectKey, ObjectView, parse_cloud_object, parse_component, parse_schedule
+from hooks.cli.objects.views import ObjectView, parse_cloud_object, parse_component, parse_schedule
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import format_time
 from hooks.component.model.resources import COMPONENT
@@ -104,7 +106,7 @@ class Board:
             self._rows = build_rows(tree.walk(), facts, inventories, self._is_known)
         return self._rows
 
-    def _is_known(self, key: ObjectKey) -> bool:
+    def _is_known(self, key: Key) -> bool:
         """Whether the object would be on the board if it existed. This remains so while the rows are old."""
         informer = self._informers.get((key.group, key.kind))
         return informer is not None and informer.current_at is not None and self._namespace in ("", key.namespace)
@@ -163,7 +165,7 @@ class Board:
         informers = (informer for (group, _), informer in self._informers.items() if group == GROUP)
         has_unread_kinds = any(not self.mirror.is_current(item) and item.current_at is None for item in informers)
         has_unread_objects = any(row.listed_by and row.key.group == GROUP for row in rows)
-        facts = {row.key: row.facts for row in rows if not row.listed_by}
+        facts = {without_cluster(row.key): row.facts for row in rows if not row.listed_by}
         return list(summarize_billable(facts, is_complete=not (has_unread_kinds or has_unread_objects)))
 
     def _events_view(self, selection: _Selection) -> Raw:
@@ -191,5 +193,5 @@ def _narrow(rows: list[BoardRow], selection: _Selection) -> list[BoardRow]:
 
 
 def _to_entry(obj: ObjectView) -> _Entry:
-    inventory = inventory_of(obj) if obj.key.is_component else []
+    inventory = inventory_of(obj) if is_component(obj.key) else []
     return _Entry(strip_object(obj), read_facts(obj), inventory)

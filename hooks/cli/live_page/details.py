@@ -12,8 +12,9 @@ from hooks.cli.live_page.board import Board
 from hooks.cli.live_page.rows import BoardRow, advice_for_page
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.facts import Fact
+from hooks.cli.objects.keys import AnyKey, without_cluster
 from hooks.cli.objects.object_client import CommandError, ObjectClient
-from hooks.cli.objects.views import ObjectKey, ObjectView
+from hooks.cli.objects.views import ObjectView
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import format_time
 
@@ -36,7 +37,7 @@ async def read_details(board: Board, component: str, object_id: str = "") -> Raw
     # `why` takes only the operators' objects. It reaches the others through their Component, which also knows
     # why an object will be deleted.
     dropped_by = row.dropped_by if object_id else None
-    obj = await reader.get_view(row.listed_by or dropped_by or row.key)
+    obj = await reader.get_view(row.listed_by or dropped_by or without_cluster(row.key))
     if not isinstance(obj, ObjectView):
         return _unknown(f"Unknown: {obj.text}" if obj else GONE) | about
     diagnoses = await diagnose_objects(reader, [obj])
@@ -74,7 +75,7 @@ def _fact_as_json(fact: Fact) -> Raw:
     return {"label": fact.label, "value": f"{value} GB" if fact.field == "sizeGB" else str(value)}
 
 
-def _why_section(key: ObjectKey, diagnoses: dict[ObjectKey, Diagnosis], with_flags: WithFlags) -> Raw:
+def _why_section(key: AnyKey, diagnoses: dict[AnyKey, Diagnosis], with_flags: WithFlags) -> Raw:
     items = [
         {
             "text": paragraph.message.fitted().cause,

@@ -10,7 +10,8 @@ from hooks.aruba.engine.report.events import ROUTINE_REASONS
 from hooks.aruba.model.phases import API_VERSION
 from hooks.cli.connection.cluster import meta
 from hooks.cli.live_page.rows import BoardRow
-from hooks.cli.objects.views import ObjectKey
+from hooks.cli.objects.keys import AnyKey
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.model.names import ROUTINE_EVENT
 
@@ -19,7 +20,7 @@ MAX_EVENTS = 100
 
 
 class Event(NamedTuple):
-    subject: ObjectKey
+    subject: Key
     type: str
     reason: str
     message: str
@@ -43,7 +44,7 @@ def parse_event(raw: Raw) -> Event:
     )
     time = str(raw.get("lastTimestamp") or meta(raw)["creationTimestamp"])
     return Event(
-        subject=ObjectKey(kind, namespace, name, version.partition("/")[0]),
+        subject=Key(version.partition("/")[0], kind, namespace, name),
         type=raw.get("type", ""),
         reason=raw.get("reason", ""),
         message=raw.get("message", ""),
@@ -74,14 +75,14 @@ def select_newest(events: Iterable[Event]) -> list[Event]:
 
 
 def mark_past_warnings(
-    events: Iterable[Event], rows: Mapping[ObjectKey, BoardRow], is_known: Callable[[ObjectKey], bool]
+    events: Iterable[Event], rows: Mapping[AnyKey, BoardRow], is_known: Callable[[Key], bool]
 ) -> list[Raw]:
     """Adds `since` to each Warning that is over, so that it does not look current. The newest Event must be first.
 
     `is_known` says whether the page knows the present state of an object, or that it does not exist.
     """
     marked = []
-    warned: set[ObjectKey] = set()
+    warned: set[Key] = set()
     for event in events:
         since = ""
         if event.type == "Warning" and is_known(event.subject):

@@ -10,12 +10,14 @@ from hooks.cli.live_page.filtering import NOT_READY
 from hooks.cli.objects.consents import is_waiting, message_with_confirm, waits_for_approval
 from hooks.cli.objects.facts import ObjectFacts
 from hooks.cli.objects.inventory import InventoryEntry, summary_of
+from hooks.cli.objects.keys import AnyKey, advise_command, cluster_of, is_component, without_cluster
 from hooks.cli.objects.object_tree import TreeNode
-from hooks.cli.objects.views import ObjectKey, ObjectView
+from hooks.cli.objects.views import ObjectView
 from hooks.cli.output.formatting import introduce
 from hooks.common.advice import Advice, Message
 from hooks.common.advice.remedies import CONFIRM, SHOW_OPTIONS
 from hooks.common.kube_types.conditions import ready_condition
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.component.model.names import OWNER_ID
@@ -36,7 +38,7 @@ class BoardRow(NamedTuple):
     """An object in the tree. Of the spec, which can contain secrets, it has only what its facts show."""
 
     depth: int
-    key: ObjectKey
+    key: AnyKey
     phase: str
     ready: bool
     message: str
@@ -48,7 +50,7 @@ class BoardRow(NamedTuple):
     revision: str = ""
     """The applied revision of a Component's source, and the attempted one if it differs."""
     facts: ObjectFacts = ObjectFacts()
-    listed_by: ObjectKey | None = None
+    listed_by: Key | None = None
     """Set for an object that is only known from the inventory of this Component."""
     waits_for: str = ""
     """What the gate of a Component waits for."""
@@ -56,7 +58,7 @@ class BoardRow(NamedTuple):
     """Why the object does not move on without a person. This is also possible while it is ready."""
     transition: str = ""
     """Why the state of a ready object is about to change."""
-    dropped_by: ObjectKey | None = None
+    dropped_by: Key | None = None
     """The Component that will delete the object, because its manifests no longer have it."""
     readiness_changed_at: str = ""
     reason: str = ""
@@ -64,8 +66,8 @@ class BoardRow(NamedTuple):
     @property
     def id(self) -> str:
         """Names the object in the page's address."""
-        kind, namespace, name, group, cluster = self.key
-        return "/".join(filter(None, (f"{kind}.{group}" if group else kind, namespace, name, cluster)))
+        group, kind, namespace, name = without_cluster(self.key)
+        return "/".join(filter(None, (f"{kind}.{group}" if group else kind, namespace, name, cluster_of(self.key))))
 
     @property
     def style(self) -> str:
@@ -157,16 +159,16 @@ def strip_object(obj: ObjectView) -> ObjectView:
 
 def build_rows(
     tree: Iterable[TreeNode],
-    facts: Mapping[ObjectKey, ObjectFacts],
-    inventories: Mapping[ObjectKey, Sequence[InventoryEntry]] = MappingProxyType({}),
-    is_known: Callable[[ObjectKey], bool] = lambda _: False,
+    facts: Mapping[Key, ObjectFacts],
+    inventories: Mapping[Key, Sequence[InventoryEntry]] = MappingProxyType({}),
+    is_known: Callable[[Key], bool] = lambda _: False,
 ) -> list[BoardRow]:
     """Returns the rows of a tree. Among siblings, those that have failed or contain a failure come first.
 
     `is_known` says whether an object would be in the tree if it existed.
     """
     nodes = list(tree)
-    deleting = {node.item.key[:4] for node in nodes if isinstance(node.item, ObjectView) and node.item.deleting}
+    deleting = {node.item.key for node in nodes if isinstance(node.item, ObjectView) and node.item.deleting}
     nodes = [_without_expected_wait(node, deleting) for node in nodes]
     existing = {node.item.key for node in nodes} | {item.former_key for item in facts.values()}
     nodes = [_with_missing_references(node, lambda key: key not in existing and is_known(key)) for node in nodes]
@@ -191,7 +193,7 @@ def select_component(rows: list[BoardRow], component: str) -> list[BoardRow]:
     return [row._replace(depth=row.depth - root.depth) for row in (root, *below)]
 
 
-def _without_expected_wait(node: TreeNode, deleting: set[tuple[str, str, str, str]]) -> TreeNode:
+def _without_expected_wait(node: TreeNode, deleting: set[Key]) -> TreeNode:
     """Clears `failing` if a deletion only waits for users that are being deleted too. Any problem is then theirs."""
     obj = node.item
     if not isinstance(obj, ObjectView) or obj.reason != "InUse":
@@ -200,16 +202,16 @@ def _without_expected_wait(node: TreeNode, deleting: set[tuple[str, str, str, st
     return node._replace(item=obj._replace(failing=False)) if users and users <= deleting else node
 
 
-def _with_missing_references(node: TreeNode, is_missing: Callable[[ObjectKey], bool]) -> TreeNode:
+def _with_missing_references(node: TreeNode, is_missing: Callable[[Key], bool]) -> TreeNode:
     """Sets `failing` if the object waits for one that does not exist. Without a person, that wait never ends."""
     obj = node.item
     if not isinstance(obj, ObjectView) or obj.reason != "WaitingForReferences":
         return node
-    has_missing = any(is_missing(ObjectKey(*name)) for name in obj.message.objects)
+    has_missing = any(is_missing(name) for name in obj.message.objects)
     return node._replace(item=obj._replace(failing=True)) if has_missing else node
 
 
-def _mark_dropped(rows: list[BoardRow], inventories: Mapping[ObjectKey, Sequence[InventoryEntry]]) -> list[BoardRow]:
+def _mark_dropped(rows: list[BoardRow], inventories: Mapping[Key, Sequence[InventoryEntry]]) -> list[BoardRow]:
     """Marks the objects that their Component will delete. Their own status does not show that."""
     droppers = {entry.key: key for key, entries in inventories.items() for entry in entries if entry.is_dropped}
     asking = {row.key for row in rows if row.hold == _WAITS_FOR_CONFIRMATION}
@@ -252,14 +254,14 @@ def _advice_for_row(obj: ObjectView) -> tuple[Advice, ...]:
 
     It offers `confirm` instead, which shows the loss and asks, or `why`, which shows the other commands.
     """
-    confirm = obj.key.advise(CONFIRM)
+    confirm = advise_command(obj.key, CONFIRM)
     others = [advice for advice in message_with_confirm(obj).advice if advice.command != confirm.command]
     offered = [advice for advice in others if not _may_delete(advice)]
     has_other_options = offered != others
     if is_waiting(obj) or dig(obj.raw, "status", "unconfirmed"):
         offered.append(confirm)
     if has_other_options:
-        offered.append(obj.key.advise(SHOW_OPTIONS))
+        offered.append(advise_command(obj.key, SHOW_OPTIONS))
     return tuple(offered)
 
 
@@ -267,7 +269,7 @@ def _may_delete(advice: Advice) -> bool:
     return advice.destroys_data or ("kubectl", "delete") in pairwise(advice.command)
 
 
-def _to_row(nodes: Sequence[TreeNode], index: int, facts: Mapping[ObjectKey, ObjectFacts]) -> BoardRow:
+def _to_row(nodes: Sequence[TreeNode], index: int, facts: Mapping[Key, ObjectFacts]) -> BoardRow:
     obj, depth = nodes[index].item, nodes[index].depth
     row = BoardRow(depth, obj.key, obj.phase, obj.ready, obj.message.cause)
     if not isinstance(obj, ObjectView):
@@ -281,7 +283,7 @@ def _to_row(nodes: Sequence[TreeNode], index: int, facts: Mapping[ObjectKey, Obj
         transition=_describe_transition(obj),
         readiness_changed_at=_readiness_changed_at(obj),
     )
-    if not obj.key.is_component:
+    if not is_component(obj.key):
         return row
     if obj.deleting and dig(obj.raw, "status", "waits"):
         below = takewhile(lambda node: node.depth > depth, islice(nodes, index + 1, None))

@@ -14,10 +14,12 @@ from hooks.cli.connection.cluster import ARUBA_API, CommandClient, with_cluster
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.connection.permissions import read_team_permissions
 from hooks.cli.objects.component_lookup import is_component_kind, unknown_name
+from hooks.cli.objects.keys import command_words
 from hooks.cli.objects.object_client import CommandError, ObjectClient
-from hooks.cli.objects.views import ObjectKey, ObjectView
+from hooks.cli.objects.views import ObjectView
 from hooks.cli.output.formatting import report_failure
 from hooks.cli.usage.options import NAME_FORMS
+from hooks.common.kube_types.keys import Key
 from hooks.common.text import list_first
 from hooks.component.model.resources import COMPONENT
 from hooks.component.sources import flux
@@ -77,7 +79,7 @@ def select_cloud_objects(
 ) -> list[ObjectView]:
     """Returns the cloud objects that the arguments name. With `unique`, it refuses an ambiguous name."""
     in_scope = [obj for obj in objects if namespace in ("", obj.key.namespace)]
-    selected: dict[ObjectKey, ObjectView] = {}
+    selected: dict[Key, ObjectView] = {}
     for kind, name in parse_object_names(catalog, arguments):
         if kind in (COMPONENT.kind, SCHEDULE.kind):
             raise CommandError(f"this command supports only cloud objects, not {kind}s")
@@ -114,7 +116,7 @@ def find_by_name(
         cause = f"there is no {kind or 'object'} {name!r} {describe_scope(namespace)}"
         raise unknown_name(cause, name, [obj.key.name for obj in candidates], "aruba")
     if unique and len(found) > 1:
-        choices = list_first([" ".join(obj.key.words) for obj in found])
+        choices = list_first([" ".join(command_words(obj.key)) for obj in found])
         raise CommandError(f"{len(found)} objects are named {name!r}. Choose one: {choices}")
     return found
 

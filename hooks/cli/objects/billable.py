@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 from types import MappingProxyType
 
 from hooks.cli.objects.facts import ObjectFacts
-from hooks.cli.objects.views import ObjectKey
+from hooks.common.kube_types.keys import Key
 from hooks.common.text import list_first, one_line
 
 _NOUNS = MappingProxyType(
@@ -31,7 +31,7 @@ def is_billable(kind: str) -> bool:
     return kind in _NOUNS
 
 
-def summarize_billable(objects: Mapping[ObjectKey, ObjectFacts], *, is_complete: bool = True) -> Iterator[str]:
+def summarize_billable(objects: Mapping[Key, ObjectFacts], *, is_complete: bool = True) -> Iterator[str]:
     """Yields sentences about the objects that have a cloud resource. Two objects of one resource count once."""
     by_kind: dict[str, dict[str, ObjectFacts]] = defaultdict(dict)
     for key, item in objects.items():
@@ -72,6 +72,6 @@ def _total(items: list[ObjectFacts], field: str, singular: str, plural: str) -> 
         yield text if len(known) == len(items) else f"at least {text}"
 
 
-def _name_with_size(key: ObjectKey, item: ObjectFacts) -> str:
+def _name_with_size(key: Key, item: ObjectFacts) -> str:
     size = item.get("sizeGB")
     return f"{key} ({size} GB)" if size else str(key)

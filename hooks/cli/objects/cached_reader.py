@@ -4,14 +4,17 @@ import asyncio
 from collections import Counter
 from typing import NamedTuple
 
+from hooks.aruba.model.keys import cloud_key
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.schedules.model import SCHEDULE, has_schedules
 from hooks.cli.connection.cluster import meta, path_if_served
 from hooks.cli.objects.object_client import ObjectClient
-from hooks.cli.objects.views import ObjectKey, ObjectView, component_key, parse_object
+from hooks.cli.objects.views import ObjectView, parse_object
 from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
+from hooks.component.model.keys import component_key
 from hooks.component.model.resources import COMPONENT
 from hooks.kube.rest import METADATA_LIST, METADATA_ONLY
 
@@ -22,14 +25,14 @@ MAX_NAMESPACED_REQUESTS = 30
 _METADATA_ONLY_KINDS = (("", "Secret"), ("", "ConfigMap"))
 """The commands only ask whether these exist, so their content is never fetched."""
 
-ListResult = dict[ObjectKey, Raw] | KubeFailure | None
+ListResult = dict[Key, Raw] | KubeFailure | None
 """A collection; None if its kind is not served."""
 
 
 class ObjectListing(NamedTuple):
     """The objects of both operators in one namespace, or in all."""
 
-    by_key: dict[ObjectKey, ObjectView]
+    by_key: dict[Key, ObjectView]
     """Components come first."""
     failures: dict[str, KubeFailure]
     """The failed lists, by the name of the kind."""
@@ -51,10 +54,10 @@ class CachedReader:
         self.objects = objects
         self._cluster = objects.cluster
         self._resources: ApiResources | KubeFailure | None = None
-        self._lists: dict[ObjectKey, ListResult] = {}
-        self._gets: dict[ObjectKey, Raw | KubeFailure | None] = {}
-        self._request_counts: Counter[ObjectKey] = Counter()
-        self._related: dict[ObjectKey, dict[str, list[Raw]]] = {}
+        self._lists: dict[Key, ListResult] = {}
+        self._gets: dict[Key, Raw | KubeFailure | None] = {}
+        self._request_counts: Counter[Key] = Counter()
+        self._related: dict[Key, dict[str, list[Raw]]] = {}
         self._listings: dict[str, ObjectListing] = {}
 
     async def list_all(self, namespace: str) -> ObjectListing:
@@ -63,9 +66,9 @@ class CachedReader:
         return self._listings[namespace]
 
     async def _list_all(self, namespace: str) -> ObjectListing:
-        cloud = [ObjectKey(kind.names.kind, namespace, "") for kind in self.objects.catalog]
+        cloud = [cloud_key(kind.names.kind, namespace, "") for kind in self.objects.catalog]
         if has_schedules(self.objects.catalog):
-            cloud.append(ObjectKey(SCHEDULE.kind, namespace, ""))
+            cloud.append(cloud_key(SCHEDULE.kind, namespace, ""))
         components = self._list_operator([component_key(namespace, "")], COMPONENT.api_version)
         operators = await asyncio.gather(components, self._list_operator(cloud, API_VERSION))
         listed = operators[0] | operators[1]
@@ -79,7 +82,7 @@ class CachedReader:
         )
         return ObjectListing(views, failures, bool(readable or failures), incomplete)
 
-    async def _list_operator(self, collections: list[ObjectKey], version: str) -> dict[str, ListResult]:
+    async def _list_operator(self, collections: list[Key], version: str) -> dict[str, ListResult]:
         """Lists the kinds of one operator. Checks a 403 against discovery, because it can mean that no CRD exists."""
         found = await asyncio.gather(*map(self.list_collection, collections))
         is_forbidden = all(isinstance(items, KubeFailure) and items.permanent for items in found)
@@ -87,7 +90,7 @@ class CachedReader:
             return {}
         return {key.kind: items for key, items in zip(collections, found, strict=True)}
 
-    async def list_collection(self, collection: ObjectKey) -> ListResult:
+    async def list_collection(self, collection: Key) -> ListResult:
         """Returns the objects of a kind in the key's namespace. The key has no name."""
         if collection not in self._lists:
             path = await self._resolve_path(collection)
@@ -97,7 +100,7 @@ class CachedReader:
             self._lists[collection] = _by_key(collection, items) if isinstance(items, list) else items
         return self._lists[collection]
 
-    async def get(self, key: ObjectKey) -> Raw | KubeFailure | None:
+    async def get(self, key: Key) -> Raw | KubeFailure | None:
         """Returns an object, or None if it is certain not to exist."""
         if key in self._gets:
             return self._gets[key]
@@ -115,12 +118,12 @@ class CachedReader:
         self._gets[key] = found
         return found
 
-    async def get_view(self, key: ObjectKey) -> ObjectView | KubeFailure | None:
+    async def get_view(self, key: Key) -> ObjectView | KubeFailure | None:
         """Returns an object of one of the two operators."""
         raw = await self.get(key)
         return parse_object(self.objects.catalog, key, raw) if isinstance(raw, dict) else raw
 
-    async def list_related(self, collection: ObjectKey, raw: Raw) -> list[Raw] | KubeFailure:
+    async def list_related(self, collection: Key, raw: Raw) -> list[Raw] | KubeFailure:
         """Returns the objects of a collection that this one owns, or the Events about it."""
         items = await self.list_collection(collection)
         if isinstance(items, KubeFailure):
@@ -132,7 +135,7 @@ class CachedReader:
                     index.setdefault(dig(other, "uid") or "", []).append(item)
         return self._related[collection].get(meta(raw).get("uid") or "none", [])
 
-    async def _resolve_path(self, key: ObjectKey) -> str | KubeFailure | None:
+    async def _resolve_path(self, key: Key) -> str | KubeFailure | None:
         """Returns None if the kind is not served, or if no object can have this name."""
         if self.objects.supports(key):
             try:
@@ -147,11 +150,11 @@ class CachedReader:
         return path_if_served(resources, key.group, resource, namespace, key.name or None)
 
 
-def _is_metadata_only(key: ObjectKey) -> bool:
+def _is_metadata_only(key: Key) -> bool:
     return (key.group, key.kind) in _METADATA_ONLY_KINDS
 
 
-def _by_key(collection: ObjectKey, items: list[Raw]) -> dict[ObjectKey, Raw]:
+def _by_key(collection: Key, items: list[Raw]) -> dict[Key, Raw]:
     names = [(str(meta(item).get("namespace", "")), str(meta(item).get("name", ""))) for item in items]
     keys = (collection._replace(namespace=namespace, name=name) for namespace, name in names)
     return dict(sorted(zip(keys, items, strict=True), key=lambda pair: pair[0]))

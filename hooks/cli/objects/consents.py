@@ -12,9 +12,11 @@ from hooks.aruba.engine.observe.deletion.dependents import WAITING_FOR_OWNER
 from hooks.aruba.engine.read.remembered import WAITING_FOR_SOURCE
 from hooks.aruba.model import annotations as cloud_keys
 from hooks.aruba.model.remedies import KEEP_RESOURCE, REVOKE_ACCESS
-from hooks.cli.objects.views import ObjectKey, ObjectView
+from hooks.cli.objects.keys import advise_command, is_component
+from hooks.cli.objects.views import ObjectView
 from hooks.common.advice import Advice, Message
 from hooks.common.advice.remedies import CONFIRM
+from hooks.common.kube_types.keys import Key
 from hooks.component.engine.read.gate import needs_approval
 from hooks.component.model import names as component_keys
 from hooks.component.model.remedies import KEEP_DATA
@@ -51,7 +53,7 @@ def is_waiting(obj: ObjectView) -> bool:
 
 def waits_for_approval(obj: ObjectView) -> bool:
     """Whether the gate of a Component waits for a person. A release that only waits for its window does not."""
-    return obj.key.is_component and not obj.deleting and needs_approval(obj.raw)
+    return is_component(obj.key) and not obj.deleting and needs_approval(obj.raw)
 
 
 def consent_annotations(advice: Advice) -> list[Annotation]:
@@ -67,9 +69,9 @@ def keeping_annotations(all_advice: Iterable[Advice]) -> list[Annotation]:
     return [annotation for advice in keeping for annotation in _read_annotations(advice, _KEEPING_KEYS)]
 
 
-def with_confirm_command(all_advice: Iterable[Advice], key: ObjectKey) -> Iterator[Advice]:
+def with_confirm_command(all_advice: Iterable[Advice], key: Key) -> Iterator[Advice]:
     """Yields the advice in the status of an object, with `confirm` in place of each command that writes a consent."""
-    confirm = key.advise(CONFIRM)
+    confirm = advise_command(key, CONFIRM)
     for advice in all_advice:
         if consent_annotations(advice):
             yield advice._replace(command=confirm.command)

@@ -3,9 +3,12 @@
 from hooks.aruba.model.remedies import advise_undelete
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.inventory import inventory_of
-from hooks.cli.objects.views import ObjectKey, ObjectView, component_key
+from hooks.cli.objects.keys import is_component
+from hooks.cli.objects.views import ObjectView
 from hooks.common.advice import Advice, Tool
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.component.model.keys import component_key
 from hooks.component.model.remedies import UNDELETE
 
 
@@ -36,12 +39,12 @@ async def advise_cancellation(reader: CachedReader, deleter: ObjectView) -> tupl
     """Returns the `undelete` for the result of `find_deleter`, unless its Namespace makes that impossible."""
     if await is_namespace_deleting(reader, deleter):
         return ()
-    return (UNDELETE.advise(deleter.subject) if deleter.key.is_component else advise_undelete(deleter.subject),)
+    return (UNDELETE.advise(deleter.subject) if is_component(deleter.key) else advise_undelete(deleter.subject),)
 
 
 async def is_namespace_deleting(reader: CachedReader, obj: ObjectView) -> bool:
     """Whether the object cannot be created again. A Namespace that cannot be read is assumed to remain."""
-    found = await reader.get(ObjectKey("Namespace", "", obj.key.namespace, ""))
+    found = await reader.get(Key("", "Namespace", "", obj.key.namespace))
     return isinstance(found, dict) and bool(found["metadata"].get("deletionTimestamp"))
 
 
@@ -53,6 +56,6 @@ async def _find_component(reader: CachedReader, obj: ObjectView) -> ObjectView |
     return found if isinstance(found, ObjectView) and _find_record(found, obj.key) else None
 
 
-def _find_record(component: ObjectView, key: ObjectKey) -> Raw | None:
+def _find_record(component: ObjectView, key: Key) -> Raw | None:
     records = zip(inventory_of(component), dig(component.raw, "status", "inventory") or (), strict=True)
     return next((record for entry, record in records if entry.key == key), None)

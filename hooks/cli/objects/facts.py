@@ -14,10 +14,13 @@ from hooks.aruba.kinds.cloudserver import POWER_STATES
 from hooks.aruba.manifests.cel_rules import Mutability, mutability_of
 from hooks.aruba.manifests.crd import printer_columns
 from hooks.aruba.model.annotations import MOVED_FROM
+from hooks.aruba.model.keys import cloud_key
 from hooks.aruba.model.moves import parse_name
 from hooks.aruba.model.phases import Phase
-from hooks.cli.objects.views import ObjectKey, ObjectView
+from hooks.cli.objects.keys import is_component, is_schedule
+from hooks.cli.objects.views import ObjectView
 from hooks.common.kube_types.conditions import ready_condition
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.text import one_line
 from hooks.common.times import parse_time
@@ -68,9 +71,9 @@ class ObjectFacts(NamedTuple):
     """Identifies the cloud resource among all others. Empty if the object has none."""
     backup: BackupRecord | None = None
     """Set for a complete backup."""
-    needs: frozenset[ObjectKey] = frozenset()
+    needs: frozenset[Key] = frozenset()
     """The objects that it uses, or waits to use."""
-    former_key: ObjectKey | None = None
+    former_key: Key | None = None
     """The name before a rename, under which others may still refer to the object."""
 
     def get(self, field: str) -> str | int | bool | None:
@@ -101,9 +104,9 @@ class _Column(NamedTuple):
 
 def read_facts(obj: ObjectView) -> ObjectFacts:
     """Returns the facts of an object of either operator. `combine_facts` adds what other objects tell about it."""
-    if obj.key.is_component:
+    if is_component(obj.key):
         return ObjectFacts()
-    if obj.key.is_schedule:
+    if is_schedule(obj.key):
         return ObjectFacts(tuple(_schedule_facts(obj)), needs=needed_objects(obj))
     read = _READERS.get(obj.key.kind, _column_facts)
     facts = {fact.field: fact for fact in read(obj)}
@@ -119,7 +122,7 @@ def read_facts(obj: ObjectView) -> ObjectFacts:
     return ObjectFacts(tuple(facts.values()), _resource_id(obj), _backup_record(obj), needs, _former_key(obj))
 
 
-def needed_objects(obj: ObjectView) -> frozenset[ObjectKey]:
+def needed_objects(obj: ObjectView) -> frozenset[Key]:
     """Returns the objects that this one uses, or waits to use. A copy or restore needs its volume until it is ready."""
     kind = discover().get(obj.key.kind)
     only_copies = kind is None or kind.source or kind.overwrites
@@ -128,14 +131,12 @@ def needed_objects(obj: ObjectView) -> frozenset[ObjectKey]:
     return frozenset(key for _, key in obj.references)
 
 
-def _former_key(obj: ObjectView) -> ObjectKey | None:
+def _former_key(obj: ObjectView) -> Key | None:
     name = parse_name(obj.annotations.get(MOVED_FROM, ""), obj.key.namespace)
-    return ObjectKey(obj.key.kind, *name) if name else None
+    return cloud_key(obj.key.kind, *name) if name else None
 
 
-def combine_facts(
-    objects: Mapping[ObjectKey, ObjectFacts], needed_elsewhere: Iterable[ObjectKey] = ()
-) -> dict[ObjectKey, ObjectFacts]:
+def combine_facts(objects: Mapping[Key, ObjectFacts], needed_elsewhere: Iterable[Key] = ()) -> dict[Key, ObjectFacts]:
     """Corrects the facts of each object with those of the others. `needed_elsewhere` is what further objects need.
 
     People delete what is marked as unused. The cloud also reports a volume as free while its server waits.
@@ -148,7 +149,7 @@ def combine_facts(
     return result
 
 
-def _with_last_backups(objects: Mapping[ObjectKey, ObjectFacts]) -> dict[ObjectKey, ObjectFacts]:
+def _with_last_backups(objects: Mapping[Key, ObjectFacts]) -> dict[Key, ObjectFacts]:
     """Adds the time of its newest complete backup to each volume and database.
 
     IDs are compared, because a backup of an earlier resource with the same name does not have the present data.

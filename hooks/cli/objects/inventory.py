@@ -2,8 +2,10 @@
 
 from typing import NamedTuple
 
-from hooks.cli.objects.views import ObjectKey, ObjectView, component_key
+from hooks.cli.objects.keys import AnyKey, RemoteKey
+from hooks.cli.objects.views import ObjectView
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.other_components.dependencies import dependency_names
 from hooks.component.engine.read.location import LOCAL
@@ -14,7 +16,7 @@ from hooks.component.sources.registry import SOURCE_TYPES
 class InventoryEntry(NamedTuple):
     """One object of a Component, as the operator saw it last."""
 
-    key: ObjectKey
+    key: AnyKey
     phase: str
     ready: bool
     reason: str
@@ -26,7 +28,7 @@ class InventoryEntry(NamedTuple):
 
 
 def inventory_of(component: ObjectView) -> list[InventoryEntry]:
-    """Returns the objects and Helm hooks. In the keys of those in another cluster, `cluster` is set."""
+    """Returns the objects and Helm hooks. Those in another cluster have a `RemoteKey`."""
     cluster = dig(component.raw, "status", "cluster") or ("unknown" if dig(component.raw, "spec", "kubeConfig") else "")
     waits = dig(component.raw, "status", "waits", "objects") or ()
     messages = {_key_of(item): str(item.get("message") or "") for item in waits}
@@ -34,11 +36,16 @@ def inventory_of(component: ObjectView) -> list[InventoryEntry]:
     return [_parse_entry(item, "" if cluster == LOCAL else cluster, messages) for item in items]
 
 
-def _key_of(item: Raw) -> ObjectKey:
-    return ObjectKey(*(str(item.get(part) or "") for part in ("kind", "namespace", "name", "group")))
+def local_entries(component: ObjectView) -> list[tuple[Key, InventoryEntry]]:
+    """Returns the entries with their keys if the objects are in this cluster, where the commands can read them."""
+    return [(entry.key, entry) for entry in inventory_of(component) if isinstance(entry.key, Key)]
 
 
-def _parse_entry(item: Raw, cluster: str, messages: dict[ObjectKey, str]) -> InventoryEntry:
+def _key_of(item: Raw) -> Key:
+    return Key(*(str(item.get(part) or "") for part in Key._fields))
+
+
+def _parse_entry(item: Raw, cluster: str, messages: dict[Key, str]) -> InventoryEntry:
     key, phase, state = _key_of(item), str(item.get("phase") or ""), str(item.get("status") or "")
     if phase == Phase.SCHEDULED_FOR_DELETION and state == Readiness.TERMINATING:  # somebody else has deleted it
         phase = Phase.DELETING
@@ -52,8 +59,9 @@ def _parse_entry(item: Raw, cluster: str, messages: dict[ObjectKey, str]) -> Inv
         phase = state
     message = "" if ready else dig(item, "hook", "message") or messages.get(key, "")
     reason = "Hook" if item.get("hook") else "" if ready or state == phase else state if started else item.get("phase")
-    key, is_dropped = key._replace(cluster=cluster), bool(item.get("since"))
-    return InventoryEntry(key, phase, ready, reason or "", Message(message), started, is_dropped)
+    located = RemoteKey(key, cluster) if cluster else key
+    is_dropped = bool(item.get("since"))
+    return InventoryEntry(located, phase, ready, reason or "", Message(message), started, is_dropped)
 
 
 def summary_of(component: ObjectView) -> str:
@@ -62,14 +70,14 @@ def summary_of(component: ObjectView) -> str:
     return str(waits.get("summary") or "") if waits else component.message.cause
 
 
-def dependencies_of(component: ObjectView) -> list[ObjectKey]:
-    return [component_key(*name) for name in dependency_names(component.raw)]
+def dependencies_of(component: ObjectView) -> list[Key]:
+    return dependency_names(component.raw)
 
 
-def source_of(component: ObjectView) -> ObjectKey | None:
+def source_of(component: ObjectView) -> Key | None:
     """Returns the object that has the files. An archive on a web server is none."""
     for source in SOURCE_TYPES:
         if source.kind and (ref := dig(component.raw, "spec", "sourceRef", source.field)):
             namespace = ref.get("namespace") or component.key.namespace
-            return ObjectKey(source.kind, namespace, ref.get("name", ""), source.group)
+            return Key(source.group, source.kind, namespace, ref.get("name", ""))
     return None

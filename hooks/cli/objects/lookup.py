@@ -2,12 +2,15 @@
 
 from argparse import Namespace
 
+from hooks.aruba.model.keys import cloud_key
 from hooks.cli.objects.arguments import find_by_name, is_component_plugin, parse_object_names
 from hooks.cli.objects.cached_reader import CachedReader, ObjectListing
 from hooks.cli.objects.component_lookup import find_component
+from hooks.cli.objects.keys import is_component
 from hooks.cli.objects.object_client import CommandError
 from hooks.cli.objects.object_tree import sort_owners_first
-from hooks.cli.objects.views import ObjectKey, ObjectView, parse_component
+from hooks.cli.objects.views import ObjectView, parse_component
+from hooks.common.kube_types.keys import Key
 from hooks.component.model.resources import COMPONENT
 
 
@@ -18,29 +21,29 @@ async def find_named_objects(
     selected: list[ObjectView] = []
     default_kind = COMPONENT.kind if is_component_plugin(args) else ""
     for kind, name in parse_object_names(reader.objects.catalog, args.names, default_kind):
-        key = ObjectKey(kind, namespace, name)
+        key = cloud_key(kind, namespace, name)
         found = await _get_by_key(reader, key) if kind and namespace else None
         selected += [found] if found else _search(await list_installed(reader, namespace), key, unique)
     return list({obj.key: obj for obj in selected}.values())
 
 
-async def _get_by_key(reader: CachedReader, key: ObjectKey) -> ObjectView | None:
+async def _get_by_key(reader: CachedReader, key: Key) -> ObjectView | None:
     if key.kind == COMPONENT.kind:
         return parse_component(await find_component(reader.objects.cluster, [key.name], key.namespace))
     found = await reader.get_view(key) if key.name else None
     return found if isinstance(found, ObjectView) else None
 
 
-def _search(listing: ObjectListing, key: ObjectKey, unique: bool) -> list[ObjectView]:
+def _search(listing: ObjectListing, key: Key, unique: bool) -> list[ObjectView]:
     """Returns the listed objects with this name. The kind and the namespace of the key may be empty."""
-    kind, namespace, name = key[:3]
+    _, kind, namespace, name = key
     matches = [obj for obj in listing.by_key.values() if obj.key.name == name and kind in ("", obj.key.kind)]
     may_have_missed = not matches or (unique and listing.incomplete)
     if kind in listing.failures if kind else listing.failures and may_have_missed:
         problem = f"{kind}: {listing.failures[kind].text}" if kind else listing.problems[0]
         raise CommandError(f"cannot look up {name!r}: failed to list {problem}")
     if unique:  # a Component with the name of a cloud object must not change what a script does
-        matches = sort_owners_first(obj for obj in matches if not obj.key.is_component) or matches
+        matches = sort_owners_first(obj for obj in matches if not is_component(obj.key)) or matches
     return find_by_name(matches or listing.by_key.values(), kind, name, namespace, unique=unique)
 
 

@@ -11,8 +11,10 @@ from hooks.aruba.schedules.model import SCHEDULE, has_schedules
 from hooks.cli import remedies
 from hooks.cli.connection.cluster import ARUBA_API, CommandClient
 from hooks.cli.connection.permissions import Write, explain_refusal
-from hooks.cli.objects.views import ObjectKey, ObjectView, OwnerIndex, parse_object
+from hooks.cli.objects.keys import advise_command, is_component, is_schedule
+from hooks.cli.objects.views import ObjectView, OwnerIndex, parse_object
 from hooks.common.advice import Advice, Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, Patched
 from hooks.common.times import format_precise
@@ -60,17 +62,17 @@ class ObjectClient:
         self.catalog = catalog
         self.timeout = timeout
 
-    def supports(self, key: ObjectKey) -> bool:
+    def supports(self, key: Key) -> bool:
         """Whether the object belongs to one of our operators, in this cluster."""
-        if key.is_schedule:
+        if is_schedule(key):
             return has_schedules(self.catalog)
-        return key.is_component or (key.group == GROUP and not key.cluster and self.catalog.get(key.kind) is not None)
+        return is_component(key) or (key.group == GROUP and self.catalog.get(key.kind) is not None)
 
-    def path(self, key: ObjectKey) -> str:
+    def path(self, key: Key) -> str:
         """Returns the path of an object or, for an empty name, of its collection."""
-        if key.is_component:
+        if is_component(key):
             return path_of(f"/apis/{COMPONENT.api_version}", COMPONENT.plural, key.namespace, key.name or None)
-        plural = SCHEDULE.plural if key.is_schedule else self.catalog[key.kind].names.plural
+        plural = SCHEDULE.plural if is_schedule(key) else self.catalog[key.kind].names.plural
         return path_of(ARUBA_API, plural, key.namespace, key.name or None)
 
     async def list_cloud_objects(self, namespace: str, *, slim: bool = False) -> OwnerIndex:
@@ -83,7 +85,7 @@ class ObjectClient:
             found += [{**item, "kind": kind} for item in require(items, f"cannot list the kind {kind}") or ()]
         return OwnerIndex(self.catalog, found)
 
-    async def get(self, key: ObjectKey) -> ObjectView | None:
+    async def get(self, key: Key) -> ObjectView | None:
         try:
             path = self.path(key)
         except ValueError:  # a reference with a name that no object can have
@@ -121,11 +123,11 @@ class ObjectClient:
     async def annotate(self, obj: ObjectView, annotations: Mapping[str, str | None]) -> None:
         await self.patch_metadata(obj, lambda _: {"annotations": dict(annotations)})
 
-    def reconcile_annotation(self, key: ObjectKey) -> dict[str, str]:
+    def reconcile_annotation(self, key: Key) -> dict[str, str]:
         """Returns the annotation that asks for a new reading of the cloud, or to apply a Component's objects again."""
         return {_reconcile_annotation_key(key): format_precise(self.cluster.clock.now())}
 
-    async def wait_until(self, key: ObjectKey, is_done: Callable[[ObjectView], bool]) -> ObjectView | None:
+    async def wait_until(self, key: Key, is_done: Callable[[ObjectView], bool]) -> ObjectView | None:
         """Returns the object as soon as `is_done` is true for it, or None if it is deleted."""
         clock = self.cluster.clock
         started = clock.monotonic()
@@ -146,7 +148,7 @@ def is_reconciled(obj: ObjectView) -> bool:
     """
     if not is_request_handled(obj):
         return False
-    busy = obj.key.is_component and obj.phase == State.PROCESSING
+    busy = is_component(obj.key) and obj.phase == State.PROCESSING
     return not busy or (obj.reason != Reason.RESTARTING and bool(dig(obj.raw, "status", "processingSince")))
 
 
@@ -154,11 +156,11 @@ def is_request_handled(obj: ObjectView) -> bool:
     """Whether the operator has seen the last request for a reconcile, and for a Component also its current spec."""
     handled = dig(obj.raw, "status", "lastHandledReconcileAt") or ""
     requested = obj.annotations.get(_reconcile_annotation_key(obj.key), "")
-    return handled == requested and not (obj.key.is_component and obj.is_outdated)
+    return handled == requested and not (is_component(obj.key) and obj.is_outdated)
 
 
-def _reconcile_annotation_key(key: ObjectKey) -> str:
-    return names.RECONCILE_AT if key.is_component else RECONCILE_AT
+def _reconcile_annotation_key(key: Key) -> str:
+    return names.RECONCILE_AT if is_component(key) else RECONCILE_AT
 
 
 def _lacks_access(obj: ObjectView) -> bool:
@@ -172,6 +174,6 @@ def _lacks_access(obj: ObjectView) -> bool:
 
 def _timeout_error(obj: ObjectView, cause: str) -> CommandError:
     """An old message of a Component is left out: it does not explain the delay."""
-    if obj.message and (not obj.key.is_component or is_request_handled(obj)):
+    if obj.message and (not is_component(obj.key) or is_request_handled(obj)):
         return CommandError(obj.message.with_cause(f"{cause}. Its status says: {obj.message.cause}"))
-    return CommandError(cause, obj.key.advise(remedies.CHECK_OPERATOR))
+    return CommandError(cause, advise_command(obj.key, remedies.CHECK_OPERATOR))

@@ -5,13 +5,15 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
 
 from hooks.cli.objects.inventory import InventoryEntry, inventory_of
-from hooks.cli.objects.views import ObjectKey, ObjectView
+from hooks.cli.objects.keys import AnyKey, display_order, is_component
+from hooks.cli.objects.views import ObjectView
+from hooks.common.kube_types.keys import Key
 from hooks.component.model.names import OWNER_ID
 
 
 class TreeNode(NamedTuple):
     item: ObjectView | InventoryEntry
-    parent: ObjectKey | None
+    parent: Key | None
     is_last: tuple[bool, ...]
     """For each level below the root, whether the path to this node takes the last branch."""
 
@@ -26,21 +28,21 @@ class ObjectTree:
     def __init__(
         self, objects: Iterable[ObjectView], inventory: Callable[[ObjectView], list[InventoryEntry]] = inventory_of
     ) -> None:
-        self._objects = {obj.key: obj for obj in sorted(objects, key=_sort_key)}
-        inventories = {key: inventory(obj) for key, obj in self._objects.items() if key.is_component}
+        self._objects: dict[AnyKey, ObjectView] = {obj.key: obj for obj in sorted(objects, key=_sort_key)}
+        inventories = {key: inventory(obj) for key, obj in self._objects.items() if is_component(key)}
         components = self._find_components(inventories)
-        self._children: dict[ObjectKey | None, list[ObjectView | InventoryEntry]] = defaultdict(list)
+        self._children: dict[Key | None, list[ObjectView | InventoryEntry]] = defaultdict(list)
         for key, obj in self._objects.items():
             component = components.get(key)
             below_owner = obj.owner in self._objects and (component is None or components.get(obj.owner) == component)
             self._children[obj.owner if below_owner else component].append(obj)
         for key, entries in inventories.items():
             self._children[key] += (record for record in entries if key not in (record.key, components.get(record.key)))
-            self._children[key].sort(key=lambda obj: obj.key)
+            self._children[key].sort(key=lambda obj: display_order(obj.key))
 
-    def _find_components(self, inventories: dict[ObjectKey, list[InventoryEntry]]) -> dict[ObjectKey, ObjectKey]:
+    def _find_components(self, inventories: dict[Key, list[InventoryEntry]]) -> dict[AnyKey, Key]:
         """Returns the Component of each object. If two Components list an object, its annotation decides."""
-        owners: dict[ObjectKey, ObjectKey] = {}
+        owners: dict[AnyKey, Key] = {}
         for key, entries in inventories.items():
             for obj in (self._objects[item.key] for item in entries if item.key in self._objects and item.key != key):
                 if obj.key not in owners or obj.annotations.get(OWNER_ID, "").endswith(f"/{key.namespace}/{key.name}"):
@@ -55,7 +57,7 @@ class ObjectTree:
         else:  # a root that is below another root is shown there
             rank = {node.item.key: index for index, node in enumerate(self.walk()) if isinstance(node.item, ObjectView)}
             roots = sorted(roots, key=lambda obj: rank.get(obj.key, 0))
-        visited: set[ObjectKey] = set()
+        visited: set[Key] = set()
         for root in roots:
             stack = [] if root.key in visited else [TreeNode(root, None, ())]
             while stack:
@@ -71,5 +73,5 @@ def sort_owners_first(objects: Iterable[ObjectView]) -> list[ObjectView]:
     return [node.item for node in ObjectTree(objects).walk() if isinstance(node.item, ObjectView)]
 
 
-def _sort_key(obj: ObjectView) -> tuple[bool, ObjectKey]:
-    return not obj.key.is_component, obj.key
+def _sort_key(obj: ObjectView) -> tuple[bool, tuple[str, ...]]:
+    return not is_component(obj.key), display_order(obj.key)

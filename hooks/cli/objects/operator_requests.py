@@ -9,6 +9,7 @@ from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.objects.arguments import describe_scope, is_component_plugin
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.consents import message_with_confirm
+from hooks.cli.objects.keys import is_component
 from hooks.cli.objects.lookup import find_named_objects, list_installed
 from hooks.cli.objects.object_client import FIELD_MANAGER, CommandError, ObjectClient
 from hooks.cli.objects.object_tree import sort_owners_first
@@ -27,7 +28,7 @@ async def select_objects(objects: ObjectClient, namespace: str, args: Namespace)
     for kind, failure in listing.failures.items():
         if (kind == COMPONENT.kind) == for_components:
             raise CommandError(f"cannot list the kind {kind}: {failure.text}")
-    selected = [obj for obj in listing.by_key.values() if obj.key.is_component == for_components]
+    selected = [obj for obj in listing.by_key.values() if is_component(obj.key) == for_components]
     if not for_components and len(selected) < len(listing.by_key):
         print_message("--all does not include Components. For Components, use: kubectl component", sys.stderr)
     if not selected:
@@ -41,7 +42,7 @@ def build_patch(objects: ObjectClient, obj: ObjectView, *, suspend: bool | None)
     # The end of a pause must not start an upgrade again that has failed and was rolled back.
     skip_pass = suspend or (suspend is False and dig(obj.raw, "status", "operation", "rollback", "failure"))
     annotations: Raw = {} if skip_pass else dict(objects.reconcile_annotation(obj.key))
-    if suspend is not None and obj.key.is_component:
+    if suspend is not None and is_component(obj.key):
         return {"metadata": {"annotations": annotations}, "spec": {"suspend": suspend or None}}
     if suspend is not None:
         annotations[SUSPEND] = "true" if suspend else None
@@ -71,7 +72,7 @@ async def patch_and_wait(
     await send_patches(objects, selected, suspend=suspend)
     for obj in selected:
         if args.no_wait:
-            print(f"{obj.key} {'patched' if obj.key.is_component else 'annotated'}")
+            print(f"{obj.key} {'patched' if is_component(obj.key) else 'annotated'}")
         elif live := await objects.wait_until(obj.key, is_done):
             print_state(live, args)
         else:

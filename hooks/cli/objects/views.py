@@ -6,18 +6,21 @@ from typing import NamedTuple
 
 from hooks.aruba.model.annotations import SUSPEND
 from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.keys import cloud_key
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references
-from hooks.aruba.model.phases import GROUP, Phase, Reason
+from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.aruba.schedules.model import SCHEDULE, named_source
 from hooks.cli import remedies
-from hooks.common.advice import Advice, Message, ObjectName, Remedy, Subject, Tool
+from hooks.cli.objects.keys import advise_command, is_component, is_schedule
+from hooks.common.advice import Advice, Message, Subject, Tool
 from hooks.common.advice.details import read_message
 from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.common.text import one_line
-from hooks.component.model.resources import COMPONENT
+from hooks.component.model.keys import component_key
 from hooks.component.model.source_revisions import SourceRevisions, source_revisions
 from hooks.component.model.status import Reason as ComponentReason
 from hooks.component.model.status import State
@@ -25,61 +28,17 @@ from hooks.component.model.status import State
 IN_PROGRESS_REASONS = frozenset({"Creating", "Created", "Provisioning", "Updating", "Resizing", "Deleting", "Deleted"})
 
 
-class ObjectKey(NamedTuple):
-    """Identifies an object. As text, it has the form that the operators' messages use."""
-
-    kind: str
-    namespace: str
-    name: str
-    group: str = GROUP
-    cluster: str = ""
-    """Set for an object that a Component has in another cluster."""
-
-    def __str__(self) -> str:
-        return f"{self.kind} {self.namespace}/{self.name}" if self.namespace else f"{self.kind} {self.name}"
-
-    @property
-    def is_component(self) -> bool:
-        return (self.group, self.kind, self.cluster) == (COMPONENT.group, COMPONENT.kind, "")
-
-    @property
-    def is_schedule(self) -> bool:
-        return (self.group, self.kind, self.cluster) == (GROUP, SCHEDULE.kind, "")
-
-    @property
-    def words(self) -> tuple[str, ...]:
-        """The words that name an object of the operators in our commands."""
-        return (self.name if self.is_component else f"{self.kind.lower()}/{self.name}", "-n", self.namespace)
-
-    @property
-    def subject(self) -> Subject:
-        """The subject for advice that does not depend on who applies the object."""
-        return Subject(ObjectName(*self[:4]))
-
-    def advise(self, remedy: Remedy, subject: Subject | None = None, **values: object) -> Advice:
-        """Returns advice with one of our commands for this object."""
-        plugin = "component" if self.is_component else "aruba"
-        return remedy.advise(subject or self.subject, plugin=plugin, object=self.words, **values)
-
-    def as_json(self) -> Raw:
-        return {part: getattr(self, part) for part in ("group", "kind", "namespace", "name", "cluster")}
-
-
-def component_key(namespace: str, name: str) -> ObjectKey:
-    return ObjectKey(COMPONENT.kind, namespace, name, COMPONENT.group)
-
-
 class ObjectView(NamedTuple):
     """One object: its state, and the objects that its spec names. Those may not exist."""
 
-    key: ObjectKey
+    key: Key
     phase: str
     ready: bool
     reason: str
     """The reason of the condition Ready, or Suspended. Empty until the operator has written a status."""
     message: Message
-    owner: ObjectKey | None
-    references: tuple[tuple[str, ObjectKey], ...]
+    owner: Key | None
+    references: tuple[tuple[str, Key], ...]
     """Each reference with its field, the owner included."""
     raw: Raw
     failing: bool
@@ -91,11 +50,11 @@ class ObjectView(NamedTuple):
 
     def advise_resume(self, purpose: str = "To continue") -> tuple[Advice, ...]:
         """Returns how to end the object's own suspension. The operator advises on a deletion, which destroys data."""
-        if not self.key.is_component and (self.deleting or SUSPEND not in self.annotations):
+        if not is_component(self.key) and (self.deleting or SUSPEND not in self.annotations):
             return ()
         remedy = remedies.RESUME if self.subject.applier.tool is Tool.HAND else remedies.RESUME_APPLIED
-        field = "spec.suspend" if self.key.is_component else f"the annotation {SUSPEND}"
-        return (self.key.advise(remedy, self.subject, purpose=purpose, field=field),)
+        field = "spec.suspend" if is_component(self.key) else f"the annotation {SUSPEND}"
+        return (advise_command(self.key, remedy, self.subject, purpose=purpose, field=field),)
 
     @property
     def deleting(self) -> bool:
@@ -127,7 +86,7 @@ class ObjectView(NamedTuple):
     @property
     def revisions(self) -> SourceRevisions:
         """The revisions of a Component's source. They are empty for a cloud object."""
-        return source_revisions(dict_at(self.raw.get("status")) if self.key.is_component else {})
+        return source_revisions(dict_at(self.raw.get("status")) if is_component(self.key) else {})
 
     @property
     def uid(self) -> str:
@@ -148,20 +107,20 @@ class OwnerIndex:
     def __init__(self, catalog: Catalog, objects: Iterable[Raw]) -> None:
         found = [parse_cloud_object(kind, raw) for raw in objects if (kind := catalog.get(str(raw.get("kind"))))]
         self.by_key = {obj.key: obj for obj in sorted(found, key=lambda obj: obj.key)}
-        self._children: dict[ObjectKey | None, list[ObjectView]] = defaultdict(list)
+        self._children: dict[Key | None, list[ObjectView]] = defaultdict(list)
         for obj in self.by_key.values():
             self._children[obj.owner if obj.owner in self.by_key else None].append(obj)
 
-    def children(self, key: ObjectKey | None = None) -> list[ObjectView]:
+    def children(self, key: Key | None = None) -> list[ObjectView]:
         """Returns the objects that this one owns; without a key, the roots."""
         return self._children.get(key, [])
 
-    def owners(self, key: ObjectKey) -> Iterator[ObjectKey]:
+    def owners(self, key: Key) -> Iterator[Key]:
         """Yields the owner of an object, the owner's owner, and so on."""
         while key in self.by_key and (owner := self.by_key[key].owner) is not None:
             yield (key := owner)
 
-    def users(self, key: ObjectKey) -> list[ObjectView]:
+    def users(self, key: Key) -> list[ObjectView]:
         """Returns the objects that refer to this one, those that it owns included."""
         return [obj for obj in self.by_key.values() if any(key == target for _, target in obj.references)]
 
@@ -169,7 +128,7 @@ class OwnerIndex:
 def parse_cloud_object(kind: Kind, raw: Raw) -> ObjectView:
     key, spec, status = _key_of(kind.names.kind, raw), dict_at(raw, "spec"), dict_at(raw, "status")
     references = tuple(
-        (field.name, ObjectKey(field.to.kind, ref.namespace, ref.name))
+        (field.name, cloud_key(field.to.kind, ref.namespace, ref.name))
         for field, ref in named_references(kind, spec, key.namespace, status)
         if field.to is not None
     )
@@ -182,14 +141,12 @@ def parse_schedule(raw: Raw) -> ObjectView:
     return _aruba_view(key, raw, tuple(references), None)
 
 
-def _key_of(kind: str, raw: Raw) -> ObjectKey:
+def _key_of(kind: str, raw: Raw) -> Key:
     data = dict_at(raw, "metadata")
-    return ObjectKey(kind, str(data.get("namespace", "")), str(data.get("name", "")))
+    return cloud_key(kind, str(data.get("namespace", "")), str(data.get("name", "")))
 
 
-def _aruba_view(
-    key: ObjectKey, raw: Raw, references: tuple[tuple[str, ObjectKey], ...], owner: ObjectKey | None
-) -> ObjectView:
+def _aruba_view(key: Key, raw: Raw, references: tuple[tuple[str, Key], ...], owner: Key | None) -> ObjectView:
     status = dict_at(raw, "status")
     conditions = conditions_by_type(status.get("conditions"))
     ready = conditions.get("Ready", {})
@@ -234,11 +191,11 @@ def parse_component(raw: Raw) -> ObjectView:
     return ObjectView(key, state, state == State.READY, reason, message_of(raw), None, (), raw, failing)
 
 
-def parse_object(catalog: Catalog, key: ObjectKey, raw: Raw) -> ObjectView:
+def parse_object(catalog: Catalog, key: Key, raw: Raw) -> ObjectView:
     """Reads an object of either operator."""
-    if key.is_schedule:
+    if is_schedule(key):
         return parse_schedule(raw)
-    return parse_component(raw) if key.is_component else parse_cloud_object(catalog[key.kind], raw)
+    return parse_component(raw) if is_component(key) else parse_cloud_object(catalog[key.kind], raw)
 
 
 def format_state(obj: ObjectView) -> str:

@@ -62,15 +62,16 @@ async def _run_dry_runs(
 
     async def try_manifest(item: Raw) -> Response | str | KubeFailure | None:
         key = objects.key(item)
+        plural = objects.plural_of(key)
         live = objects.get(key)
         if delete and live is None:
             return None
-        response = await _dry_run(cluster, key[0], item, live, delete)
+        response = await _dry_run(cluster, plural, item, live, delete)
         refusal = json_body(response) if isinstance(response, Response) and not response.is_success else {}
-        if dig(refusal, "details", "kind") == "namespaces" and key[1] in namespaces:
+        if dig(refusal, "details", "kind") == "namespaces" and key.namespace in namespaces:
             # The rules of a schema are the same in all Namespaces, and a name clash is found after them.
             moved = {**item, "metadata": {**item["metadata"], "namespace": "default"}}
-            response = await _dry_run(cluster, key[0], moved, None, delete)
+            response = await _dry_run(cluster, plural, moved, None, delete)
             if isinstance(response, Response) and response.status_code == 403:  # permissions differ by Namespace
                 return "the permissions in a new Namespace are not known"
         return response

@@ -20,14 +20,13 @@ from hooks.cli.objects.component_lookup import component_path
 from hooks.cli.previews.manifests import CannotPlan
 from hooks.cli.usage.render import KUBE_VERSION
 from hooks.common.clock import SystemClock
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.component.engine.decide.other_components.parents import parent_of
 from hooks.component.engine.observe.ownership import has_owner
 from hooks.component.engine.read.component import Component, read_component
-from hooks.component.model.kinds import COMPONENT_KIND
-from hooks.component.model.status import Key
 from hooks.component.planning.cluster_facts import ClusterFacts
 from hooks.component.planning.local_files import LocalFiles
 from hooks.component.render.fault import BadInput
@@ -82,7 +81,7 @@ class CheckoutRoots(NamedTuple):
     def without_children(self, components: Iterable[tuple[Raw, bool]]) -> CheckoutRoots:
         """Leaves out the folders of the children among the Components. Each comes with whether it has these files."""
         children = [
-            Child(Key.of(raw), Key(*COMPONENT_KIND, *parent), path_of_component(raw) if uses_checkout else None)
+            Child(Key.of(raw), parent, path_of_component(raw) if uses_checkout else None)
             for raw, uses_checkout in components
             if (parent := parent_of(raw))
         ]

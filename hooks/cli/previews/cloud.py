@@ -20,7 +20,7 @@ from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.model.published import unpublished
 from hooks.aruba.planning import CloudReader, ShadowCloud, ShadowObjects, simulate
-from hooks.aruba.planning.shadow_cluster import ObjectKey, SecretName
+from hooks.aruba.planning.shadow_cluster import SecretName
 from hooks.aruba.planning.simulation import FinalStatus, PlannedAction, PlanVerb, ShadowClock
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.aruba.settings import Settings
@@ -48,6 +48,7 @@ from hooks.cli.previews.secrets import load_secrets, note_changed_variables, sec
 from hooks.cli.previews.suspended import mark_suspended, note_suspended
 from hooks.cli.previews.warnings import ObjectWarning, find_planned_warnings, read_warnings
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig, with_annotations
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.kube_types.tool_keys import DELETION_CONFIRMED
@@ -198,7 +199,7 @@ async def _open_cloud(cluster: CommandClient, settings: Settings) -> AsyncIterat
 def _is_certain(outcome: FinalStatus, objects: ShadowObjects, catalog: Catalog) -> bool:
     """Says whether an object has a problem that does not depend on what the cloud has."""
     named = ((catalog.get(other.kind), other) for other in outcome.message.objects)
-    is_missing = any(kind and not objects.get((kind.names.plural, *other[1:3])) for kind, other in named)
+    is_missing = any(kind and not objects.find(other.kind, other.path) for kind, other in named)
     return not outcome.done and (outcome.is_invalid or is_missing or outcome.kind == SCHEDULE.kind)
 
 
@@ -372,7 +373,7 @@ def _apply_all(
     whole: Container[tuple[str, str]],
     secrets: Iterable[SecretName],
     now: str,
-) -> list[ObjectKey]:
+) -> list[Key]:
     """Applies the manifests. Returns the objects that they or these Secrets affect."""
     applied = [objects.apply(item, now, replaces=(item["kind"], path_name(item)) in whole) for item in manifests]
     watched = objects.followed_secrets()

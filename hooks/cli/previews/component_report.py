@@ -13,13 +13,12 @@ from hooks.cli.previews.output import Highlight, PlanReport, Risk, prefixed, rem
 from hooks.cli.previews.remedies import GUARD_BEFORE_MOVE
 from hooks.cli.previews.renames import rename_warning
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.decide.pruning.data_loss import DataLoss
 from hooks.component.engine.report.diff import diff_lines
 from hooks.component.model.kinds import RUN_KINDS
 from hooks.component.model.redaction import Redactor
-from hooks.component.model.status import Key
 from hooks.component.planning.changes import ChangeVerb, ObjectChange
 from hooks.component.planning.plan import ComponentPlan
 
@@ -30,7 +29,7 @@ def build_report(
     plans: Sequence[ComponentPlan],
     notes: Sequence[str],
     redactor: Redactor,
-    edits: Mapping[ComponentName, LiveEdits],
+    edits: Mapping[Key, LiveEdits],
     direct_changes: Sequence[ObjectChange] = (),
 ) -> PlanReport:
     """Describes the objects that the user applies and each Component, then the notes and the totals."""
@@ -104,7 +103,7 @@ def _find_highlights(plan: ComponentPlan) -> Iterator[Highlight]:
     for key in plan.returns_without_data:
         yield Highlight(Risk.RETURNS_WITHOUT_DATA, str(key))
     if plan.unknown:
-        yield Highlight(Risk.UNKNOWN, f"Component {plan.name}")
+        yield Highlight(Risk.UNKNOWN, str(plan.name))
 
 
 def _highlight_change(change: ObjectChange) -> Iterator[Highlight]:
@@ -143,16 +142,16 @@ def _warn_of_moves(plans: Sequence[ComponentPlan]) -> Iterator[Message]:
     for name, change in changes:
         if change.verb is ChangeVerb.DELETE and change.loses_data and change.key in creators:
             creator = creators[change.key]
-            text = f"Component {name} deletes {change.key}, and Component {creator} creates it again WITHOUT ITS DATA"
+            text = f"{name} deletes {change.key}, and {creator} creates it again WITHOUT ITS DATA"
             can_pass = name.namespace == creator.namespace
-            yield Message(text, (GUARD_BEFORE_MOVE.advise(giver=str(name)),) if can_pass else ())
+            yield Message(text, (GUARD_BEFORE_MOVE.advise(giver=name.path),) if can_pass else ())
 
 
 def _to_json(plan: ComponentPlan, redactor: Redactor) -> Raw:
     problems = [_redact(message, redactor) for message in plan.obstacles]
     notes = [*_note_suspension(plan), *plan.notes]
     return {
-        "name": str(plan.name),
+        "name": plan.name.path,
         "planned": plan.possible,
         "suspended": plan.is_suspended,
         "waitsForResume": plan.waits_for_resume,
@@ -206,7 +205,7 @@ def _format_direct_changes(changes: Sequence[ObjectChange], redactor: Redactor) 
 
 
 def _format_component(plan: ComponentPlan, edits: LiveEdits, redactor: Redactor) -> Iterator[Message | str]:
-    yield f"Component {plan.name}{plan.acting_as and ', '}{plan.acting_as}"
+    yield f"{plan.name}{plan.acting_as and ', '}{plan.acting_as}"
     yield from (prefixed("  Note: ", note) for note in _note_suspension(plan))
     ordered = sorted(plan.changes, key=lambda item: (item.wave, item.key.namespace, item.key.kind, item.key.name))
     for wave, changes in groupby(ordered, key=lambda item: item.wave):

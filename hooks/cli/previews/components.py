@@ -29,14 +29,13 @@ from hooks.cli.previews.root_pruning import RootPruning, find_root_pruning
 from hooks.cli.previews.suspended import read_cloud_objects
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.settings import SettingsWatcher
 from hooks.common.text import list_first
 from hooks.component.engine.act.deletion_preview import PreviewAccess
-from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.model.names import SAP_OPERATOR_NAME
-from hooks.component.model.status import Key
 from hooks.component.planning.changes import ChangeVerb
 from hooks.component.planning.local_files import LocalFiles
 from hooks.component.planning.offline import read_manifests
@@ -197,11 +196,11 @@ def find_rendered(plans: Sequence[ComponentPlan]) -> RenderedObjects:
     return rendered._replace(delayed=frozenset((key.kind, f"{key.namespace}/{key.name}") for key in delayed))
 
 
-async def find_planned_edits(cluster: CommandClient, plans: Sequence[ComponentPlan]) -> dict[ComponentName, LiveEdits]:
+async def find_planned_edits(cluster: CommandClient, plans: Sequence[ComponentPlan]) -> dict[Key, LiveEdits]:
     """Returns the live edits of each Component. Those of an object that the plan writes are reverted by that write."""
     finder, edits = LiveEditFinder(cluster), {}
     for plan in (plan for plan in plans if plan.possible and not plan.is_leaving):
-        raw = await cluster.get_path(component_path(*plan.name))
+        raw = await cluster.get_path(component_path(plan.name.namespace, plan.name.name))
         if isinstance(raw, KubeFailure):
             edits[plan.name] = LiveEdits(unread=(f"Live edits are unknown: {raw.text}",))
         elif raw:

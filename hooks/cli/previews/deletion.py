@@ -5,6 +5,7 @@ from collections.abc import Iterable, Sequence
 from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.objects.object_client import CommandError, require
 from hooks.common.advice import Message, Subject
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure, or_failure
@@ -24,7 +25,7 @@ from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.kinds import is_custom
 from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME
 from hooks.component.model.remedies import ORPHAN
-from hooks.component.model.status import Item, Key
+from hooks.component.model.status import Item
 from hooks.kube import KubeClient
 
 UNDESCRIBED = "whether it holds data is unknown, because you cannot read its CRD"
@@ -86,5 +87,5 @@ async def find_undescribed(keys: Iterable[Key], access: PreviewAccess) -> list[K
 def describe_loss(component: Component, keys: Sequence[Key]) -> Message:
     """Names the objects whose data a command would delete, and says how to keep each."""
     cluster = "the target cluster" if dig(component.raw, "spec", "kubeConfig") else ""
-    advice = (ORPHAN.advise(Subject(key.object_name, cluster=cluster)) for key in keys[:MAX_LISTED])
+    advice = (ORPHAN.advise(Subject(key, cluster=cluster)) for key in keys[:MAX_LISTED])
     return Message(f"data would be lost with {list_first(list(map(str, keys)))}", tuple(advice))

@@ -11,10 +11,10 @@ from typing import NamedTuple
 from hooks.cli.previews.checkout import CheckoutRoots
 from hooks.common.advice import Message, Subject, Tool
 from hooks.common.advice.subject import Applier
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.component.engine.act.deletion_preview import PreviewAccess
-from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.decide.pruning.data_loss import DataLoss, find_loss
 from hooks.component.engine.observe.kinds import read_kinds
 from hooks.component.engine.observe.owned_pvcs import PvcFinder
@@ -23,8 +23,8 @@ from hooks.component.engine.read.gitops_annotations import FLUX_PRUNE
 from hooks.component.model.descriptions import Kinds, default_kinds, may_hold_data
 from hooks.component.model.flux import KUSTOMIZATION, FluxObject
 from hooks.component.model.helm import annotations_of
+from hooks.component.model.keys import component_key_of
 from hooks.component.model.kinds import COMPONENT_KIND, CRD, PVC
-from hooks.component.model.status import Key
 from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.sources.flux import FluxSource
@@ -154,7 +154,7 @@ async def _read_loss(live: Raw, kinds: Kinds, finder: PvcFinder) -> DataLoss:
 
 def _plan_removed(component: Raw) -> ComponentPlan:
     cause = f"the checkout does not have it, so {_name(_applier_of(component))} may delete it WITH ITS DATA"
-    return ComponentPlan(ComponentName.of(component), unknown=Message(cause), is_leaving=True)
+    return ComponentPlan(component_key_of(component), unknown=Message(cause), is_leaving=True)
 
 
 def _applier_of(live: Raw) -> Applier:

@@ -8,6 +8,7 @@ from hooks.aruba.engine.act.outcome import patch_other
 from hooks.aruba.model.annotations import MODE
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.groups import missing_group_hint
+from hooks.aruba.model.keys import cloud_key
 from hooks.aruba.model.phases import API_VERSION, Phase
 from hooks.aruba.planning import FinalStatus, PlannedAction, ShadowObjects
 from hooks.aruba.planning.shadow_cluster import last_applied
@@ -93,7 +94,7 @@ class SchedulePlanner:
 
         def find_deleted_source(namespace: str, source: SourceName | None) -> str:
             kind = self._catalog.get(source.kind) if source else None
-            if source and kind and (kind.names.plural, namespace, source.name) in deleted:
+            if source and kind and cloud_key(source.kind, namespace, source.name) in deleted:
                 return f"{source.kind} {namespace}/{source.name}"
             return ""
 
@@ -103,7 +104,7 @@ class SchedulePlanner:
                 message = Message(f"It creates no more copies, because its source {source} is deleted")
                 self.outcomes[index] = outcome._replace(phase=Phase.PENDING, done=False, message=message)
         planned = {item.path for item in self.actions} | {item.path for item in self.outcomes}
-        for path, raw in (await self._list_in({namespace for _, namespace, _ in deleted})).items():
+        for path, raw in (await self._list_in({key.namespace for key in deleted})).items():
             source = find_deleted_source(raw["metadata"]["namespace"], named_source(raw["spec"]))
             if source and path not in planned:
                 self.notes.append(f"{SCHEDULE.kind} {path} creates no more copies, because {source} is deleted")

@@ -5,10 +5,11 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from hooks.aruba.engine.read.user_data import VARIABLE_TYPES
 from hooks.aruba.planning import PlannedAction
-from hooks.aruba.planning.shadow_cluster import ObjectKey, SecretName, ShadowObjects, applied_secret
+from hooks.aruba.planning.shadow_cluster import SecretName, ShadowObjects, applied_secret
 from hooks.aruba.planning.simulation import PlanVerb
 from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.previews.manifests import CannotPlan
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
@@ -31,7 +32,7 @@ def secrets_in_manifests(items: Iterable[Raw], namespace: str) -> dict[SecretNam
 
 
 async def load_secrets(
-    cluster: CommandClient, objects: ShadowObjects, keys: list[ObjectKey], from_files: dict[SecretName, Raw]
+    cluster: CommandClient, objects: ShadowObjects, keys: list[Key], from_files: dict[SecretName, Raw]
 ) -> list[str]:
     """Adds the Secrets that the objects in `keys` watch to `objects`. Returns notes on those with unknown values."""
     unknown: dict[str, list[str]] = {}
@@ -73,7 +74,7 @@ def note_changed_variables(planned: Sequence[PlannedAction], objects: ShadowObje
     followed = objects.followed_secrets()
     referrers = [key for key in objects.with_referrers(rotated) if key not in rotated]
     for secret in objects.written_secrets(referrers):
-        for (_, namespace, name), members in followed.get(secret, {}).items():
+        for (_, _, namespace, name), members in followed.get(secret, {}).items():
             if "password" in members:
                 yield (
                     f"CloudServer {namespace}/{name} keeps the password that it booted with, although the password in "

@@ -4,15 +4,16 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import SUSPEND
+from hooks.aruba.model.keys import cloud_key
 from hooks.aruba.model.phases import API_VERSION, GROUP
 from hooks.aruba.planning import FinalStatus, PlannedAction
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.cli.connection.cluster import ARUBA_API, CommandClient
-from hooks.cli.objects.views import ObjectKey, parse_object
+from hooks.cli.objects.views import parse_object
 from hooks.common.advice import Advice, Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.common.text import MAX_LISTED, list_first
-from hooks.component.model.status import Key
 from hooks.kube.transport import path_of
 
 KindAndPath = tuple[str, str]
@@ -52,7 +53,7 @@ def note_suspended(
 
 
 def _advise_resume(raw: Raw) -> tuple[Advice, ...]:
-    key = ObjectKey(raw["kind"], raw["metadata"]["namespace"], raw["metadata"]["name"])
+    key = cloud_key(raw["kind"], raw["metadata"]["namespace"], raw["metadata"]["name"])
     return parse_object(discover(), key, raw).advise_resume(f"To resume {key}")
 
 

@@ -7,8 +7,8 @@ Messages are only for people, and no decision depends on their text. The campaig
 same writes when the stored messages are replaced by nonsense.
 """
 
-from hooks.common.advice.message import Advice, Message, ObjectName
+from hooks.common.advice.message import Advice, Message
 from hooks.common.advice.remedy import Remedy
 from hooks.common.advice.subject import Applier, Subject, Tool
 
-__all__ = ["Advice", "Applier", "Message", "ObjectName", "Remedy", "Subject", "Tool"]
+__all__ = ["Advice", "Applier", "Message", "Remedy", "Subject", "Tool"]

@@ -7,9 +7,10 @@ from typing import Any
 
 from pydantic import BaseModel, Field, ValidationError
 
-from hooks.common.advice.message import Advice, Message, ObjectName
+from hooks.common.advice.message import Advice, Message
 from hooks.common.advice.remedies import SHOW_OPTIONS
 from hooks.common.advice.responses import split_response
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.model_config import DOCUMENTED
 
@@ -96,7 +97,7 @@ def read_message(status: Mapping[str, Any], text: str) -> Message:
     if details is None:
         return Message(text)
     advice = tuple(Advice(item.name, item.action, item.command, item.destroysData) for item in details.advice)
-    objects = tuple(ObjectName(item.kind, item.namespace, item.name, item.group) for item in details.objects)
+    objects = tuple(Key(item.group, item.kind, item.namespace, item.name) for item in details.objects)
     message = Message(details.cause, advice, objects)
     shown, whole, brief = (split_response(item)[0] for item in (text, str(message), str(message.brief)))
     without_pointer = shown.rpartition(f". {SHOW_OPTIONS.action}, run `")[0]

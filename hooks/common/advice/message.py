@@ -8,24 +8,13 @@ from shlex import quote
 from typing import NamedTuple
 
 from hooks.common.advice.responses import response_last, split_response
+from hooks.common.kube_types.keys import Key
 from hooks.common.text import one_line
 
 MAX_MESSAGE_LENGTH = 4096
 MIN_CAUSE_LENGTH = 1024
 """The part of a message that advice cannot take. With a low limit, that is half of the message."""
 SHELL_OPERATORS = ("|", "&&")
-
-
-class ObjectName(NamedTuple):
-    """Identifies a Kubernetes object."""
-
-    kind: str
-    namespace: str
-    name: str
-    group: str = ""
-
-    def __str__(self) -> str:
-        return f"{self.kind} {self.namespace}/{self.name}" if self.namespace else f"{self.kind} {self.name}"
 
 
 class Advice(NamedTuple):
@@ -55,7 +44,7 @@ class Message:
     cause: str = ""
     advice: tuple[Advice, ...] = ()
     """Without duplicates. The most likely step is first, and the advice that destroys data is last."""
-    objects: tuple[ObjectName, ...] = ()
+    objects: tuple[Key, ...] = ()
     """The other objects that the cause is about, such as those that are waited for."""
 
     def __post_init__(self) -> None:

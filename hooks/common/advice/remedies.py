@@ -3,9 +3,10 @@
 from collections.abc import Sequence
 from itertools import accumulate
 
-from hooks.common.advice.message import Advice, ObjectName
+from hooks.common.advice.message import Advice
 from hooks.common.advice.remedy import Remedy
 from hooks.common.advice.subject import Subject
+from hooks.common.kube_types.keys import Key
 
 SHOW_OPTIONS = Remedy(
     "show-options",
@@ -30,7 +31,7 @@ _MAX_NAMES_LENGTH = 2000
 """Characters of the names in one command, so that it fits into a message."""
 
 
-def advise_deleting_copies(copies: Sequence[ObjectName], cluster: str = "") -> Advice:
+def advise_deleting_copies(copies: Sequence[Key], cluster: str = "") -> Advice:
     """Returns one command for as many of the copies as fit. It does not wait, because the copies may ask first."""
     lengths = accumulate(len(copy.name) + 1 for copy in copies)
     named = [copy for copy, length in zip(copies, lengths, strict=True) if length <= _MAX_NAMES_LENGTH]

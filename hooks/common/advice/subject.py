@@ -7,7 +7,7 @@ from enum import StrEnum
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
-from hooks.common.advice.message import ObjectName
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.tool_keys import (
     APP_INSTANCE,
     APPLY_SET,
@@ -129,7 +129,7 @@ def _find_applying_manager(metadata: Mapping[str, Any]) -> str:
 class Subject(NamedTuple):
     """What advice must know about an object."""
 
-    key: ObjectName
+    key: Key
     applier: Applier = Applier()
     annotations: Mapping[str, str] = MappingProxyType({})
     deleting: bool = False
@@ -139,13 +139,13 @@ class Subject(NamedTuple):
     @classmethod
     def of(cls, group: str, kind: str, metadata: Mapping[str, Any]) -> Subject:
         """Returns the subject for the metadata of a live object."""
-        key = ObjectName(kind, metadata.get("namespace") or "", metadata.get("name") or "", group)
+        key = Key(group, kind, metadata.get("namespace") or "", metadata.get("name") or "")
         annotations = metadata.get("annotations") or {}
         return cls(key, Applier.of(metadata), annotations, bool(metadata.get("deletionTimestamp")))
 
     @property
     def arguments(self) -> tuple[str, ...]:
         """The words that name the object for kubectl and for our commands."""
-        kind, namespace, name, group = self.key
+        group, kind, namespace, name = self.key
         resource = ".".join(filter(None, (kind.lower(), group)))
         return (f"{resource}/{name}", *(("-n", namespace) if namespace else ()))

@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from typing import NamedTuple
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.tool_keys import CONFIRMED_DATA
 
@@ -27,30 +28,29 @@ LIMITS_ALLOW_DELETE = "allow-delete"
 class Identity(NamedTuple):
     """Identifies an object with data. Without a UID, which a user may be unable to read, only the name counts."""
 
-    kind: str
-    namespace: str
-    name: str
+    key: Key
+    """Its group is always empty, because an entry of the list has none."""
     uid: str = ""
 
     @classmethod
     def of(cls, live: Raw) -> Identity:
         meta = live["metadata"]
-        return cls(live["kind"], meta.get("namespace") or "", meta["name"], meta["uid"])
+        return cls(Key("", live["kind"], meta.get("namespace") or "", meta["name"]), meta["uid"])
 
     @classmethod
     def parse(cls, entry: str) -> Identity:
         subject, _, uid = entry.rpartition("@")
         kind, _, path = subject.partition("/")
         namespace, _, name = path.rpartition("/")
-        return cls(kind, namespace, name, uid)
+        return cls(Key("", kind, namespace, name), uid)
 
     @property
     def entry(self) -> str:
-        subject = "/".join(filter(None, (self.kind, self.namespace, self.name)))
+        subject = "/".join(filter(None, (self.key.kind, self.key.namespace, self.key.name)))
         return f"{subject}@{self.uid[-8:]}"
 
     def __str__(self) -> str:
-        return f"{self.kind} {self.namespace}/{self.name}" if self.namespace else f"{self.kind} {self.name}"
+        return str(self.key)
 
 
 def resource_entry(resource_id: str) -> str:

@@ -21,9 +21,9 @@ from hooks.common.webhook_api.requests import CustomizeCall, Parent, SyncCall
 from hooks.component.controllers.search import ComponentSearch, SourceName
 from hooks.component.controllers.wake_labels import LabelWriter, retry_delay
 from hooks.component.controllers.wakeups.sources import outdated_users
-from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.model.blueprint import BlueprintSpec
+from hooks.component.model.keys import component_key_of
 from hooks.component.model.names import API_VERSION
 from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION
@@ -101,7 +101,7 @@ class BlueprintController:
         status: Raw = {"observedGeneration": parent.metadata.generation}
         versions = await self._list_versions(parent)
         components = await self._find_all_users(parent, versions)
-        if users := sorted({str(ComponentName.of(raw)) for raw in components}):
+        if users := sorted({component_key_of(raw).path for raw in components}):
             # A deletion increments the generation.
             is_new = (parent.status or {}).get("observedGeneration") != parent.metadata.generation
             if is_new:
@@ -132,7 +132,7 @@ class BlueprintController:
         users = await self.search.find_source_users(_source_name(parent), consistent=True)
         ids = (_id_of(version, parent) for version in versions)
         others = await gather_or_fail(self.search.find_version_users(version) for version in ids)
-        return list({ComponentName.of(raw): raw for raw in chain(users, *others)}.values())
+        return list({component_key_of(raw): raw for raw in chain(users, *others)}.values())
 
     async def _list_versions(self, parent: Parent) -> list[Raw]:
         """Returns the metadata of the Blueprint's versions."""

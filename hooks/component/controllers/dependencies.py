@@ -8,6 +8,7 @@ from math import inf
 from cachetools import LRUCache, TTLCache
 
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, or_failure
 from hooks.common.text import MAX_LISTED, list_first
@@ -16,7 +17,6 @@ from hooks.component.engine.decide.applying.not_waiting import advise_passing_de
 from hooks.component.engine.decide.other_components.dependencies import (
     MAX_DEPENDENCIES,
     NOT_READY,
-    ComponentName,
     DependencyGraph,
     check_dependency_names,
     dependency_names,
@@ -28,6 +28,7 @@ from hooks.component.engine.decide.other_components.dependencies import (
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import NextPass, Outcome, Progress, deletion_pending, failed, retrying
+from hooks.component.model.keys import component_key_of, has_valid_name
 from hooks.component.model.messages import join_messages
 from hooks.component.model.names import HAS_DEPENDERS
 from hooks.component.model.resources import COMPONENT
@@ -43,7 +44,7 @@ ACYCLIC_TTL = 300.0
 CACHE_SIZE = 20_000
 MAX_LISTINGS = 100
 
-LiveDependencies = dict[ComponentName, Raw | None]
+LiveDependencies = dict[Key, Raw | None]
 Subscribe = Callable[[LiveDependencies], Awaitable[None]]
 """Makes sure that the next change of these dependencies starts a pass."""
 ListGraph = Callable[[str], Awaitable[DependencyGraph]]
@@ -70,10 +71,10 @@ class DependencyChecker:
         self._listings: LRUCache[str, GraphListing] = LRUCache(MAX_LISTINGS)
         self._acyclic: TTLCache[tuple[str, int], None] = TTLCache(CACHE_SIZE, ACYCLIC_TTL, self._kube.monotonic)
 
-    def allowed_names(self, component: Raw) -> list[ComponentName]:
+    def allowed_names(self, component: Raw) -> list[Key]:
         """Returns the dependencies that are valid and allowed."""
         names = dependency_names(component, self._options().cross_namespace_dependencies)
-        return [name for name in names if name.valid][:MAX_DEPENDENCIES]
+        return [name for name in names if has_valid_name(name)][:MAX_DEPENDENCIES]
 
     async def read(self, component: Component, subscribe: Subscribe | None = None) -> LiveDependencies | Outcome:
         """Returns the live dependencies, or an error if they can never be met."""
@@ -98,7 +99,7 @@ class DependencyChecker:
 
     async def check_deletion(self, component: Component) -> Outcome | None:
         """Returns the outcome of a deletion that must wait for Components that depend on this one."""
-        name, listing = ComponentName.of(component.raw), self._listing_for(component.raw)
+        name, listing = component_key_of(component.raw), self._listing_for(component.raw)
         listed = None
         if component.is_newly_deleted and not self._is_listed_as_deleting(component.raw):
             async with listing.lock:  # the listing of the pass before may show this deletion too
@@ -108,18 +109,19 @@ class DependencyChecker:
         blockers = graph.blockers(name)
         if not blockers:
             return None
-        text = f"Deletion blocked by Components that depend on this one: {list_first(list(map(str, blockers)))}"
+        paths = [blocker.path for blocker in blockers]
+        text = f"Deletion blocked by Components that depend on this one: {list_first(paths)}"
         text += (
             ". Delete them, or remove this Component from their spec.dependencies, also if their deletion waits for it"
         )
         if cycle := find_cycle(name, graph.dependencies):
             text += f". {_describe_cycle(cycle)}: delete all Components in the cycle to remove them"
-        message = Message(text, objects=tuple(blocker.object_name for blocker in blockers[:MAX_LISTED]))
-        return deletion_pending(message, component.retry_after).merge(NextPass(blockers=tuple(map(str, blockers))))
+        message = Message(text, objects=tuple(blocker for blocker in blockers[:MAX_LISTED]))
+        return deletion_pending(message, component.retry_after).merge(NextPass(blockers=tuple(paths)))
 
     async def _update_last_graph(self, component: Component) -> DependencyGraph | None:
         """Checks the dependers of a recent listing until one still exists. Returns None if a new listing is needed."""
-        graph, name = self._listing_for(component.raw).graph, ComponentName.of(component.raw)
+        graph, name = self._listing_for(component.raw).graph, component_key_of(component.raw)
         if not self._is_listed_as_deleting(component.raw) or find_cycle(name, graph.dependencies):
             return None
         dependers = list(graph.dependers.get(name, ()))
@@ -129,18 +131,18 @@ class DependencyChecker:
         if not await self._are_all_dependers(dependers, component.raw):
             return None
         for depender in dependers[:MAX_SINGLE_READS]:
-            live = checked(await self._kube.get_shared(COMPONENT.plural, *depender))
+            live = checked(await self._kube.get_shared(COMPONENT.plural, depender.namespace, depender.name))
             if live and name in dependency_names(live):
                 return graph
             graph.remove_dependency(depender, name)
         return None if graph.dependers.get(name) else graph
 
-    async def _are_all_dependers(self, known: list[ComponentName], component: Raw) -> bool:
+    async def _are_all_dependers(self, known: list[Key], component: Raw) -> bool:
         """Says whether the labels show that there is no further depender. Without the label, that is unknown."""
         if HAS_DEPENDERS not in (component["metadata"].get("labels") or {}):
             return False
         labelled = await or_failure(self._search.find_dependers(component))
-        return not isinstance(labelled, KubeFailure) and set(map(ComponentName.of, labelled)) <= set(known)
+        return not isinstance(labelled, KubeFailure) and set(map(component_key_of, labelled)) <= set(known)
 
     def _listing_for(self, component: Raw) -> GraphListing:
         scope = self._search.dependency_scope(component["metadata"]["namespace"])
@@ -150,10 +152,10 @@ class DependencyChecker:
         """Says whether a recent listing shows this Component as being deleted. That saves a listing per deletion."""
         listing = self._listing_for(component)
         recent = self._kube.monotonic() < listing.listed_at + DELETION_LISTING_TTL
-        return recent and listing.graph.deleting.get(ComponentName.of(component)) == component["metadata"]["uid"]
+        return recent and listing.graph.deleting.get(component_key_of(component)) == component["metadata"]["uid"]
 
-    async def _find_cycle(self, component: Component, level: LiveDependencies) -> list[ComponentName]:
-        start = ComponentName.of(component.raw)
+    async def _find_cycle(self, component: Component, level: LiveDependencies) -> list[Key]:
+        start = component_key_of(component.raw)
         edges = {start: list(level)}
         while level:
             edges |= {name: self.allowed_names(raw) if raw else [] for name, raw in level.items()}
@@ -164,8 +166,10 @@ class DependencyChecker:
             level = await self._get_all(unread)
         return find_cycle(start, edges)
 
-    async def _get_all(self, names: list[ComponentName]) -> LiveDependencies:
-        found = await gather_or_fail(self._kube.get_shared(COMPONENT.plural, *name) for name in names)
+    async def _get_all(self, names: list[Key]) -> LiveDependencies:
+        found = await gather_or_fail(
+            self._kube.get_shared(COMPONENT.plural, name.namespace, name.name) for name in names
+        )
         return dict(zip(names, found, strict=True))
 
     async def _read_graph(self, listing: GraphListing) -> DependencyGraph:
@@ -184,12 +188,12 @@ def check_dependencies(component: Component, live: LiveDependencies, artifact: A
     for name, raw in live.items():
         if reason := unmet_reason(component.raw, raw, artifact):
             advice = advise_passing_dependency(component, raw) if raw and reason == NOT_READY else Message()
-            unmet.append(Message(f"dependency {name} {reason}", advice.advice, (name.object_name,)))
+            unmet.append(Message(f"dependency {name.path} {reason}", advice.advice, (name,)))
     if not unmet:
         return None
     all_exist = all(raw and not raw["metadata"].get("deletionTimestamp") for raw in live.values())
     return retrying(join_messages(unmet), component.retry_after).merge(Progress(waits_for_dependencies=all_exist))
 
 
-def _describe_cycle(cycle: list[ComponentName]) -> str:
-    return f"The dependencies form a cycle, {' -> '.join(map(str, cycle))}"
+def _describe_cycle(cycle: list[Key]) -> str:
+    return f"The dependencies form a cycle, {' -> '.join(key.path for key in cycle)}"

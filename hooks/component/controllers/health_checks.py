@@ -8,6 +8,7 @@ from functools import partial
 from cachetools import LRUCache, TTLCache
 
 from hooks.common.deadline import time_left
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.common.reconcile.ports import PassClock
@@ -26,7 +27,6 @@ from hooks.component.engine.report.outcome import RETRY_DELAY
 from hooks.component.fair_share import NamespaceBusyError
 from hooks.component.model.faults import Fault, FaultError, refused
 from hooks.component.model.health_checks import Rule, rules_of
-from hooks.component.model.status import Key
 from hooks.component.render.job import health_check_job
 from hooks.component.render.pool import FAILURE_TTL, WorkerPool
 

@@ -10,17 +10,18 @@ An input that cannot be labelled is still used, because stopping the Component w
 """
 
 from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig, list_at
 from hooks.common.kube_types.results import KubeFailure, checked, none_if_refused, or_failure
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.wake_labels import labels_of
 from hooks.component.engine.decide.handover.takers import peer_summary
-from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.read.component import Component
+from hooks.component.model.keys import component_key_of
 from hooks.component.model.names import INPUT_MANAGER, PRIVILEGED_INPUT
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import GuardedInputs, Key
+from hooks.component.model.status import GuardedInputs
 from hooks.component.sources.inputs import INPUT_PLURALS, follow_inputs, inputs_behind, privileged_inputs
 from hooks.kube import KubeClient
 from hooks.kube.interface import WriteResult
@@ -135,8 +136,8 @@ class InputGuard:
     async def _without_inputs_of_others(self, keys: set[Key]) -> set[Key]:
         """Asks the live specs, so that two Components that drop an input together do not leave it to each other."""
         listed = checked(await self._ports.kube.list_objects(COMPONENT.plural, ""))
-        own_name = ComponentName.of(self._component.raw)
-        others = [raw["inputs"] for raw in listed if ComponentName.of(raw) != own_name and not is_deleting(raw)]
+        own_name = component_key_of(self._component.raw)
+        others = [raw["inputs"] for raw in listed if component_key_of(raw) != own_name and not is_deleting(raw)]
         keys = keys.difference(*(inputs["named"] for inputs in others))
         for inputs in others:
             if not keys.isdisjoint(inputs["recorded"]):

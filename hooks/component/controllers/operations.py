@@ -8,6 +8,7 @@ from contextlib import closing
 from functools import partial
 from typing import Any, TypeVar
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, or_failure
 from hooks.component.clusters.remotes import no_slot_failure
 from hooks.component.clusters.target import TargetCluster
@@ -31,7 +32,7 @@ from hooks.component.controllers.rollback.roll_back import FetchResult, continue
 from hooks.component.controllers.rollback.summary import describe_origin
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.handover.offers import find_pending_change, without_offers
-from hooks.component.engine.decide.other_components.dependencies import ComponentName, is_held_by_dependency
+from hooks.component.engine.decide.other_components.dependencies import is_held_by_dependency
 from hooks.component.engine.decide.rollback.history import pending_rollback
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import component_digest
@@ -92,7 +93,7 @@ async def wait(
     stored: Release,
     target: TargetCluster,
     ports: Ports,
-) -> Outcome | ComponentName | None:
+) -> Outcome | Key | None:
     """Waits until the status has noted changed inputs, and then for the dependencies and for the parent.
 
     If one of them holds the same commit back at its gate, the result is its name. The running release then continues.
@@ -127,7 +128,7 @@ async def wait(
 async def release(
     component: Component,
     inputs: Inputs,
-    holder: ComponentName | None,
+    holder: Key | None,
     stored: Release,
     target: TargetCluster,
     ports: Ports,
@@ -182,7 +183,7 @@ async def _run_in_cluster(
 async def _render_and_apply(
     component: Component,
     inputs: Inputs,
-    holder: ComponentName | None,
+    holder: Key | None,
     stored: Release,
     target: TargetCluster,
     ports: Ports,

@@ -3,10 +3,10 @@
 from datetime import timedelta
 
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.handover.progress import is_dropped, ready_reason
-from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.decide.other_components.parents import (
     is_held_by_parent,
     is_undecided_at_gate,
@@ -25,7 +25,7 @@ MIN_POLL_DELAY = 0.2
 USUAL_WAIT = timedelta(seconds=5)
 
 
-async def wait_for_parent(component: Component, ports: Ports) -> Outcome | ComponentName | None:
+async def wait_for_parent(component: Component, ports: Ports) -> Outcome | Key | None:
     """Returns an outcome while the parent may still change this Component with the revision that it has just read.
 
     If that change waits at the parent's gate, it returns the parent's name.
@@ -37,7 +37,7 @@ async def wait_for_parent(component: Component, ports: Ports) -> Outcome | Compo
         return None
     if is_dropped(component.raw) or ports.client.is_preview:
         return None
-    parent = await ports.kube.get_shared(COMPONENT.plural, *name)
+    parent = await ports.kube.get_shared(COMPONENT.plural, name.namespace, name.name)
     if parent is None or isinstance(parent, KubeFailure):
         return None
     if is_held_by_parent(component.raw, parent, status.lastAttemptedDigest):
@@ -45,9 +45,9 @@ async def wait_for_parent(component: Component, ports: Ports) -> Outcome | Compo
     waited = ports.clock.now() - status.revisedAt
     if not must_wait_for_parent(component.raw, parent, status.lastAttemptedDigest, waited, component.timeout):
         return name if is_undecided_at_gate(component.raw, parent, status.lastAttemptedDigest) else None
-    cause = f"Waiting for Component {name}, which may change this Component from the same source"
+    cause = f"Waiting for {name}, which may change this Component from the same source"
     delay = min(max(waited.total_seconds() / 2, MIN_POLL_DELAY), RETRY_DELAY)
-    return Outcome(State.PROCESSING, Reason.PROCESSING, Message(cause, objects=(name.object_name,)), NextPass(delay))
+    return Outcome(State.PROCESSING, Reason.PROCESSING, Message(cause, objects=(name,)), NextPass(delay))
 
 
 def has_waited_long(component: Component, ports: Ports) -> bool:
@@ -66,7 +66,7 @@ async def wake_parent_after_handover(component: Component, ports: Ports) -> None
     reason = ready_reason(component.raw)
     if name is None or reason not in (Reason.HANDED_OVER, Reason.PARTLY_HANDED_OVER):
         return
-    parent = await ports.kube.get_shared(COMPONENT.plural, *name)
+    parent = await ports.kube.get_shared(COMPONENT.plural, name.namespace, name.name)
     if parent is not None and not isinstance(parent, KubeFailure):
         await ports.labels.wake([parent], (component.uid, reason))
 
@@ -77,8 +77,8 @@ def explain_dropped(component: Component, outcome: Outcome) -> Outcome:
     cannot_render = outcome.state in (State.ERROR, State.PENDING) and outcome.changes.operation is None
     if name is None or not is_dropped(component.raw) or not cannot_render:
         return outcome
-    cause = f"Component {name} no longer has this Component in its manifests, and has not deleted it yet"
-    waiting = retrying(Message(cause, objects=(name.object_name,)), component.retry_after)
+    cause = f"{name} no longer has this Component in its manifests, and has not deleted it yet"
+    waiting = retrying(Message(cause, objects=(name,)), component.retry_after)
     return waiting.merge(StatusChanges(attempt=outcome.changes.attempt), Progress(waits_for_dependencies=True))
 
 

@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from cachetools import LRUCache
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.clusters.lookup_reader import LookupResults
 from hooks.component.clusters.target import ClusterResolver, TargetCluster
@@ -21,7 +22,7 @@ from hooks.component.engine.report.outcome import Outcome
 from hooks.component.model.options import Options
 from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.spec import ComponentSpec
-from hooks.component.model.status import Key, Revision, SourceStatus
+from hooks.component.model.status import Revision, SourceStatus
 from hooks.component.monitoring.dependent_events import PassListener
 from hooks.component.render.job import RenderJob
 from hooks.component.render.process import RenderResult

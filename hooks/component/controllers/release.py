@@ -11,6 +11,7 @@ Each step can end the pass with an outcome. The next pass begins with the first 
 from collections.abc import Mapping
 from functools import partial
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import checked, or_failure
 from hooks.component.clusters.target import TargetCluster
@@ -46,7 +47,7 @@ from hooks.component.engine.report.outcome import (
     rollout_outcome,
 )
 from hooks.component.model.faults import FaultError, require
-from hooks.component.model.status import HOOKS_PENDING, HookResult, Key, Operation, OperationStage, State
+from hooks.component.model.status import HOOKS_PENDING, HookResult, Operation, OperationStage, State
 from hooks.component.render.text_warnings import describe_warnings
 from hooks.component.stored.release import digest_of, pack_hooks
 

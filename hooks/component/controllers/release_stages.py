@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.text import list_first
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.engine.act.rollout import Rollout
@@ -24,7 +25,7 @@ from hooks.component.model import remedies
 from hooks.component.model.helm import TEST, annotations_of
 from hooks.component.model.messages import explain, sentences
 from hooks.component.model.names import MOVED
-from hooks.component.model.status import Key, Operation, OperationStage
+from hooks.component.model.status import Operation, OperationStage
 
 
 class StageRunner:

@@ -6,6 +6,7 @@ It applies only stored manifests whose digest is in the status. It changes and p
 from collections.abc import Sequence
 from contextlib import suppress
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import checked
 from hooks.common.text import MAX_LISTED, list_first
 from hooks.component.clusters.target import TargetCluster
@@ -23,7 +24,7 @@ from hooks.component.engine.report.outcome import Outcome, StatusChanges
 from hooks.component.model.faults import FaultError, require
 from hooks.component.model.kinds import RUN_KINDS
 from hooks.component.model.messages import join_messages
-from hooks.component.model.status import HookResult, Item, Key, Phase, StoredRelease
+from hooks.component.model.status import HookResult, Item, Phase, StoredRelease
 from hooks.component.stored.release import release_secret_name
 
 _REPAIRED_PHASES = (Phase.SCHEDULED_FOR_APPLICATION, Phase.CREATING, Phase.UPDATING, Phase.READY)

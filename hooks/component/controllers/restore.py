@@ -8,6 +8,7 @@ from collections.abc import Mapping, Sequence
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import checked, failure_of
 from hooks.common.times import format_time
@@ -29,7 +30,7 @@ from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.names import ROLLBACK
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import WORKLOAD_KINDS
-from hooks.component.model.status import Item, Key, OperationStage, Phase
+from hooks.component.model.status import Item, OperationStage, Phase
 from hooks.component.stored.release import ReleaseRecord, read_items
 
 

@@ -9,6 +9,7 @@ from collections.abc import Awaitable, Callable
 from cachetools import TTLCache
 
 from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, or_failure
 from hooks.common.reconcile.requeue import retry_kubernetes
@@ -29,7 +30,6 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.faults import FaultError
 from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import Key
 from hooks.component.monitoring.recorder import Recorder
 
 OBSERVING = RetryLater(20, "the setting mode is observe")

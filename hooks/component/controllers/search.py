@@ -10,19 +10,20 @@ that are deleted together share that list.
 from collections.abc import Callable, Collection
 from typing import NamedTuple
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import checked
-from hooks.component.engine.decide.other_components.dependencies import ComponentName, DependencyGraph, dependency_names
+from hooks.component.engine.decide.other_components.dependencies import DependencyGraph, dependency_names, short_id
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.location import LOCAL
-from hooks.component.model.names import DEPENDS_ON_PREFIX, HAS_DEPENDERS, OBJECT_NAME
+from hooks.component.model.keys import component_key_of, has_valid_name
+from hooks.component.model.names import DEPENDS_ON_PREFIX, HAS_DEPENDERS
 from hooks.component.model.options import Options
 from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.spec import SELECTABLE_NAMES, SELECTABLE_NAMESPACES
-from hooks.component.model.status import Key
 from hooks.component.sources.blueprint_versions import BlueprintVersionId
 from hooks.kube.interface import ClusterClient
 
@@ -36,8 +37,8 @@ class SourceName(NamedTuple):
     name: str
 
 
-def depends_on_label(dependency: ComponentName) -> str:
-    return DEPENDS_ON_PREFIX + dependency.short_id
+def depends_on_label(dependency: Key) -> str:
+    return DEPENDS_ON_PREFIX + short_id(dependency)
 
 
 class ComponentSearch(NamedTuple):
@@ -61,7 +62,7 @@ class ComponentSearch(NamedTuple):
 
     async def find_dependers(self, dependency: Raw, unseen: str = "") -> list[Raw]:
         """Returns the labelled Components that depend on this one; with `unseen`, those without that label value."""
-        name = ComponentName.of(dependency)
+        name = component_key_of(dependency)
         label = depends_on_label(name)
         found = await self._find_labelled(f"{label},{label}!={unseen}" if unseen else label, dependency)
         return [raw for raw in found if name in dependency_names(raw)]
@@ -69,7 +70,7 @@ class ComponentSearch(NamedTuple):
     async def find_dependencies(self, depender: Raw, short_ids: Collection[str]) -> list[Raw]:
         """Returns the labelled Components with these IDs, as far as this Component may depend on them."""
         found = await self._find_labelled(f"{HAS_DEPENDERS} in ({','.join(sorted(short_ids))})", depender)
-        return [raw for raw in found if ComponentName.of(raw).short_id in short_ids]
+        return [raw for raw in found if short_id(component_key_of(raw)) in short_ids]
 
     async def _find_labelled(self, selector: str, origin: Raw) -> list[Raw]:
         """Returns the candidates in the dependency scope of `origin`, in a state that is not older than `origin`."""
@@ -96,7 +97,7 @@ class ComponentSearch(NamedTuple):
         lists = await gather_or_fail(
             read(COMPONENT, namespace=namespace, fields=fields, summary=_summary) for namespace, fields in queries
         )
-        users = {ComponentName.of(raw): raw for found in lists for raw in found if names_source(raw)}
+        users = {component_key_of(raw): raw for found in lists for raw in found if names_source(raw)}
         return [raw for raw in users.values() if not is_deleting(raw)]
 
     async def find_version_users(self, version: BlueprintVersionId) -> list[Raw]:
@@ -106,11 +107,11 @@ class ComponentSearch(NamedTuple):
         found = checked(await self.client.search(COMPONENT, fields=fields, summary=_summary))
         return [raw for raw in found if dig(raw, *path) == version.url and not is_deleting(raw)]
 
-    async def find_owner(self, key: Key, claimed: ComponentName) -> Component | None:
+    async def find_owner(self, key: Key, claimed: Key) -> Component | None:
         """Returns the whole Component that an object claims as its owner, if its inventory has the object."""
-        if not all(map(OBJECT_NAME.fullmatch, claimed)):
+        if not has_valid_name(claimed):
             return None
-        raw = checked(await self.client.get_cached(COMPONENT, *claimed))
+        raw = checked(await self.client.get_cached(COMPONENT, claimed.namespace, claimed.name))
         found = None if raw is None else read_component(raw)
         if not isinstance(found, Component):
             return None

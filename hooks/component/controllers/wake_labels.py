@@ -10,9 +10,9 @@ from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.common.reconcile.ports import PassClock
 from hooks.common.reconcile.requeue import MAX_RETRY_AFTER
 from hooks.common.telemetry.log import Log
-from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.read.digest import short_digest
+from hooks.component.model.keys import component_key_of
 from hooks.component.model.names import WOKEN
 from hooks.component.model.resources import COMPONENT
 from hooks.kube.interface import ClusterClient
@@ -59,7 +59,7 @@ class LabelWriter(NamedTuple):
             result = await self.client.patch(COMPONENT, component, {"metadata": {"labels": labels}})
         if not isinstance(result, KubeFailure):
             return None
-        self.log.warning("cannot label a Component", target=str(ComponentName.of(component)), error=result.text)
+        self.log.warning("cannot label a Component", target=component_key_of(component).path, error=result.text)
         return result
 
 

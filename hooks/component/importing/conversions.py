@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 
 from pydantic import ValidationError
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.fields.managed_fields import KUBECTL_PREFIX
 from hooks.component.engine.read.ignore_rules import pointer_faults
@@ -19,7 +20,6 @@ from hooks.component.model.kinds import CRD
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.policies import ComponentDeletePolicy
 from hooks.component.model.spec import IgnoredFields
-from hooks.component.model.status import Key
 from hooks.component.sources import flux as sources
 
 FLUX_HISTORY, MAX_HISTORY, MAX_RETRIES = 5, 10, 100

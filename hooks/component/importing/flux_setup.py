@@ -8,11 +8,11 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import pairwise
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.importing.result import ImportNote
 from hooks.component.model.flux import APPLIED_KINDS, HELM_RELEASE, KUSTOMIZATION, AppliedKind, FluxObject
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import Key
 from hooks.component.sources import flux as sources
 from hooks.component.sources.flux_origins import artifacts_of
 

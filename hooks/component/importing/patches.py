@@ -14,6 +14,7 @@ from typing import NamedTuple
 
 import yaml
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.labels import parse_selector
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.parsing.documents import find_objects
@@ -21,7 +22,6 @@ from hooks.common.parsing.text import normalize_bytes
 from hooks.component.importing.result import ImportNote
 from hooks.component.importing.translation import MALFORMED
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import Key
 from hooks.component.render.fault import BadInput
 
 _PATCH_FIELDS = ("patches", "patchesStrategicMerge", "patchesJson6902", "replacements")

@@ -16,6 +16,7 @@ from contextlib import suppress
 from functools import partial
 from typing import NamedTuple
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.component.importing.conversions import Translated
@@ -26,7 +27,6 @@ from hooks.component.importing.result import ImportNote
 from hooks.component.importing.translation import MALFORMED, translate
 from hooks.component.model.flux import APPLIED_KINDS, KUSTOMIZATION
 from hooks.component.model.spec import PostBuild
-from hooks.component.model.status import Key
 from hooks.component.render import kustomize
 from hooks.component.render.documents import read_map
 from hooks.component.render.fault import BadInput

@@ -6,11 +6,11 @@ Only Flux Operator can render these templates, so an import from files names the
 import re
 from collections.abc import Iterator
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.importing.flux_setup import FluxSetup
 from hooks.component.importing.result import ImportedComponent, ImportNote
 from hooks.component.model.flux import APPLIED_KINDS
-from hooks.component.model.status import Key
 
 _GROUP = "fluxcd.controlplane.io"
 _RESOURCE_SET = _GROUP, "ResourceSet"

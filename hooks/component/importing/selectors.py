@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator
 from contextlib import suppress
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.importing.flux_setup import ALERT, RECEIVER, FluxSetup
 from hooks.component.importing.patches import find_patches_in_spec, note_patches
@@ -12,7 +13,6 @@ from hooks.component.importing.result import ImportNote
 from hooks.component.importing.translation import MALFORMED
 from hooks.component.model.flux import KUSTOMIZATION
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import Key
 
 _ALERT_GUIDE = "docs/operate/monitor.md#send-notifications-to-slack-teams-or-a-pager"
 

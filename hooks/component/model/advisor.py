@@ -14,11 +14,11 @@ from typing import Any, NamedTuple
 from hooks.common.advice import Message, Remedy, Subject
 from hooks.common.advice.remedies import CONFIRM as REVIEW
 from hooks.common.advice.remedies import advise_deleting_copies
+from hooks.common.kube_types.keys import Key
 from hooks.common.text import MAX_LISTED
 from hooks.component.model import remedies
 from hooks.component.model.names import APPLY_ORDER, CONFIRM
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import Key
 
 _MAX_WAVE_COMMANDS = 3
 
@@ -62,12 +62,12 @@ class Advisor(NamedTuple):
 
     def for_dependent(self, remedy: Remedy, key: Key, patch: object = None, **values: object) -> Message:
         """Returns advice that is about a live object in the target cluster."""
-        advice = remedy.advise(Subject(key.object_name, cluster=self._target_cluster), patch=_compact(patch), **values)
-        return Message(advice=(advice,), objects=(key.object_name,))
+        advice = remedy.advise(Subject(key, cluster=self._target_cluster), patch=_compact(patch), **values)
+        return Message(advice=(advice,), objects=(key,))
 
     def delete_copies(self, keys: Sequence[Key]) -> Message:
         """Returns advice to delete backups and snapshots in the target cluster."""
-        names = tuple(key.object_name for key in keys)
+        names = tuple(key for key in keys)
         return Message(advice=(advise_deleting_copies(names, self._target_cluster),), objects=names[:MAX_LISTED])
 
     def review(self) -> Message:
@@ -104,7 +104,7 @@ class Advisor(NamedTuple):
         advice = self.for_component(remedy, patch, **values).advice
         if goal:
             advice = (remedies.ANNOTATE_MANIFEST.advise(goal=goal, place=self._annotation_place, **values), *advice)
-        return Message(advice=advice, objects=tuple(key.object_name for key in keys))
+        return Message(advice=advice, objects=tuple(key for key in keys))
 
     def annotate_in_files(self, keys: Sequence[Key], annotation: str, value: str, goal: str) -> Message:
         """Returns advice to annotate manifests, without a command. The manifests of a rollback cannot be changed."""

@@ -13,11 +13,11 @@ from importlib.resources import files
 
 from pydantic import ValidationError
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION, IrreversibleField, KindDescription, Reference
 from hooks.common.text import list_first, one_line
 from hooks.component.model.kinds import COMPONENT_KIND, CRD, NAMESPACE, PVC, STATEFUL_SET, is_custom
 from hooks.component.model.names import PRUNE
-from hooks.component.model.status import Key
 
 GroupKind = tuple[str, str]
 

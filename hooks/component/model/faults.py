@@ -9,7 +9,8 @@ from collections.abc import Awaitable
 from enum import Enum, auto
 from typing import NamedTuple, TypeVar
 
-from hooks.common.advice import Advice, Message, ObjectName
+from hooks.common.advice import Advice, Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.text import MAX_LISTED, one_line
 from hooks.component.model.messages import as_message, sentences
 
@@ -38,7 +39,7 @@ class Fault(NamedTuple):
     details: tuple[str, ...] = ()
     """Every fault of a set of manifests. `text` names only the first few."""
     advice: tuple[Advice, ...] = ()
-    objects: tuple[ObjectName, ...] = ()
+    objects: tuple[Key, ...] = ()
     code: int = 0
     """The status code of the Kubernetes API, if its answer is the cause."""
     retry_after: float | None = None

@@ -5,9 +5,9 @@ from __future__ import annotations
 from hashlib import sha256
 from typing import Any, NamedTuple
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, raw_at
 from hooks.common.kube_types.tool_keys import FLUX_KUSTOMIZATION, FLUX_RELEASE
-from hooks.component.model.status import Key
 
 MAX_RELEASE_NAME = 53
 

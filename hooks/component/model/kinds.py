@@ -9,7 +9,8 @@ from hooks.common.kube_types.objects import Raw
 from hooks.component.model.names import GROUP
 
 if TYPE_CHECKING:  # the render worker uses this module, and pydantic would add 11 MB to each
-    from hooks.component.model.status import Key, ManagedType
+    from hooks.common.kube_types.keys import Key
+    from hooks.component.model.status import ManagedType
 
 NAMESPACE = ("", "Namespace")
 CRD = ("apiextensions.k8s.io", "CustomResourceDefinition")

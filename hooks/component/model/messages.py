@@ -4,8 +4,8 @@ from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
 from hooks.common.advice import Advice, Message, Remedy
+from hooks.common.kube_types.keys import Key
 from hooks.common.text import MAX_LISTED, capitalize
-from hooks.component.model.status import Key
 
 
 @dataclass(frozen=True)
@@ -21,7 +21,7 @@ def explain(cause: str, *advice: Message) -> Message:
 
 
 def about(key: Key, cause: str, *advice: Message) -> Message:
-    return Message.join((Message(cause, objects=(key.object_name,)), *advice))
+    return Message.join((Message(cause, objects=(key,)), *advice))
 
 
 def without_advice(message: Message, *remedies: Remedy) -> Message:
@@ -30,7 +30,7 @@ def without_advice(message: Message, *remedies: Remedy) -> Message:
 
 
 def object_wait(key: Key, cause: str, state: str, *advice: Advice) -> ObjectWait:
-    return ObjectWait(cause, advice, (key.object_name,), state)
+    return ObjectWait(cause, advice, (key,), state)
 
 
 def as_message(part: Message | str) -> Message:

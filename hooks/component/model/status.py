@@ -5,13 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterable
 from datetime import datetime
 from enum import StrEnum
-from typing import Annotated, NamedTuple
+from typing import Annotated
 
 from pydantic import Field
 
-from hooks.common.advice import ObjectName
 from hooks.common.advice.details import Details, StoredObject
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.keys import Key
 from hooks.component.model.helm import TEST
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy
 from hooks.component.model.spec import ApiModel, ReleaseRules, TypeSelector
@@ -98,28 +97,6 @@ class OperationStage(StrEnum):
 class HookResult(StrEnum):
     SUCCEEDED = "Succeeded"
     FAILED = "Failed"
-
-
-class Key(NamedTuple):
-    """Identifies a dependent. The version is no part of it: one object can be read in several versions."""
-
-    group: str
-    kind: str
-    namespace: str
-    name: str
-
-    @classmethod
-    def of(cls, live: Raw) -> Key:
-        """Returns the key of a live object."""
-        meta = live["metadata"]
-        return cls(live["apiVersion"].rpartition("/")[0], live["kind"], meta.get("namespace", ""), meta["name"])
-
-    @property
-    def object_name(self) -> ObjectName:
-        return ObjectName(self.kind, self.namespace, self.name, self.group)
-
-    def __str__(self) -> str:
-        return str(self.object_name)
 
 
 class ManagedType(ApiModel):

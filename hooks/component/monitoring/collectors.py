@@ -9,11 +9,12 @@ from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metri
 from prometheus_client.registry import Collector
 
 from hooks.common.deadline import own_deadline
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.clusters.remotes import RemoteClusterCache
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import Key, Phase, State
+from hooks.component.model.status import Phase, State
 from hooks.component.monitoring.counters import CONTROLLER, SAP_PREFIX
 from hooks.component.render import sandbox
 from hooks.component.render.renderer import Renderer

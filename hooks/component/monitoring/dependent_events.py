@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from cachetools import TTLCache
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import PassClock
@@ -16,7 +17,7 @@ from hooks.component.engine.decide.steps import Step, WriteAction
 from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.component import Component
 from hooks.component.model.names import DISABLE_EVENTS, SAP_OPERATOR_NAME
-from hooks.component.model.status import Item, Key, Phase
+from hooks.component.model.status import Item, Phase
 from hooks.component.monitoring.counters import Counters
 from hooks.component.monitoring.events import CACHE_SIZE, REPEAT_AFTER, ComponentEventRecorder
 from hooks.component.monitoring.message_redactor import MessageRedactor

@@ -66,7 +66,7 @@ class MessageRedactor:
 
         Advice quotes nothing else from a manifest. Its own words are kept, or a secret such as `json` would break it.
         """
-        recorded = {item.key.object_name for item in (*component.status.inventory, *component.hooks)}
+        recorded = {item.key for item in (*component.status.inventory, *component.hooks)}
         names = {part for name in message.objects if name not in recorded for part in (name.namespace, name.name)}
         secret = {name for name in sorted(names) if await self.redact(component, name) != name}
         return Message(

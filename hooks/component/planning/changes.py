@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from enum import StrEnum
 from typing import NamedTuple
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.secrets import with_stored_data
 from hooks.component.engine.decide.fields.managed_fields import is_managed_by_other_tool
@@ -17,7 +18,7 @@ from hooks.component.model.descriptions import Kinds, default_kinds
 from hooks.component.model.kinds import NAMESPACE, PERMISSION_KINDS, STATEFUL_SET, deletes_pvcs
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.redaction import is_secret
-from hooks.component.model.status import Item, Key
+from hooks.component.model.status import Item
 from hooks.component.planning.shadow import ShadowWrite
 
 

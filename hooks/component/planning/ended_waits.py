@@ -7,12 +7,13 @@ comes after the waiting object, in a later wave or in a Component that depends o
 from collections.abc import Collection, Iterator, Mapping
 from typing import NamedTuple
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.other_components.dependencies import dependency_names
 from hooks.component.engine.observe.ownership import is_deleting, reported_message
 from hooks.component.engine.read.component import waits_for_readiness
 from hooks.component.model.kinds import COMPONENT_KIND
-from hooks.component.model.status import Item, Key
+from hooks.component.model.status import Item
 
 
 class PlannedComponent(NamedTuple):
@@ -58,7 +59,7 @@ class EndedWaits:
                 found.add(other)
                 pending += self._list_before_write(other)
                 if component := self._components.get(other):
-                    pending += (*component.records, *_list_dependencies(component))
+                    pending += (*component.records, *dependency_names(component.raw))
         return found
 
     def _list_before_write(self, key: Key) -> Iterator[Key]:
@@ -69,9 +70,5 @@ class EndedWaits:
             if waits_for_readiness(writer.raw):
                 wave = writer.records[key].applyOrder
                 yield from (other for other, item in writer.records.items() if item.applyOrder < wave)
-                yield from _list_dependencies(writer)
+                yield from dependency_names(writer.raw)
             key = Key.of(writer.raw)
-
-
-def _list_dependencies(component: PlannedComponent) -> Iterator[Key]:
-    return (Key(*COMPONENT_KIND, *name) for name in dependency_names(component.raw))

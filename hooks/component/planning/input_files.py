@@ -11,19 +11,19 @@ from uuid import NAMESPACE_URL, uuid5
 from pydantic import ValidationError
 
 from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.merging import merge_applied
 from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import format_time
-from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.manifest import Manifest
 from hooks.component.engine.report.diff import LAST_APPLIED, comparable_content
 from hooks.component.importing.fields import explain_flux_field
 from hooks.component.model.blueprint import BlueprintSpec
+from hooks.component.model.keys import component_key_of
 from hooks.component.model.resources import BLUEPRINT, COMPONENT, NAMESPACES
 from hooks.component.model.spec import ComponentSpec, SourceRef
-from hooks.component.model.status import Key
 from hooks.component.planning.local_files import LocalFiles
 from hooks.component.planning.ports import NoPlanError, OperatorObjects, RefusedError
 from hooks.component.planning.shadow import PLANNED
@@ -171,7 +171,7 @@ def with_sources(local: LocalFiles, components: Sequence[Raw]) -> LocalFiles:
     if local.is_whole_checkout:
         return local
     specs = (
-        (ComponentName.of(raw).namespace, SourceRef.model_validate(raw["spec"]["sourceRef"])) for raw in components
+        (component_key_of(raw).namespace, SourceRef.model_validate(raw["spec"]["sourceRef"])) for raw in components
     )
     sources = list(filter(None, starmap(find_source, specs)))
     if sources and all(source == sources[0] for source in sources):

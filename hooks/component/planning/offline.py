@@ -10,6 +10,7 @@ from pydantic import ValidationError
 
 from hooks.common.advice import Message
 from hooks.common.clock import SystemClock
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import or_failure
 from hooks.common.times import format_time
@@ -44,7 +45,7 @@ from hooks.component.model.helm import ROLLBACK_EVENTS, SUCCEEDED, TEST, annotat
 from hooks.component.model.names import HOOK_DELETE_POLICY
 from hooks.component.model.resources import BLUEPRINT, COMPONENT, intended_kind
 from hooks.component.model.spec import ComponentSpec
-from hooks.component.model.status import Artifact, ComponentStatus, Key
+from hooks.component.model.status import Artifact, ComponentStatus
 from hooks.component.planning.cluster_facts import ClusterFacts
 from hooks.component.planning.local_files import Files
 from hooks.component.planning.offline_cluster import OfflineCluster

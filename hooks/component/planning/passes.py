@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from hooks.common.advice import Message
 from hooks.common.deadline import own_deadline
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, with_annotations
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, or_failure
 from hooks.common.times import format_time
@@ -17,7 +18,7 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.reconcile import apply_component
 from hooks.component.controllers.stores.cascade import Propagation
 from hooks.component.engine.decide.handover.progress import is_dropped
-from hooks.component.engine.decide.other_components.dependencies import ComponentName, dependency_names
+from hooks.component.engine.decide.other_components.dependencies import dependency_names
 from hooks.component.engine.decide.pruning.consent import annotate_after_deletion
 from hooks.component.engine.decide.pruning.keep_or_delete import delete_policies
 from hooks.component.engine.observe.kinds import read_kinds, read_owner
@@ -29,9 +30,10 @@ from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.report.outcome import DELETED, REQUEUE_NOW, Outcome, failed
 from hooks.component.engine.report.status import build_reply
 from hooks.component.model.descriptions import Kinds, default_kinds
+from hooks.component.model.keys import component_key_of
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.names import CONFIRM
-from hooks.component.model.status import Item, Key, Reason, State
+from hooks.component.model.status import Item, Reason, State
 from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave
 from hooks.component.planning.ended_waits import PlannedComponent
 from hooks.component.planning.ports import NoPlanError, OperatorObjects, PassObservations, PlannedKube
@@ -53,9 +55,9 @@ class RunContext(NamedTuple):
     ports: Ports
     own: OperatorObjects
     kube: PlannedKube
-    is_unfinished: Callable[[ComponentName], bool]
+    is_unfinished: Callable[[Key], bool]
     """Says whether the plan has still to find out what a Component does."""
-    holds_parent: Callable[[ComponentName, bool], bool]
+    holds_parent: Callable[[Key, bool], bool]
     """Says whether a parent must wait for its child, given whether the plan has written the child."""
     kept: set[Key]
     """The objects that deleted Components leave behind for the sake of others."""
@@ -65,7 +67,7 @@ class ComponentPasses:
     """The passes of one Component so far. A run that waits for other Components is continued after those."""
 
     def __init__(self, raw: Raw, context: RunContext, *, is_requested: bool) -> None:
-        self.name = ComponentName.of(raw)
+        self.name = component_key_of(raw)
         self._first: Raw = {"status": {}} | raw
         self.raw: Raw = self._first
         self.is_requested = is_requested
@@ -104,12 +106,12 @@ class ComponentPasses:
         return "deletionTimestamp" in self.raw["metadata"] and "deletionTimestamp" not in self._first["metadata"]
 
     @property
-    def children(self) -> list[ComponentName]:
+    def children(self) -> list[Key]:
         """The Components in its inventory. They follow their sources even if this run has failed."""
         records = self.raw["status"].get("inventory") or ()
         keys = (Key(*(record.get(name, "") for name in Key._fields)) for record in records)
         is_local = self.is_local and not self.raw["spec"].get("kubeConfig")
-        return [ComponentName(key.namespace, key.name) for key in keys if is_local and key[:2] == COMPONENT_KIND]
+        return [key for key in keys if is_local and key[:2] == COMPONENT_KIND]
 
     @property
     def has_failed(self) -> bool:

@@ -3,10 +3,9 @@
 from dataclasses import dataclass, field
 
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.decide.pruning.data_loss import DataLoss
-from hooks.component.model.status import Key
 from hooks.component.planning.changes import ObjectChange
 
 
@@ -14,7 +13,7 @@ from hooks.component.planning.changes import ObjectChange
 class ComponentPlan:
     """The plan of one Component. It would become Ready if nothing is in `obstacles` or `unknown`."""
 
-    name: ComponentName
+    name: Key
     acting_as: str = ""
     changes: list[ObjectChange] = field(default_factory=list)
     notes: list[Message | str] = field(default_factory=list)

@@ -14,6 +14,7 @@ from hooks.common.advice import Message
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.common.telemetry.log import create_logger
@@ -28,17 +29,16 @@ from hooks.component.controllers.stores.cascade import CascadeDetector
 from hooks.component.controllers.stores.random_key import RandomKey
 from hooks.component.controllers.stores.releases import ReleaseStore
 from hooks.component.controllers.wake_labels import LabelWriter
-from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.observe.kinds import read_kinds
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.read.manifest import Manifest
 from hooks.component.engine.report.outcome import Outcome
 from hooks.component.model.descriptions import Kinds, default_kinds
+from hooks.component.model.keys import component_key
 from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME, VERSION
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.resources import COMPONENT, NAMESPACES
-from hooks.component.model.status import Key
 from hooks.component.planning import input_files
 from hooks.component.planning.changes import ObjectChange, direct_change
 from hooks.component.planning.local_files import LocalFiles
@@ -243,7 +243,7 @@ class ComponentPlanner:
                     ignored.append(str(manifest))
             except NoPlanError as error:
                 if isinstance(error, RefusedError) and manifest.kind == COMPONENT.kind:
-                    name = ComponentName(manifest.namespace or namespace, manifest.name)
+                    name = component_key(manifest.namespace or namespace, manifest.name)
                     obstacle = Message(f"! Would be refused: {error}")
                     refused.append(ComponentPlan(name, obstacles=[obstacle], possible=False))
                 elif collects_errors:

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
 from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, or_failure
 from hooks.component.clusters.target import ClusterResolver, TargetCluster
@@ -14,19 +15,20 @@ from hooks.component.controllers.dependencies import ListGraph
 from hooks.component.controllers.ports import PrepareStored
 from hooks.component.controllers.stores.random_key import KEY_BYTES, RandomKey
 from hooks.component.controllers.stores.revisions import HistoryStore, next_secret_name
-from hooks.component.engine.decide.other_components.dependencies import ComponentName, DependencyGraph
+from hooks.component.engine.decide.other_components.dependencies import DependencyGraph
 from hooks.component.engine.observe.kstatus import ReadinessResult, in_progress
 from hooks.component.engine.observe.readiness import ReadinessCheck
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.read.status_hints import HintFault
 from hooks.component.model.faults import Fault, FaultCause, FaultError
+from hooks.component.model.keys import component_key_of
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.redaction import Redactor, is_secret
 from hooks.component.model.resources import BLUEPRINT_VERSION, COMPONENT
 from hooks.component.model.spec import ComponentSpec
-from hooks.component.model.status import Artifact, Key, Readiness, Revision, SourceStatus
+from hooks.component.model.status import Artifact, Readiness, Revision, SourceStatus
 from hooks.component.names import KEY_SECRET
 from hooks.component.planning.remote_charts import ChartAddress, ChartDownloadError
 from hooks.component.planning.shadow import PLANNED, ShadowCluster, ShadowState
@@ -56,7 +58,7 @@ class RefusedError(NoPlanError):
 class PassObservations:
     """What the passes over one Component have encountered."""
 
-    holds_parent: Callable[[ComponentName, bool], bool] = lambda *_: False
+    holds_parent: Callable[[Key, bool], bool] = lambda *_: False
     """Says whether a parent must wait for its child, given whether the plan has written the child."""
     awaits_child: bool = False
     target: ShadowCluster | None = None
@@ -81,7 +83,7 @@ class PassObservations:
         found = check(live, now)
         is_child = Key.of(live)[:2] == COMPONENT_KIND and self.server == LOCAL
         is_written = live["metadata"].get("resourceVersion") == PLANNED
-        if is_child and self.holds_parent(ComponentName.of(live), is_written):
+        if is_child and self.holds_parent(component_key_of(live), is_written):
             self.awaits_child = True
             return in_progress("see its plan")
         if isinstance(found, HintFault) or found.ready:

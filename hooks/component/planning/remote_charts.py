@@ -3,9 +3,9 @@
 from collections.abc import Awaitable, Callable
 from typing import NamedTuple
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.component.archive import Files
-from hooks.component.model.status import Key
 from hooks.component.sources.flux import CHART_LAYER
 
 

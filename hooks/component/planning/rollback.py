@@ -5,6 +5,7 @@ from contextlib import suppress
 from functools import partial
 
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.common.text import list_first
@@ -20,7 +21,7 @@ from hooks.component.model.faults import Fault, FaultCause, FaultError, missing
 from hooks.component.model.kinds import COMPONENT_KIND, RUN_KINDS
 from hooks.component.model.messages import describe_rolling_back
 from hooks.component.model.names import ROLLBACK
-from hooks.component.model.status import Item, Key, Reason, State
+from hooks.component.model.status import Item, Reason, State
 from hooks.component.planning.changes import ChangeVerb, ObjectChange
 from hooks.component.planning.passes import RunContext, read_no_dependencies
 from hooks.component.planning.plan import ComponentPlan
@@ -203,7 +204,7 @@ class RollbackRun(ReachedRun):
         outcome = self.outcome
         if not (outcome and self.has_failed and self._target and isinstance(component, Component)):
             return None
-        named = (item for item in self._items.values() if item.key.object_name in outcome.message.objects)
+        named = (item for item in self._items.values() if item.key in outcome.message.objects)
         if outcome.error_code in _INVALID_CODES and any(map(self._find_removed_version, named)):
             return outcome.message
         operation = component.status.operation

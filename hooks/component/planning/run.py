@@ -4,6 +4,7 @@ from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 
 from hooks.common.advice import Message
 from hooks.common.deadline import own_deadline
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, or_failure
 from hooks.common.text import list_first
@@ -21,7 +22,7 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.report.outcome import DELETED, Outcome
 from hooks.component.model.descriptions import Kinds
 from hooks.component.model.messages import describe_end_of_rollback
-from hooks.component.model.status import Item, Key, Reason, State
+from hooks.component.model.status import Item, Reason, State
 from hooks.component.names import KEY_SECRET
 from hooks.component.planning.changes import ChangeVerb, ObjectChange, hold_change, summarize_writes
 from hooks.component.planning.hidden_fields import find_secret_texts, hide_secret_fields, read_versions
@@ -53,7 +54,7 @@ class ComponentRun(ComponentPasses):
         planned.waits_for_resume = not self._is_ready_before_resume
         outcome, observed = self.outcome, self._observed
         keys = (*self._items, *(item.key for item in self._first_inventory()))
-        self._context.own.redactor.allow((*self.name, *(name for key in keys for name in key)))
+        self._context.own.redactor.allow((self.name.namespace, self.name.name, *(name for key in keys for name in key)))
         if outcome is None:
             return self._without_result(planned)
         planned.takeover_obstacle = self._takeover_obstacle

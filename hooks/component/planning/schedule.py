@@ -10,18 +10,19 @@ from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.handover.progress import is_dropped
-from hooks.component.engine.decide.other_components.dependencies import ComponentName, dependency_names
+from hooks.component.engine.decide.other_components.dependencies import dependency_names
 from hooks.component.engine.decide.other_components.parents import has_written, parent_of
 from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.read.component import Component, read_component
+from hooks.component.model.keys import component_key_of
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import Key
 from hooks.component.planning.ended_waits import EndedWaits
 from hooks.component.planning.input_files import INPUT_KINDS, inputs_of
 from hooks.component.planning.passes import RunContext
@@ -48,27 +49,27 @@ class Schedule:
         self._own = own
         self._run_type = ComponentRun
         self._sources = sources
-        self._runs: dict[ComponentName, ComponentRun] = {}
-        self._queue: dict[ComponentName, None] = {}
-        self._started: dict[ComponentName, ComponentRun] = {}
-        self._deleting_parents: dict[ComponentName, ComponentRun] = {}
+        self._runs: dict[Key, ComponentRun] = {}
+        self._queue: dict[Key, None] = {}
+        self._started: dict[Key, ComponentRun] = {}
+        self._deleting_parents: dict[Key, ComponentRun] = {}
         """For each deleted child that has not run since: the parent, which waits for it."""
         self._is_resuming = False
-        self._live: dict[ComponentName, Raw] | None = None
-        self._users: dict[Key, list[ComponentName]] = defaultdict(list)
+        self._live: dict[Key, Raw] | None = None
+        self._users: dict[Key, list[Key]] = defaultdict(list)
 
     @property
     def components(self) -> list[Raw]:
         """The planned Components, as the plan has left them."""
         return [run.raw for run in self._runs.values()]
 
-    async def list_live(self) -> dict[ComponentName, Raw]:
+    async def list_live(self) -> dict[Key, Raw]:
         """Returns the Components in the cluster, as far as the user may list them. Children are found in any case."""
         if self._live is None:
             found = await self._own.real.list(COMPONENT)
             if isinstance(found, KubeFailure):
                 found = await self._list_own_namespaces(found)
-            self._live = {ComponentName.of(raw): raw for raw in found if not is_deleting(raw)}
+            self._live = {component_key_of(raw): raw for raw in found if not is_deleting(raw)}
             for name, raw in self._live.items():
                 for key in inputs_of(raw):
                     self._users[key].append(name)
@@ -88,7 +89,7 @@ class Schedule:
 
     def add(self, raw: Raw, *, is_requested: bool = False) -> None:
         """Plans a Component, or continues its plan."""
-        name = ComponentName.of(raw)
+        name = component_key_of(raw)
         if name in self._runs:
             self._runs[name].update(raw)
         else:
@@ -126,7 +127,7 @@ class Schedule:
     async def add_if_source_changes(self, components: Iterable[Raw]) -> None:
         for raw in components:
             if await self._has_new_source(raw):
-                await self._add_by_name(ComponentName.of(raw))
+                await self._add_by_name(component_key_of(raw))
 
     async def run(self, progress: ProgressCallback, applied: Collection[Key] = ()) -> list[ComponentPlan]:
         """`applied` are the objects that the user applies besides the inputs of this plan."""
@@ -182,7 +183,7 @@ class Schedule:
             self._started[run.name] = run
             progress("Components planned", 1, len(self._runs))
         if parent := self._deleting_parents.pop(run.name, None):
-            self._own.state.objects[Key(*COMPONENT_KIND, *run.name)] = None
+            self._own.state.objects[run.name] = None
             self._queue[parent.name] = None
         for write in writes:
             if write.key[:2] == COMPONENT_KIND:
@@ -201,8 +202,8 @@ class Schedule:
             self.add(write.after)
         elif write.before:
             self.add(write.before)
-            self._runs[ComponentName.of(write.before)].delete()
-            self._deleting_parents[ComponentName.of(write.before)] = parent
+            self._runs[component_key_of(write.before)].delete()
+            self._deleting_parents[component_key_of(write.before)] = parent
             parent.is_outdated = True
 
     async def _is_affected(self, child: Raw, written: set[Key]) -> bool:
@@ -217,17 +218,17 @@ class Schedule:
             return await self._sources.explain_unknown(*source) is not None
         return await self._sources.is_changed(*source)
 
-    async def _add_by_name(self, name: ComponentName, *, is_requested: bool = False) -> None:
+    async def _add_by_name(self, name: Key, *, is_requested: bool = False) -> None:
         if name in self._runs:
             self._queue[name] = None
         elif raw := await self._read(name):
             self.add(raw, is_requested=is_requested)
 
-    async def _read(self, name: ComponentName) -> Raw | None:
+    async def _read(self, name: Key) -> Raw | None:
         if self._live and name in self._live:
-            return self._own.state.objects.get(Key(*COMPONENT_KIND, *name), self._live[name])
+            return self._own.state.objects.get(name, self._live[name])
         with suppress(NoPlanError):  # the parent has read it with its own account
-            return await self._own.get(COMPONENT, *name)
+            return await self._own.get(COMPONENT, name.namespace, name.name)
         return None
 
     def _take_next(self) -> ComponentRun:
@@ -238,12 +239,12 @@ class Schedule:
             name = next((other for other in self._predecessors(name) if other in self._queue), name)
         del self._queue[name]
         run = self._runs[name]
-        planned = self._own.state.objects.get(Key(*COMPONENT_KIND, *name))
+        planned = self._own.state.objects.get(name)
         if planned and not run.is_deleted:  # a parent changes labels without a recorded write
             run.update(run.raw | {"metadata": run.raw["metadata"] | {"labels": dig(planned, "metadata", "labels")}})
         return run
 
-    def _predecessors(self, name: ComponentName) -> Iterator[ComponentName]:
+    def _predecessors(self, name: Key) -> Iterator[Key]:
         """A dropped Component comes after those that may take over its objects.
 
         A parent that waits for its children is continued after them. Otherwise each level would need another round.
@@ -255,11 +256,11 @@ class Schedule:
             yield from (child for child in run.children if child in self._started)
         if not run.is_deleted:
             yield from dependency_names(run.raw)
-        planned = self._own.state.objects.get(Key(*COMPONENT_KIND, *name))
+        planned = self._own.state.objects.get(name)
         if planned and is_dropped(planned):
             yield from (other for other in self._queue if other.namespace == name.namespace and other != name)
 
-    def _ancestors(self, raw: Raw | None) -> Iterator[ComponentName]:
+    def _ancestors(self, raw: Raw | None) -> Iterator[Key]:
         visited = set()
         while raw and (parent := parent_of(raw)):
             if parent in visited:
@@ -268,7 +269,7 @@ class Schedule:
             yield parent
             raw = self._runs[parent].raw if parent in self._runs else (self._live or {}).get(parent)
 
-    def _find_continuable(self) -> Iterator[ComponentName]:
+    def _find_continuable(self) -> Iterator[Key]:
         if len(self._runs) == 1 and not any(run.is_waiting for run in self._runs.values()):
             return
         yield from (name for name, run in self._runs.items() if run.depends_on_others)
@@ -279,11 +280,11 @@ class Schedule:
         free = (run for run in waiting if names.isdisjoint((*run.children, *dependency_names(run.raw))))
         return next(free, waiting[0])
 
-    def _is_unfinished(self, name: ComponentName) -> bool:
+    def _is_unfinished(self, name: Key) -> bool:
         run = self._runs.get(name)
         return run is not None and (run.is_outdated or run.is_waiting)
 
-    def _holds_parent(self, name: ComponentName, is_written: bool) -> bool:
+    def _holds_parent(self, name: Key, is_written: bool) -> bool:
         """A child that the parent has just written gets its run only after the parent's passes."""
         run = self._runs.get(name)
         if run is None:
@@ -294,4 +295,4 @@ class Schedule:
         return self._find_run(key) is not None
 
     def _find_run(self, key: Key) -> ComponentRun | None:
-        return self._runs.get(ComponentName(key.namespace, key.name)) if key[:2] == COMPONENT_KIND else None
+        return self._runs.get(key)

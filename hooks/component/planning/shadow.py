@@ -10,6 +10,7 @@ from uuid import UUID
 
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.labels import selector_matches
 from hooks.common.kube_types.merging import merge_applied
 from hooks.common.kube_types.objects import Raw, dig
@@ -21,7 +22,6 @@ from hooks.component.engine.decide.fields.managed_fields import REMOVED_VERSION_
 from hooks.component.model.kinds import COMPONENT_KIND, CRD
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.redaction import Redactor
-from hooks.component.model.status import Key
 from hooks.component.planning.offline_cluster import VERBS
 from hooks.kube.discovery import ROOTS
 from hooks.kube.interface import (

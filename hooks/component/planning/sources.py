@@ -4,6 +4,7 @@ import posixpath
 from contextlib import suppress
 from typing import NamedTuple
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.parsing.documents import read_map
@@ -12,7 +13,6 @@ from hooks.common.text import list_first
 from hooks.component.archive import CHART_FILE
 from hooks.component.engine.report.diff import changed_fields
 from hooks.component.model.spec import ComponentSpec
-from hooks.component.model.status import Key
 from hooks.component.planning.local_files import Files, LocalFiles
 from hooks.component.planning.remote_charts import ChartAddress, DownloadChart, find_chart_address, repository_of
 from hooks.component.planning.shadow import ShadowCluster

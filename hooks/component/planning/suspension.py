@@ -1,9 +1,9 @@
 """Ends suspensions in the simulated cluster, so that a plan shows what happens after `resume`."""
 
 from hooks.common.kube_types.conditions import condition_of
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.component.model.descriptions import Kinds
-from hooks.component.model.status import Key
 
 
 def resume_component(raw: Raw) -> Raw:

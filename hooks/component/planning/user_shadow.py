@@ -6,11 +6,11 @@ Those who only read a Component can preview its rollback, so that must not need 
 import re
 
 from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.merging import merge_applied
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.component.model.redaction import Redactor
-from hooks.component.model.status import Key
 from hooks.component.planning.shadow import ShadowCluster, ShadowState
 from hooks.kube.interface import ClusterClient, WriteResult
 

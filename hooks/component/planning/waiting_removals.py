@@ -6,6 +6,7 @@ the true state of those objects.
 
 from collections.abc import Collection, Container, Iterable, Mapping
 
+from hooks.common.kube_types.keys import Key
 from hooks.component.engine.decide.applying.past_readiness import has_been_ready
 from hooks.component.engine.decide.pruning.admission_rules import find_due_rules
 from hooks.component.engine.decide.pruning.inventory_verdicts import decide_deletions
@@ -13,7 +14,7 @@ from hooks.component.engine.decide.pruning.removal_waits import find_awaited
 from hooks.component.engine.decide.steps import Plan, Snapshot
 from hooks.component.engine.observe.kstatus import in_progress
 from hooks.component.model.kinds import COMPONENT_KIND
-from hooks.component.model.status import Item, Key, Phase
+from hooks.component.model.status import Item, Phase
 from hooks.component.planning.changes import ChangeVerb, ObjectChange
 
 

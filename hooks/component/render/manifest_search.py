@@ -6,7 +6,7 @@ This is for a Component that cannot say what it renders. The search misses an ob
 import re
 from collections.abc import Collection, Iterable, Mapping
 
-from hooks.component.model.status import Key
+from hooks.common.kube_types.keys import Key
 from hooks.component.render.files import is_inside, resolve_path, select_files
 
 _SUFFIXES = (".yaml", ".yml", ".json")

@@ -9,8 +9,8 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from hooks.common.advice import ObjectName
 from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked
 from hooks.component.archive import MAX_ENTRIES, MAX_PATH_LENGTH, Files, find_path_conflict
 from hooks.component.model.blueprint import BlueprintSpec, BlueprintVersionSpec
@@ -54,8 +54,8 @@ class BlueprintSource(Source):
         return cls(ref.namespace or namespace, ref.name)
 
     @property
-    def object_name(self) -> ObjectName:
-        return ObjectName(BLUEPRINT.kind, self.namespace, self.name, BLUEPRINT.group)
+    def object_key(self) -> Key:
+        return Key(BLUEPRINT.group, BLUEPRINT.kind, self.namespace, self.name)
 
     async def find_kind(self, client: ClusterClient) -> ApiResource:
         return BLUEPRINT

@@ -6,10 +6,10 @@ from dataclasses import dataclass
 from typing import NamedTuple
 from urllib.parse import quote
 
-from hooks.common.advice import ObjectName
 from hooks.common.http import URL
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, checked
 from hooks.common.text import one_line
@@ -73,8 +73,8 @@ class FluxSource(Source):
         return cls(ref.namespace or namespace, ref.name, kind)
 
     @property
-    def object_name(self) -> ObjectName:
-        return ObjectName(self.kind, self.namespace, self.name, GROUP)
+    def object_key(self) -> Key:
+        return Key(GROUP, self.kind, self.namespace, self.name)
 
     async def find_kind(self, client: ClusterClient, fresh: bool = False) -> ApiResource | None:
         """Returns the kind in the version that the cluster prefers; None if it is not installed."""

@@ -1,7 +1,7 @@
 """Finds the objects from which Flux builds a source, so that commands can follow a chart or an artifact back to Git."""
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig, list_at
-from hooks.component.model.status import Key
 from hooks.component.sources.flux import EXTERNAL_ARTIFACT, GROUP
 
 GENERATOR_GROUP = "source.extensions.fluxcd.io"

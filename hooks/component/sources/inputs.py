@@ -6,9 +6,9 @@ The Secret with a Blueprint's files and the BlueprintVersions are no inputs here
 from collections.abc import Awaitable, Callable, Iterable
 from types import MappingProxyType
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig, list_at
 from hooks.component.model.names import OBJECT_NAME
-from hooks.component.model.status import Key
 from hooks.component.sources import flux
 from hooks.component.sources.flux_origins import ARTIFACT_GENERATOR, origins_of
 from hooks.component.sources.registry import SOURCE_TYPES

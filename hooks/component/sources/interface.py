@@ -3,9 +3,9 @@
 from collections.abc import Callable, Iterable
 from typing import NamedTuple, Protocol
 
-from hooks.common.advice import ObjectName
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.keys import Key
 from hooks.component.model.faults import Fault
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Artifact, SourceStatus
@@ -55,7 +55,7 @@ class Source(Protocol):
         """Returns whether the URL is that of a version of this source."""
 
     @property
-    def object_name(self) -> ObjectName | None:
+    def object_key(self) -> Key | None:
         """The object that has the files."""
         return None
 

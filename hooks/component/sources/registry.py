@@ -4,7 +4,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any, NamedTuple
 
-from hooks.common.advice import ObjectName
+from hooks.common.kube_types.keys import Key
 from hooks.component.model.resources import BLUEPRINT
 from hooks.component.model.spec import SourceRef
 from hooks.component.sources import flux
@@ -48,7 +48,7 @@ def plural_of(ref: SourceRef) -> str | None:
     return (source_type.plural or None) if (source_type := find_source_type(ref)) else None
 
 
-def source_objects(namespace: str, ref: SourceRef) -> tuple[ObjectName, ...]:
+def source_objects(namespace: str, ref: SourceRef) -> tuple[Key, ...]:
     """Returns the object that has the files, for a message about it. An archive on a web server is none."""
     source = find_source(namespace, ref)
-    return (source.object_name,) if source and source.object_name else ()
+    return (source.object_key,) if source and source.object_key else ()

@@ -89,7 +89,7 @@ class SourceResolver:
         A rule for a kind that is not served would stop all its passes. In doubt there is none, and `is_polled` holds.
         """
         source = find_source(namespace, ref)
-        if not (source and (target := source.object_name)):
+        if not (source and (target := source.object_key)):
             return []
         with own_deadline(self._clock, DISCOVERY_TIMEOUT):
             kind = await or_failure(source.find_kind(self._access.client))

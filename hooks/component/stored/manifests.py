@@ -7,6 +7,7 @@ from collections.abc import Container, Mapping
 from hashlib import sha256
 from typing import NamedTuple
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.component.engine.read.helm_hooks import split_hooks
 from hooks.component.engine.read.manifest import Manifest, read_manifest
@@ -14,7 +15,7 @@ from hooks.component.model.faults import Fault, refused
 from hooks.component.model.kinds import CRD
 from hooks.component.model.redaction import Redactor, is_secret
 from hooks.component.model.secret_fields import EVERYTHING, FieldsByObject, SecretFields, object_id, read_secret_fields
-from hooks.component.model.status import Key, Revision
+from hooks.component.model.status import Revision
 from hooks.component.stored.sealing import unseal
 
 DATA_KEY = "manifests"

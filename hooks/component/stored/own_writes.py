@@ -3,8 +3,8 @@
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.component.model.status import Key
 
 Path = tuple[str, ...]
 """The names that lead to a field. A list counts as one field."""

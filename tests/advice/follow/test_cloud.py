@@ -24,8 +24,9 @@ from hooks.aruba.settings import Settings
 from hooks.cli.commands import download
 from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.usage import usage_of
-from hooks.common.advice import ObjectName, Remedy
+from hooks.common.advice import Remedy
 from hooks.common.http import AsyncClient
+from hooks.common.kube_types.keys import Key
 from hooks.fakes.aruba_cloud.compute import flavors
 from tests.advice.cloud import CloudCase, CloudProblem, as_cases
 from tests.advice.harness import follow, parameters
@@ -56,7 +57,7 @@ def _cloud_with_unlisted_flavor(monkeypatch):
 # Checks that a problem is solved
 
 
-async def is_ready(problem: CloudProblem, key: ObjectName | None = None) -> bool:
+async def is_ready(problem: CloudProblem, key: Key | None = None) -> bool:
     live = await problem.live(key) or {"metadata": {}}  # by default, the object that shows the advice
     ready = condition(live, "Ready")
     return (ready.get("status"), ready.get("observedGeneration")) == ("True", live["metadata"].get("generation"))
@@ -140,7 +141,7 @@ async def has_volume_when_applied_again(problem: CloudProblem) -> bool:
 
 
 async def volume_is_back(problem: CloudProblem) -> bool:
-    return await is_ready(problem) and await is_ready(problem, ObjectName("BlockStorage", "default", "shop"))
+    return await is_ready(problem) and await is_ready(problem, Key("", "BlockStorage", "default", "shop"))
 
 
 async def downloads_lost_database(problem: CloudProblem, line: str) -> None:

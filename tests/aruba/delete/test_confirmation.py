@@ -165,7 +165,7 @@ async def test_the_answer_for_a_volume_does_not_cover_a_backup_that_the_list_has
 
     async def omit_backup(*args, **options):
         losses = await find_losses(*args, **options)
-        return losses._replace(lost=tuple(item for item in losses.lost if item.identity.kind != "Backup"))
+        return losses._replace(lost=tuple(item for item in losses.lost if item.identity.key.kind != "Backup"))
 
     monkeypatch.setattr(review, "find_cloud_losses", omit_backup)
     async with asking_with(PROJECT, VOLUME, BACKUP) as system:
@@ -295,7 +295,7 @@ def omitted(monkeypatch):
 
     async def find_less(*arguments, **options):
         losses = await find(*arguments, **options)
-        return losses._replace(lost=tuple(item for item in losses.lost if item.identity.name not in hidden))
+        return losses._replace(lost=tuple(item for item in losses.lost if item.identity.key.name not in hidden))
 
     monkeypatch.setattr(review, "find_cloud_losses", find_less)
     return hidden

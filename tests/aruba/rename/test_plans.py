@@ -9,7 +9,7 @@ from __future__ import annotations
 import pytest
 
 from hooks.cli.previews import component_report
-from hooks.component.engine.decide.other_components.dependencies import ComponentName
+from hooks.component.model.keys import component_key
 from hooks.component.planning.changes import ChangeVerb, Key, ObjectChange, Wave
 from hooks.component.planning.plan import ComponentPlan
 from tests.aruba.rename.renamed_volume import PROJECT, VOLUME, running_with_volume
@@ -65,6 +65,6 @@ def test_the_plan_of_a_component_warns_about_a_rename_without_moved_from(annotat
         ObjectChange(Wave(deletes=False, order=0), ChangeVerb.CREATE, Key.of(new), after=new),
         ObjectChange(Wave(deletes=True, order=0), ChangeVerb.DELETE, Key.of(VOLUME), VOLUME),
     ]
-    planned = ComponentPlan(ComponentName("default", "app"), changes=changes)
+    planned = ComponentPlan(component_key("default", "app"), changes=changes)
     notes = component_report.build_report([planned], [], redactor=None, edits={}).data["notes"]
     assert ["arubacloud.com/moved-from: shop" in note for note in notes] == [True] * warnings

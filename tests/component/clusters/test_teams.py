@@ -14,9 +14,9 @@ import yaml
 from starlette.responses import JSONResponse, RedirectResponse
 
 from hooks.component.controllers.search import depends_on_label
-from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.manifests.rbac import operator_rbac
+from hooks.component.model.keys import component_key
 from hooks.component.model.names import HAS_DEPENDERS, OWNER_ID, WOKEN
 from hooks.component.model.resources import BLUEPRINT_VERSION, LEASES
 from hooks.component.names import ACCOUNT, NAMESPACE, operator_names
@@ -34,7 +34,7 @@ from tests.support.rendering import chart
 from tests.support.reports import parse_log
 from tests.support.types import Object
 
-DEPENDS_ON_APP = depends_on_label(ComponentName("default", "app"))
+DEPENDS_ON_APP = depends_on_label(component_key("default", "app"))
 BLUEPRINT_OF_TEAM_B = {"blueprint": {"name": "app", "namespace": "default"}}
 QUIET_AFTER = 70
 """Seconds after which the operator has stopped polling and repeating searches."""

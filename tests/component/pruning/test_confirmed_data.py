@@ -72,7 +72,7 @@ def omitted(monkeypatch):
 
     async def find_less(*arguments):
         losses = await find(*arguments)
-        return losses._replace(lost=tuple(item for item in losses.lost if item.identity.name not in hidden))
+        return losses._replace(lost=tuple(item for item in losses.lost if item.identity.key.name not in hidden))
 
     monkeypatch.setattr(review, "find_component_losses", find_less)
     return hidden

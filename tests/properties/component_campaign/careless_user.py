@@ -6,10 +6,10 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
+from hooks.common.kube_types.keys import Key
 from hooks.component.engine.decide.handover.offers import OFFER_TIME
 from hooks.component.model.names import API_VERSION, MOVED, OWNER_ID, UPDATE_POLICY
 from hooks.component.model.resources import BLUEPRINT
-from hooks.component.model.status import Key
 from hooks.component.names import KEY_SECRET, NAMESPACE
 from hooks.component.stored import release_secret_name
 from tests.properties.component_campaign.chaos import OTHER_OWNER

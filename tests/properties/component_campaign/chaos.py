@@ -17,9 +17,9 @@ from typing import Any
 from starlette.responses import JSONResponse
 
 from hooks.common.clock import Random
+from hooks.common.kube_types.keys import Key
 from hooks.common.log_fields import CONTEXT_FIELDS
 from hooks.component.model.names import OWNER_ID
-from hooks.component.model.status import Key
 from hooks.component.names import KEY_SECRET, NAMESPACE
 from hooks.fakes.loopback import App
 from tests.properties.component_campaign.clusters import REMOTE, Clusters

@@ -8,12 +8,13 @@ from __future__ import annotations
 
 from collections import defaultdict
 
+from hooks.common.kube_types.keys import Key
 from hooks.component.controllers.stores.revisions import SECRET_TYPE
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import DELETE_POLICY, OWNER_ID, RESOURCE_POLICY
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import Item, Key
+from hooks.component.model.status import Item
 from hooks.fakes.kubernetes.registry.store import Store, StoreEvent
 from tests.support.types import Object
 

@@ -6,8 +6,8 @@ import json
 from typing import Any
 
 from hooks.common.clock import Random
+from hooks.common.kube_types.keys import Key
 from hooks.component.model.names import PREFIX
-from hooks.component.model.status import Key
 from hooks.fakes.kubernetes.kinds.readiness import READY_AFTER
 from tests.support.types import Object
 

@@ -6,7 +6,7 @@ from hooks.aruba.model.phases import GROUP
 from hooks.cli.connection.cluster import ARUBA_API, CommandClient
 from hooks.cli.previews.suspended import read_cloud_objects
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Response
-from hooks.component.model.status import Key
+from hooks.common.kube_types.keys import Key
 from tests.support.time import LoopClock
 
 

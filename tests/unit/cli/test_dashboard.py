@@ -12,6 +12,7 @@ from starlette.responses import JSONResponse, PlainTextResponse
 from hooks.__main__ import main
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
+from hooks.aruba.model.keys import cloud_key
 from hooks.cli.live_page.call_log import CallLogReader
 from hooks.cli.live_page.events import MAX_EVENTS
 from hooks.cli.live_page.informer import RETRY_DELAY, WATCH_TIMEOUT, Informer
@@ -20,7 +21,7 @@ from hooks.cli.live_page.rows import BoardRow, build_rows
 from hooks.cli.live_page.server import create_app, run_in_background
 from hooks.cli.live_page.terminal import show_phases
 from hooks.cli.objects.object_tree import ObjectTree
-from hooks.cli.objects.views import ObjectKey, parse_cloud_object, parse_component
+from hooks.cli.objects.views import parse_cloud_object, parse_component
 from hooks.common.http import AsyncClient
 from hooks.fakes.kubernetes import kubeconfig
 from hooks.fakes.loopback import Loopback
@@ -215,7 +216,7 @@ async def test_the_call_log_gets_late_responses_keeps_writes_and_is_emptied_by_a
 
 @pytest.mark.parametrize("terminal", [True, False])
 async def test_the_terminal_shows_a_phase_once_and_no_control_characters(terminal):
-    key = ObjectKey("VPC", "default", "main")
+    key = cloud_key("VPC", "default", "main")
     row = BoardRow(1, key, "Failed", ready=False, message="[red]\x1b]0;title")  # 1 is the depth
     rows, out = [row], io.StringIO()
     console = Console(file=out, force_terminal=terminal, width=120, _environ={})

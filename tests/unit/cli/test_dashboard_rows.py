@@ -8,22 +8,24 @@ import pytest
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
+from hooks.aruba.model.keys import cloud_key
 from hooks.cli.live_page.events import Event, mark_past_warnings
 from hooks.cli.live_page.filtering import Filter
 from hooks.cli.live_page.informer import REFUSED_RETRY_DELAY
 from hooks.cli.live_page.rows import BoardRow, build_rows, strip_object
 from hooks.cli.objects.inventory import inventory_of
 from hooks.cli.objects.object_tree import ObjectTree
-from hooks.cli.objects.views import ObjectKey, parse_cloud_object, parse_component
-from hooks.common.advice import Advice, Message, ObjectName
+from hooks.cli.objects.views import parse_cloud_object, parse_component
+from hooks.common.advice import Advice, Message
 from hooks.common.advice.details import details_of
+from hooks.common.kube_types.keys import Key
 from tests.fakes.kubernetes.widgets import CRDS
 from tests.support.live_page import PROJECTS, install_project_crd, running_board
 from tests.support.manifests import project, vpc
 from tests.support.types import MERGE_PATCH_HEADERS
 
-DISK = ObjectKey("BlockStorage", "prod", "disk-1")
-INGRESS = ObjectKey("Ingress", "prod", "web", "networking.k8s.io")
+DISK = cloud_key("BlockStorage", "prod", "disk-1")
+INGRESS = Key("networking.k8s.io", "Ingress", "prod", "web")
 KEYS = [DISK, DISK._replace(name="disk-10"), DISK._replace(kind="Snapshot", namespace="dev"), INGRESS]
 CONSENT = ("kubectl", "annotate", "blockstorage/disk-1", "-n", "prod", "arubacloud.com/allow-delete=disk-1")
 CONFIRM = "kubectl aruba confirm blockstorage/disk-1 -n prod"
@@ -82,7 +84,7 @@ def test_the_filter_takes_parts_of_names_and_other_words(query, found):
 
 
 def test_the_filter_takes_a_reason_and_a_short_name_of_kubectl():
-    claim = ObjectKey("PersistentVolumeClaim", "prod", "data", "")
+    claim = Key("", "PersistentVolumeClaim", "prod", "data")
     assert Filter("pvc/data", [claim]).matches(claim, [])
     assert Filter("DeletionBlocked", KEYS).matches(DISK, row_of(volume("DeletionBlocked")).searchable)
 
@@ -125,7 +127,7 @@ def test_a_ready_object_needs_attention_if_it_is_suspended_asks_or_has_an_unproc
 
 @pytest.mark.parametrize(("is_known", "style"), [(True, "warn"), (False, "idle")])
 def test_an_object_is_failing_if_it_waits_for_one_that_is_known_to_be_missing(is_known, style):
-    message = Message("It waits", objects=(ObjectName("Project", "prod", "typo", DISK.group),))
+    message = Message("It waits", objects=(Key(DISK.group, "Project", "prod", "typo"),))
     assert row_of(volume("WaitingForReferences", message), is_known=lambda _: is_known).style == style
 
 
@@ -147,7 +149,7 @@ def test_a_row_offers_no_command_that_deletes_without_a_review(advice, offered):
     ("unconfirmed", "note"), [(["token"], "deletion waits for confirmation"), ([], "removed from the manifests")]
 )
 def test_a_ready_volume_that_its_component_has_dropped_needs_attention(unconfirmed, note):
-    entry = DISK.as_json() | {"phase": "ScheduledForDeletion", "since": "2026-01-01T00:00:00Z"}
+    entry = DISK._asdict() | {"phase": "ScheduledForDeletion", "since": "2026-01-01T00:00:00Z"}
     status = {"state": "Ready", "inventory": [entry], "unconfirmed": unconfirmed}
     app = parse_component({"metadata": {"namespace": "prod", "name": "app"}, "status": status})
     _, row = build_rows(ObjectTree([app, volume()]).walk(), {}, {app.key: inventory_of(app)})

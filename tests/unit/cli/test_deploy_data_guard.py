@@ -8,8 +8,8 @@ import pytest
 
 from hooks.cli.bundles.writes import DeployError
 from hooks.cli.commands.deploy import data_guard
+from hooks.common.kube_types.keys import Key
 from hooks.component.engine.decide.pruning.data_loss import DataLoss
-from hooks.component.model.status import Key
 from hooks.component.planning.changes import ChangeVerb, ObjectChange
 from hooks.component.planning.plan import ComponentPlan
 from tests.unit.component.engine.deletions import component, live, record

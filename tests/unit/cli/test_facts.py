@@ -5,9 +5,10 @@ from __future__ import annotations
 import pytest
 
 from hooks.aruba.kinds import discover
+from hooks.aruba.model.keys import cloud_key
 from hooks.cli.objects.billable import summarize_billable
 from hooks.cli.objects.facts import ObjectFacts, combine_facts, read_facts
-from hooks.cli.objects.views import ObjectKey, ObjectView, parse_object
+from hooks.cli.objects.views import ObjectView, parse_object
 
 READY = {"type": "Ready", "status": "True", "reason": "Available"}
 NOT_READY = {"type": "Ready", "status": "False", "reason": "Creating"}
@@ -24,7 +25,7 @@ def view(kind: str, spec: dict | None = None, name: str = "shop", **status) -> O
     """Returns a ready object whose resource has the name as its ID."""
     status = {"phase": "Active", "conditions": [READY], "resourceID": name} | status
     raw = {"metadata": {"name": name, "namespace": "default"}, "spec": spec or {}, "status": status}
-    return parse_object(discover(), ObjectKey(kind, "default", name), raw)
+    return parse_object(discover(), cloud_key(kind, "default", name), raw)
 
 
 def facts_of(*objects: ObjectView) -> dict:
@@ -125,7 +126,7 @@ def test_a_default_that_an_adopted_resource_ignores_and_a_refused_schedule_are_l
 
 @pytest.mark.parametrize("kind", [*map(str, discover()), "BackupSchedule"])
 def test_an_object_without_spec_and_status_has_no_facts(kind):
-    obj = parse_object(discover(), ObjectKey(kind, "default", "shop"), {"metadata": {"name": "shop"}})
+    obj = parse_object(discover(), cloud_key(kind, "default", "shop"), {"metadata": {"name": "shop"}})
     assert read_facts(obj) == ObjectFacts()
 
 

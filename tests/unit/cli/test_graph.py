@@ -6,6 +6,7 @@ import pytest
 
 from hooks.__main__ import main
 from hooks.aruba.kinds import discover
+from hooks.aruba.model.keys import cloud_key
 from hooks.cli.commands.graph import build_graph
 from hooks.cli.commands.graph.drawing import (
     MISSING,
@@ -21,7 +22,6 @@ from hooks.cli.commands.graph.drawing import (
 from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.object_client import ObjectClient
-from hooks.cli.objects.views import ObjectKey
 from tests.support import kinds
 from tests.support.manifests import KIND_BY_REFERENCE_FIELD, project, references, vpc
 from tests.support.time import LoopClock
@@ -53,10 +53,10 @@ def with_phase(item: Object, phase: str) -> Object:
 async def test_the_graph_has_a_node_for_each_object_and_an_edge_for_each_reference() -> None:
     graph = await read_graph(installation_with(*SUBJECTS.values()))
     named = {
-        ObjectKey(kind, item["metadata"]["namespace"], item["metadata"]["name"]) for kind, item in SUBJECTS.items()
+        cloud_key(kind, item["metadata"]["namespace"], item["metadata"]["name"]) for kind, item in SUBJECTS.items()
     }
     assert set(graph.nodes) == named | {
-        ObjectKey(KIND_BY_REFERENCE_FIELD[field], "default", ref["name"])
+        cloud_key(KIND_BY_REFERENCE_FIELD[field], "default", ref["name"])
         for item in SUBJECTS.values()
         for field, ref in references(item)
     }
@@ -82,10 +82,10 @@ async def test_transitive_edges_are_left_out() -> None:
 
 async def test_missing_objects_differ_from_those_that_cannot_be_read() -> None:
     installation = installation_with(with_phase(vpc(), "Pending"))
-    assert (await read_graph(installation)).nodes[ObjectKey("Project", "default", "prj-a")] == MISSING
+    assert (await read_graph(installation)).nodes[cloud_key("Project", "default", "prj-a")] == MISSING
     installation.paths[f"{ARUBA_API}/projects"] = api_error(403, "not you")
     graph = await read_graph(installation)
-    assert graph.nodes[ObjectKey("Project", "default", "prj-a")] == UNREADABLE
+    assert graph.nodes[cloud_key("Project", "default", "prj-a")] == UNREADABLE
     assert graph.problems == ["Project: the Kubernetes API answered 403: not you"]
 
 
@@ -94,7 +94,7 @@ async def test_a_kind_that_is_not_served_has_no_objects() -> None:
     del installation.paths[f"{ARUBA_API}/projects"]
     graph = await read_graph(installation)
     assert graph.problems == []
-    assert graph.nodes[ObjectKey("Project", "default", "prj-a")] == MISSING
+    assert graph.nodes[cloud_key("Project", "default", "prj-a")] == MISSING
 
 
 async def test_the_graph_of_a_namespace_includes_referenced_objects_of_other_namespaces() -> None:
@@ -124,9 +124,9 @@ def test_phases_have_a_style(phase: str, name: str) -> None:
 
 
 PARENT, CHILD, ABSENT = (
-    ObjectKey("Project", "a", "x.y-z"),
-    ObjectKey("VPC", "a", 'n"]; x'),
-    ObjectKey("ElasticIP", "b", "lost"),
+    cloud_key("Project", "a", "x.y-z"),
+    cloud_key("VPC", "a", 'n"]; x'),
+    cloud_key("ElasticIP", "b", "lost"),
 )
 GRAPH = ObjectGraph(
     {PARENT: "Active", CHILD: "Failed", ABSENT: MISSING},

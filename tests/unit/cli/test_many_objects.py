@@ -19,12 +19,13 @@ from hooks.cli.diagnosis import output
 from hooks.cli.diagnosis.diagnosis import Candidate, SearchContext
 from hooks.cli.diagnosis.search import find_root_causes
 from hooks.cli.objects import cached_reader, object_client
-from hooks.cli.objects.views import ObjectKey, component_key
 from hooks.cli.previews.cloud import copy_objects
 from hooks.common.http import AsyncClient, Response
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.common.kube_types.keys import Key
 from hooks.common.times import format_time
 from hooks.common.webhook_api.controller import finalizer_name
+from hooks.component.model.keys import component_key
 from hooks.fakes.loopback import Loopback
 from tests.support.component.user import component
 from tests.support.manifests import cloud_object, project, ref
@@ -73,7 +74,7 @@ async def test_a_kind_in_many_namespaces_is_listed_cluster_wide_unless_that_is_f
     api = RecordingApi(items := projects_in_many_namespaces(100), refused_path)
     read = reader_for(api)
     for item in items:
-        assert isinstance(await read.get(ObjectKey(kind, *map(item["metadata"].get, ("namespace", "name")), "")), dict)
+        assert isinstance(await read.get(Key("", kind, *map(item["metadata"].get, ("namespace", "name")))), dict)
     assert len(api.requests) == requests
     assert all("as=PartialObjectMetadata" in accepted for _, accepted in api.requests)
 

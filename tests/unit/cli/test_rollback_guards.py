@@ -6,11 +6,11 @@ from hooks.cli.commands.rollback.returning_data import warn_of_returning_data
 from hooks.cli.commands.rollback.unapplied_change import has_unapplied_change
 from hooks.cli.previews.output import PlanReport
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.descriptions import default_kinds
-from hooks.component.model.status import Key
+from hooks.component.model.keys import component_key
 from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.planning.user_shadow import lacks_permission
@@ -43,7 +43,7 @@ def with_status(**status) -> Component:
 
 def plan_of(*created, verb: ChangeVerb = ChangeVerb.CREATE) -> ComponentPlan:
     changes = [ObjectChange(Wave(False, 0), verb, Key.of(obj), after=obj) for obj in created]
-    return ComponentPlan(ComponentName("default", "app"), changes=changes)
+    return ComponentPlan(component_key("default", "app"), changes=changes)
 
 
 def cloud_plan(action: str, name: str = "data") -> PlanReport:

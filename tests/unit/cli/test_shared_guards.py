@@ -6,20 +6,21 @@ import pytest
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import RECONCILE_AT, SUSPEND
+from hooks.aruba.model.keys import cloud_key
 from hooks.cli.components.owned_objects import OwnedObjectReader
 from hooks.cli.objects.cached_reader import MAX_SINGLE_GETS, CachedReader
 from hooks.cli.objects.component_lookup import annotate_component, find_component
 from hooks.cli.objects.object_client import ACCESS_FAILURE_GRACE, CommandError, ObjectClient, is_reconciled
-from hooks.cli.objects.views import ObjectKey, parse_component
+from hooks.cli.objects.views import parse_component
 from hooks.common.http import Response
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.read.component import read_component
 from hooks.component.model import names
-from hooks.component.model.status import Key
 from tests.unit.cli.stored_cluster import DELETING, NO_RESPONSE, StoredCluster, new_object
 
-VPC = ObjectKey("VPC", "default", "net")
+VPC = cloud_key("VPC", "default", "net")
 JOB = Key("batch", "Job", "default", "migrate")
 
 
@@ -168,9 +169,9 @@ async def test_the_list_of_cloud_objects_is_complete_or_fails(cluster, path, cod
         await cluster.objects.list_cloud_objects("")
 
 
-@pytest.mark.parametrize("change", [{"cluster": "https://far.test"}, {"group": "example.org"}, {"kind": "Widget"}])
-def test_an_object_of_another_cluster_group_or_kind_is_not_taken_for_ours(cluster, change):
-    for key in (VPC, ObjectKey("Component", "default", "app", names.GROUP)):
+@pytest.mark.parametrize("change", [{"group": "example.org"}, {"kind": "Widget"}])
+def test_an_object_of_another_group_or_kind_is_not_taken_for_ours(cluster, change):
+    for key in (VPC, Key(names.GROUP, "Component", "default", "app")):
         assert cluster.objects.supports(key)
         assert not cluster.objects.supports(key._replace(**change))
 
@@ -201,7 +202,7 @@ def test_only_the_status_of_the_requested_pass_counts_as_reconciled(change, expe
 
 async def read_job_in_all_ways(cluster):
     reader = OwnedObjectReader(cluster.api)
-    cached = await CachedReader(cluster.objects).get(ObjectKey(*JOB.object_name))
+    cached = await CachedReader(cluster.objects).get(JOB)
     return [await reader.read_metadata(JOB, "v1"), await reader.read(JOB, "v1"), cached]
 
 
@@ -281,7 +282,7 @@ async def test_a_cloud_object_confirms_a_request_whatever_its_observed_generatio
 
 
 async def test_schedules_are_supported_where_they_are_served(cluster):
-    schedule = ObjectKey("BackupSchedule", "default", "nightly")
+    schedule = cloud_key("BackupSchedule", "default", "nightly")
     objects = ObjectClient(cluster.api, discover(), timeout=2)
     assert objects.supports(schedule)
     assert objects.path(schedule).endswith("/namespaces/default/backupschedules/nightly")

@@ -6,10 +6,10 @@ import os
 import pytest
 
 from hooks.aruba.model import annotations as names
+from hooks.aruba.model.keys import cloud_key
 from hooks.aruba.model.marks import CONNECTION
 from hooks.aruba.model.phases import Reason
 from hooks.cli.commands.undelete.journal import UndeleteJournal
-from hooks.cli.objects.views import ObjectKey
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from tests.unit.cli.stored_cluster import DELETED_AT, DELETING, NO_RESPONSE, SERVER, owned_by, record
 from tests.unit.cli.undeleting import RESOURCE_ID, UndeleteCluster, confirm_requests
@@ -404,7 +404,7 @@ async def test_a_lost_connection_ends_the_command_before_the_hold(cluster):
 async def test_one_of_several_interrupted_runs_is_enough_to_fail_the_command(cluster):
     cluster.add_deleted("VPC", "lost", status=DELETE_WAS_SENT)
     await cluster.interrupt("net", BEFORE_REMOVAL)
-    saved = [await cluster.objects.get(ObjectKey("VPC", "default", name)) for name in ("net", "lost")]
+    saved = [await cluster.objects.get(cloud_key("VPC", "default", name)) for name in ("net", "lost")]
     UndeleteJournal(SERVER, os.environ).save(saved)
     assert await cluster.undelete("net") == 1
     assert not cluster.is_deleting("VPC", "net")

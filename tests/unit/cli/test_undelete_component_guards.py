@@ -9,10 +9,10 @@ from base64 import b64encode
 import pytest
 
 from hooks.aruba.kinds import discover
+from hooks.aruba.model.keys import cloud_key
 from hooks.cli.commands.undelete.component_report import can_undelete
 from hooks.cli.commands.undelete.component_status import status_before_deletion
 from hooks.cli.commands.undelete.journal import UndeleteJournal
-from hooks.cli.objects.views import ObjectKey
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from hooks.component.engine.conversion.hooks_secret import hooks_secret_name
 from hooks.component.engine.read.component import read_component
@@ -541,7 +541,7 @@ async def test_a_saved_component_does_not_make_the_name_of_a_cloud_object_ambigu
 
 def test_a_schedule_is_left_to_its_component_to_create_again(cluster):
     cluster.objects.catalog = discover()
-    assert not can_undelete(cluster.objects, ObjectKey("BackupSchedule", "default", "nightly"))
+    assert not can_undelete(cluster.objects, cloud_key("BackupSchedule", "default", "nightly"))
 
 
 async def test_one_of_several_interrupted_runs_is_enough_to_fail_the_command(cluster):

@@ -8,7 +8,8 @@ import pytest
 from hooks.aruba.kinds import discover
 from hooks.cli.diagnosis.diagnosis import Diagnosis
 from hooks.cli.diagnosis.health_checks import with_checked_objects
-from hooks.cli.objects.views import component_key, parse_object
+from hooks.cli.objects.views import parse_object
+from hooks.component.model.keys import component_key
 
 KEY = component_key("shop", "app")
 RECORD = {"group": "argoproj.io", "kind": "Rollout", "namespace": "shop", "name": "web", "phase": "Ready"}

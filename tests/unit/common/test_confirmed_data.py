@@ -3,10 +3,15 @@
 import pytest
 
 from hooks.common.kube_types.confirmed_data import ConfirmedData, Identity, resource_entry
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.tool_keys import CONFIRMED_DATA
 
-VOLUME = Identity("PersistentVolumeClaim", "shop", "orders", "1234-abcdef01")
-NAMESPACE = Identity("Namespace", "", "shop", "5678-abcdef02")
+VOLUME = Identity(Key("", "PersistentVolumeClaim", "shop", "orders"), "1234-abcdef01")
+NAMESPACE = Identity(Key("", "Namespace", "", "shop"), "5678-abcdef02")
+
+
+def other_volume(uid: str = VOLUME.uid, **changes: str) -> Identity:
+    return Identity(VOLUME.key._replace(**changes), uid)
 
 
 def listing(*identities):
@@ -20,7 +25,7 @@ def test_a_list_is_found_again_among_other_words(shown):
 
 
 def test_a_long_list_does_not_repeat_the_tokens_beside_it():
-    claims = [VOLUME._replace(name=f"data-{number}") for number in range(1000)]
+    claims = [other_volume(name=f"data-{number}") for number in range(1000)]
     shown, tokens = listing(NAMESPACE, *claims), [claim.entry for claim in claims]
     word = shown.word_beside(tokens)
     assert "data-" not in word
@@ -28,7 +33,7 @@ def test_a_long_list_does_not_repeat_the_tokens_beside_it():
 
 
 def test_a_token_that_was_not_shown_does_not_enter_the_list():
-    claims = [VOLUME._replace(name=f"data-{number}") for number in range(1000)]
+    claims = [other_volume(name=f"data-{number}") for number in range(1000)]
     shown, tokens = listing(*claims), [claim.entry for claim in (VOLUME, *claims)]
     assert ConfirmedData.find([*tokens, shown.word_beside(tokens)]) == shown
 
@@ -44,13 +49,13 @@ def test_a_consent_without_a_list_or_with_that_of_another_object_is_not_limited(
 )
 def test_an_entry_covers_no_other_object(change):
     assert listing(VOLUME).covers(VOLUME)
-    assert not listing(VOLUME).covers(VOLUME._replace(**change))
+    assert not listing(VOLUME).covers(other_volume(**change))
 
 
 def test_an_object_that_could_not_be_read_is_covered_by_its_name():
     shown = listing(VOLUME._replace(uid=""))
     assert shown.covers(VOLUME)
-    assert not shown.covers(VOLUME._replace(name="logs"))
+    assert not shown.covers(other_volume(name="logs"))
 
 
 @pytest.mark.parametrize("identity", [VOLUME, NAMESPACE])
@@ -61,4 +66,4 @@ def test_an_entry_names_its_object(identity):
 def test_the_part_for_one_object_has_only_that_object_and_the_kept_backups():
     shown = ConfirmedData(listing(VOLUME, NAMESPACE).entries | {resource_entry("AB12")})
     assert shown.for_single_object(VOLUME).entries == {VOLUME.entry, "resource@ab12"}
-    assert shown.for_single_object(VOLUME._replace(name="logs")).entries == {"resource@ab12"}
+    assert shown.for_single_object(other_volume(name="logs")).entries == {"resource@ab12"}

@@ -5,6 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import RequestFailed
 from hooks.component.controllers import operations
 from hooks.component.controllers.desired.rendering import validate_stored
@@ -19,7 +20,7 @@ from hooks.component.engine.observe.readiness import assess_readiness
 from hooks.component.engine.report.outcome import failed
 from hooks.component.model.faults import refused, require
 from hooks.component.model.names import DROPPED, HOOK
-from hooks.component.model.status import Key, Reason
+from hooks.component.model.status import Reason
 from hooks.component.stored.manifests import StoredManifests
 from hooks.component.stored.release import OBJECTS_KEY, pack_json, read_by_digest
 from tests.unit.component.engine.deletions import OTHER, PVC, component, live, record

@@ -4,10 +4,10 @@ import json
 
 import pytest
 
+from hooks.common.kube_types.keys import Key
 from hooks.component.model import remedies
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.names import ADOPTION_POLICY
-from hooks.component.model.status import Key
 from tests.support.rendering import build_render_job, run_render_job
 
 RBAC = "rbac.authorization.k8s.io"

@@ -7,6 +7,7 @@ from types import SimpleNamespace
 
 import pytest
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import RequestFailed, Stale
 from hooks.common.parsing.documents import merge_values
 from hooks.component.controllers.takeover.check import check_takeover
@@ -16,7 +17,7 @@ from hooks.component.engine.act.rollout import NewDependents
 from hooks.component.engine.decide.fields.managed_fields import RELEASE_NAME
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import CONFIRM, HOOK
-from hooks.component.model.status import Key, OperationStage
+from hooks.component.model.status import OperationStage
 from hooks.component.render.process import RenderResult
 from tests.support.rendering import chart, in_folder
 from tests.unit.component.desired.installation import Installation

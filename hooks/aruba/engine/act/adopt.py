@@ -139,7 +139,7 @@ async def _find_rival(assessment: Assessment, live: Live, ports: Ports) -> Done 
         return claimants
     for other in claimants:
         if owns(other, live):
-            return Done(live, rival=other.object_name)
+            return Done(live, rival=other.object_key)
     if outsider:
         return outsider
     rivals = sorted((other for other in claimants if _is_adopting(other, live)), key=_age_key)
@@ -150,7 +150,7 @@ async def _find_rival(assessment: Assessment, live: Live, ports: Ports) -> Done 
     meta = assessment.parent.metadata
     own_age = (format_time(meta.creationTimestamp) if meta.creationTimestamp is not None else "", meta.uid)
     yields = _is_adopting(rivals[0], live) and _age_key(rivals[0]) > own_age
-    return Done(live, rival=rivals[0].object_name, rival_yields=yields)
+    return Done(live, rival=rivals[0].object_key, rival_yields=yields)
 
 
 async def _list_claimants(assessment: Assessment, live: Live, ports: Ports) -> list[OtherObject] | KubeFailure:

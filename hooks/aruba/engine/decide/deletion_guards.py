@@ -268,7 +268,7 @@ def _explain_claim(claim: ResourceClaim) -> tuple[str, Advice]:
         cause = f"{MOVED_FROM} of {other} refers to no existing object"
     else:
         cause = f"{other} asks for the resource of {target} by its {'ID' if claim.basis is ClaimBasis.ID else 'name'}"
-    return cause, advise_take_over(other.subject, target.object_name)
+    return cause, advise_take_over(other.subject, target.object_key)
 
 
 def check_protected_descendants(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
@@ -326,7 +326,7 @@ def _object_to_users(
     if remaining := [str(user) for user in users if facts.fates[user.uid] is UserFate.REMAINS]:
         step = advise_step("Delete those objects first, or remove their references")
         yield Objection(f"{used} is still used by {list_first(remaining)}", advice=(step,))
-    waiting = tuple(user.object_name for user in users if facts.fates[user.uid] is UserFate.WAITS)
+    waiting = tuple(user.object_key for user in users if facts.fates[user.uid] is UserFate.WAITS)
     if waiting and not ctx.as_object.allows_deletion:
         text = f"{used} is still used by {list_first([str(user) for user in waiting])}, whose deletion has not begun"
         text += ": see the messages of those objects and their owners"

@@ -10,7 +10,8 @@ from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.remembered import BLOCKED
 from hooks.aruba.model import remedies
 from hooks.aruba.model.failure import Failure
-from hooks.common.advice import Advice, Message, ObjectName
+from hooks.common.advice import Advice, Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.text import MAX_LISTED
 
 DELAYED = "DeletionDelayed"
@@ -42,7 +43,7 @@ class Objection(NamedTuple):
     failure: Failure | None = None
     """The failed read, if the objection is that something is unknown."""
     advice: tuple[Advice, ...] = ()
-    objects: tuple[ObjectName, ...] = ()
+    objects: tuple[Key, ...] = ()
     """The objects that the deletion waits for."""
     needs_consent: bool = False
     """The block protects data, so it remains until `allow-delete` if the object of an owner disappears."""
@@ -72,4 +73,4 @@ def ask_consent(ctx: Context, cause: str, target: OtherObject, *safe: Advice, re
 def wait_for(ctx: Context, other: OtherObject, cause: str, reason: str) -> Objection:
     see_other = remedies.advise_step(f"See the message of {other}")
     advice = (see_other, remedies.KEEP_RESOURCE.advise(ctx.subject), advise_deletion(ctx, ctx.as_object))
-    return Objection(cause, ObjectionEffect.WAIT, reason, advice=advice, objects=(other.object_name,))
+    return Objection(cause, ObjectionEffect.WAIT, reason, advice=advice, objects=(other.object_key,))

@@ -82,7 +82,7 @@ def find_request(ctx: Context, observation: Observation, diff: Diff) -> ResizeRe
         *_check_value_and_policies(ctx, resize, live, resizes),
         *_check_differences(resize, diff, applied),
         *_check_omitted_references(ctx, live, rebuilt),
-        *(Message(item.problem, objects=(item.object_name,)) for item in ctx.references.objects if item.problem),
+        *(Message(item.problem, objects=(item.object_key,)) for item in ctx.references.objects if item.problem),
         *(
             Message(violation.text, violation.advice)
             for violation in check_create(ctx.kind, ctx.parent, ctx.references)

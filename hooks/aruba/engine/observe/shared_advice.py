@@ -5,7 +5,8 @@ from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.policies import ALLOWED_VALUES
 from hooks.aruba.model import remedies
 from hooks.aruba.model.naming import unused_name
-from hooks.common.advice import Advice, Message, ObjectName, Remedy, Subject
+from hooks.common.advice import Advice, Message, Remedy, Subject
+from hooks.common.kube_types.keys import Key
 
 
 def advise_destroying(remedy: Remedy, target: OtherObject, **values: str) -> Advice:
@@ -25,7 +26,7 @@ def advise_deletion(ctx: Context, target: OtherObject, result: str = "") -> Advi
     return advise_destroying(remedies.DELETE_ON_PURPOSE, target, consequence=consequence + result)
 
 
-def advise_take_over(new: Subject, old: ObjectName) -> Advice:
+def advise_take_over(new: Subject, old: Key) -> Advice:
     old_name = old.name if old.namespace == new.key.namespace else f"{old.namespace}/{old.name}"
     return remedies.TAKE_OVER.advise(new, old=old, old_name=old_name)
 

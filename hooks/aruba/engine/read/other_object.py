@@ -7,6 +7,7 @@ from datetime import datetime
 from hooks.aruba.model.annotations import ALLOW_DELETE, HANDED_OVER, MOVED_FROM, REPLACED, SCHEDULE_LABEL
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.fields import FieldSpec
+from hooks.aruba.model.keys import cloud_key
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import ReferencedName, long_form
 from hooks.aruba.model.moves import MOVE_LABEL, MOVED, move_digest, parse_name
@@ -14,9 +15,10 @@ from hooks.aruba.model.observers import OBSERVED, claims_nothing, has_own_observ
 from hooks.aruba.model.phases import GROUP, Phase, Reason
 from hooks.aruba.model.replaced import Replaced, read_replaced
 from hooks.aruba.model.states import StateClass, States, classify_state
-from hooks.common.advice import ObjectName, Subject
+from hooks.common.advice import Subject
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.confirmed_data import ConfirmedData, Identity
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.kube_types.objects import Raw, raw_at
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
@@ -45,8 +47,8 @@ class OtherObject:
         return f"{self.kind} {self.namespace}/{self.name}"
 
     @property
-    def object_name(self) -> ObjectName:
-        return ObjectName(str(self.kind), self.namespace, self.name, GROUP)
+    def object_key(self) -> Key:
+        return cloud_key(str(self.kind), self.namespace, self.name)
 
     @property
     def subject(self) -> Subject:
@@ -268,7 +270,7 @@ class OtherObject:
 
     @property
     def identity(self) -> Identity:
-        return Identity(str(self.kind), self.namespace, self.name, self.uid)
+        return Identity(self.object_key._replace(group=""), self.uid)
 
     @property
     def is_back_in_source(self) -> bool:

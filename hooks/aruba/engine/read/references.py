@@ -25,7 +25,8 @@ from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.phases import GROUP, VERSION, Phase
 from hooks.aruba.model.schema import BaseSpec
 from hooks.aruba.needs import needs_of
-from hooks.common.advice import Message, ObjectName
+from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.kube_types.objects import Raw
 from hooks.common.webhook_api.requests import Parent, Related
@@ -78,13 +79,13 @@ class ResolvedRefs(NamedTuple):
         """Whether a create waits for an object that has lost its resource. An earlier refusal is then ignored."""
         return any(reference.lost and reference.problem in self.waits for reference in self.objects)
 
-    def describe_wait(self, waits: tuple[str, ...], reported: tuple[ObjectName, ...] = ()) -> Message:
+    def describe_wait(self, waits: tuple[str, ...], reported: tuple[Key, ...] = ()) -> Message:
         """Describes what the object waits for, and what a person can do about it.
 
         As long as all awaited objects are among the `reported` ones and make progress, the message names those.
         """
         awaited = [reference for reference in self.objects if reference.problem in waits]
-        names = tuple(dict.fromkeys(reference.object_name for reference in awaited))
+        names = tuple(dict.fromkeys(reference.object_key for reference in awaited))
         missing = dict.fromkeys(f"spec.{reference.field}" for reference in awaited if reference.raw is None)
         deleting = dict.fromkeys(f"spec.{reference.field}" for reference in awaited if reference.deleting)
         if len({reference.problem for reference in awaited if reference.progressing}) == len(waits):

@@ -10,7 +10,8 @@ from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.marks import CONNECTION, SECRETS_ROLE, USER_DATA, Confidential
 from hooks.aruba.model.schema import SecretKey
-from hooks.common.advice import Advice, ObjectName, Subject
+from hooks.common.advice import Advice, Subject
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, raw_at
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
@@ -91,7 +92,7 @@ def _validate_value(mark: Confidential, value: bytes) -> str:
 
 
 def _secret_subject(namespace: str, key: SecretKey) -> Subject:
-    return Subject(ObjectName("Secret", namespace, key.name))
+    return Subject(Key("", "Secret", namespace, key.name))
 
 
 def advise_confirmation(namespace: str, key: SecretKey, recorded: Fingerprint) -> Advice:

@@ -143,7 +143,7 @@ def report_up_to_date(assessment: Assessment, outcome: Outcome) -> PassReport:
         return _active_report(assessment, message, "SecretUnavailable", "False", True)
     if assessment.attach_blockers:
         message = assessment.references.describe_wait(assessment.attach_blockers)
-        if rules := tuple(rule.object_name for rule in assessment.diff.awaited_rules):
+        if rules := tuple(rule.object_key for rule in assessment.diff.awaited_rules):
             text = "The server keeps its security groups until these rules of the new groups are in effect"
             message = Message(f"{text}: {', '.join(map(str, rules))}", objects=rules)
         if assessment.previous.was_active:

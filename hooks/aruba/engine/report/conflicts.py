@@ -10,7 +10,8 @@ from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import is_copy, is_owner_tag
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import Phase, Reason
-from hooks.common.advice import Advice, Message, ObjectName
+from hooks.common.advice import Advice, Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.text import MAX_LISTED
 
 
@@ -68,7 +69,7 @@ def _advise_adoption(assessment: Assessment, resource_id: str, purpose: str) -> 
 def _advise_on_name_conflict(assessment: Assessment, live: Live) -> Message:
     """An object with the same name in another Namespace is more likely a copy for another environment than a move."""
     conflict, owner = _describe_name_conflict(assessment, live), assessment.conflict_owner
-    if isinstance(owner, ObjectName) and owner.name == assessment.parent.metadata.name:
+    if isinstance(owner, Key) and owner.name == assessment.parent.metadata.name:
         return with_other_name(assessment, Message(conflict.cause)).with_advice(*conflict.advice)
     return with_other_name(assessment, conflict)
 
@@ -78,7 +79,7 @@ def _describe_name_conflict(assessment: Assessment, live: Live) -> Message:
     intro, owner = f"{live.name!r} already exists in the cloud with ID {live.id}", assessment.conflict_owner
     restore = remedies.RESTORE_NAMESPACE.advise(assessment.namespace_subject)
     if owner:
-        advice = (advise_take_over(assessment.subject, owner),) if isinstance(owner, ObjectName) else ()
+        advice = (advise_take_over(assessment.subject, owner),) if isinstance(owner, Key) else ()
         return Message(f"{intro} and belongs to {owner}. Nothing was changed", advice)
     if has_other_source(assessment, live):
         source = source_noun(assessment)

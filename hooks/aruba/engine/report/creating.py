@@ -19,7 +19,8 @@ from hooks.aruba.model.annotations import RESOURCE_ID, is_copy
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.states import DISABLED, NO_STATE, States
-from hooks.common.advice import Advice, Message, ObjectName
+from hooks.common.advice import Advice, Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.reconcile import requeue
 from hooks.common.text import MAX_LISTED, list_first
 from hooks.common.times import format_time, parse_time
@@ -46,12 +47,12 @@ def report_waiting_for_references(assessment: Assessment) -> PassReport:
     message = assessment.references.describe_wait(assessment.references.waits, reported)
     if (renamed := assessment.move.renamed) is not None and not message.objects:
         text = f"Waiting: {'; '.join(assessment.references.waits)}. No action is needed"
-        message = Message(text, objects=(renamed.object_name,))
+        message = Message(text, objects=(renamed.object_key,))
     field = assessment.kind.source
     source = next(iter(assessment.references.for_field(field.name)), None) if field else None
     if source is not None and source.deleting:
         text = f"No copy is created, because {source} is being deleted"
-        message = Message(text, advise_undelete(assessment, source), (source.object_name,))
+        message = Message(text, advise_undelete(assessment, source), (source.object_key,))
     adopts = assessment.annotated_id or assessment.policies.restoring or assessment.policies.adoption in ADOPTING
     if adopts and source is not None and source.raw is None and assessment.path is None:
         message = message.with_cause(f"{message.cause}. To adopt a copy without its source, set spec.projectReference")
@@ -67,7 +68,7 @@ def _report_awaited_rules(assessment: Assessment, reason: str) -> PassReport:
     last_progress = max(rule.last_transition or rule.meta.creationTimestamp or assessment.now for rule in rules)
     idle = (assessment.now - last_progress).total_seconds()
     after = min(max(MIN_RULE_POLL, idle / 8), requeue.POLL_INTERVAL)
-    message = Message(text, advice, tuple(rule.object_name for rule in rules[:MAX_LISTED]))
+    message = Message(text, advice, tuple(rule.object_key for rule in rules[:MAX_LISTED]))
     return PassReport(Phase.PENDING, Reason.SYNCHRONIZED, "", reason, requeue_after=after).with_message(message)
 
 
@@ -172,7 +173,7 @@ def report_adopted(assessment: Assessment, outcome: Outcome) -> PassReport | Ret
 
 def _advise_on_rival(assessment: Assessment, outcome: Done, live: Live) -> tuple[Advice, ...]:
     """Returns how the object can get the resource after all."""
-    if isinstance(outcome.rival, ObjectName):
+    if isinstance(outcome.rival, Key):
         return (advise_take_over(assessment.subject, outcome.rival),)
     if is_copy(assessment.parent.metadata):  # its own adoption policy was copied too, and is ignored
         return (remedies.RESTORE_NAMESPACE.advise(assessment.namespace_subject),)

@@ -151,7 +151,7 @@ def _report_waiting(assessment: Assessment) -> PassReport | RetryLater:
         step = USERS_ADVICE if len(users) > 1 else ONE_USER_ADVICE
         if all(user.kind.source is not None for user in users):
             step = COPIES_ADVICE
-            own = [user.object_name for user in users if user.namespace == assessment.parent.metadata.namespace]
+            own = [user.object_key for user in users if user.namespace == assessment.parent.metadata.namespace]
             report = report._replace(advice=(advise_deleting_copies(own),) if own else ())
         elif all(user.kind.source or user.kind.invocation for user in users):
             step = RESTORES_ADVICE
@@ -353,8 +353,8 @@ def _report_other_deletion(assessment: Assessment, message: Message, reason: str
 
 def _report_blocked(assessment: Assessment, prefix: str, blockers: tuple[OtherObject, ...], reason: str) -> PassReport:
     """Reports the objects that block the deletion. The timeout restarts when one of them is gone or makes progress."""
-    names = tuple(other.object_name for other in blockers[: MAX_LISTED + 1])
-    failed = {other.object_name for other in blockers if other.phase == Phase.FAILED}
+    names = tuple(other.object_key for other in blockers[: MAX_LISTED + 1])
+    failed = {other.object_key for other in blockers if other.phase == Phase.FAILED}
     recent = _was_recently_reported(assessment, reason)
     if recent and reason == "ChildrenExist" and not (failed or assessment.edited):
         names = assessment.previous.message.objects or names
@@ -383,7 +383,7 @@ def _was_recently_reported(assessment: Assessment, ready_reason: str) -> bool:
 
 def _has_fewer_blockers(assessment: Assessment, blockers: tuple[OtherObject, ...]) -> bool:
     """Whether one of the objects that the status names is gone."""
-    return bool(set(assessment.previous.message.objects) - {other.object_name for other in blockers})
+    return bool(set(assessment.previous.message.objects) - {other.object_key for other in blockers})
 
 
 def _have_blockers_progressed(assessment: Assessment, blockers: tuple[OtherObject, ...]) -> bool:

@@ -32,7 +32,7 @@ def report_moved(assessment: Assessment) -> PassReport:
             removal = remedies.advise_removal(
                 assessment.subject, f"Only if they have {successor}: to remove this object"
             )
-            advice = (advise_take_over(assessment.subject, successor.object_name), removal)
+            advice = (advise_take_over(assessment.subject, successor.object_key), removal)
     under_way = deleting or (successor is not None and successor.phase != Phase.ACTIVE)
     phase = Phase.DELETING if deleting else current_phase(assessment)
     return PassReport(

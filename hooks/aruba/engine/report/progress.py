@@ -16,7 +16,8 @@ from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.phases import TIMED, Phase, Reason
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.aruba.model.status_text import stored_text
-from hooks.common.advice import Advice, Message, ObjectName
+from hooks.common.advice import Advice, Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.reconcile import requeue
 from hooks.common.reconcile.requeue import seconds_in_phase
@@ -54,7 +55,7 @@ class PassReport(NamedTuple):
     unchanged_status: Raw | None = None
     """The status to return as it is, because nothing new is known."""
     advice: tuple[Advice, ...] = ()
-    objects: tuple[ObjectName, ...] = ()
+    objects: tuple[Key, ...] = ()
     """The objects that it waits for."""
     response: str = ""
     """The cloud's own words, if the message explains or shortens them. They follow the advice."""

@@ -83,7 +83,7 @@ def _report_turn_wait(request: ResizeRequest, wait: TurnWait) -> PassReport:
     text = f"Waiting until {subject} is replaced and Ready. The operator then replaces this server {request.purpose}"
     stuck = (server for server in awaited if server.stalled or server.is_status_outdated)
     advice = tuple(advise_step(f"See the message of {server}") for server in islice(stuck, 1))
-    message = Message(text, advice, tuple(server.object_name for server in awaited))
+    message = Message(text, advice, tuple(server.object_key for server in awaited))
     places_behind = len(wait.ahead) - wait.limit
     after = min(TURN_POLL_INTERVAL * (1 + places_behind), requeue.MAX_WAIT)
     return report._replace(requeue_after=after).with_message(message)

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 
 from hooks.cli.checkout.findings import CheckedObject, CheckFinding, error, unchecked
 from hooks.cli.previews.manifests import suggest
-from hooks.component.model.status import Key
+from hooks.common.kube_types.keys import Key
 
 
 def absence_error(text: str, user: CheckedObject, field: str) -> CheckFinding:

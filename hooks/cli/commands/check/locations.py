@@ -16,12 +16,12 @@ from hooks.aruba.model.annotations import RESOURCE_NAME
 from hooks.cli.checkout.discovery import folders_of, included_paths, is_component, is_searchable, path_of_component
 from hooks.cli.checkout.findings import CheckedObject, CheckFinding, FileOrigin
 from hooks.cli.checkout.inputs import KUSTOMIZATIONS
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dig
 from hooks.common.parsing.splitting import split_documents
 from hooks.common.parsing.text import normalize_text
 from hooks.component.archive import CHART_FILE
 from hooks.component.model.names import APPLY_ORDER, DELETE_ORDER
-from hooks.component.model.status import Key
 from hooks.component.render.files import is_inside
 
 _SUFFIXES = (".yaml", ".yml", ".json", ".tpl")

@@ -20,12 +20,12 @@ from hooks.cli.commands.check.secret_values import mask_output
 from hooks.cli.output.formatting import print_stderr
 from hooks.cli.output.yaml_output import as_yaml
 from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import one_line
 from hooks.component.model.kinds import CRD
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import Key
 from hooks.component.planning.cluster_facts import ClusterFacts
 
 _WARNING = "Do not apply these objects: Secrets have placeholders, and generated passwords and keys are not secret."

@@ -31,9 +31,9 @@ from hooks.common.advice import Message
 from hooks.common.advice.responses import split_response
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.component.engine.decide.other_components.dependencies import (
-    ComponentName,
     check_dependency_names,
     dependency_names,
     find_cycle,
@@ -41,9 +41,9 @@ from hooks.component.engine.decide.other_components.dependencies import (
 )
 from hooks.component.engine.read.workloads import config_sources
 from hooks.component.model.helm import annotations_of
+from hooks.component.model.keys import component_key_of
 from hooks.component.model.kinds import CRD, NAMESPACE
 from hooks.component.model.names import APPROVE
-from hooks.component.model.status import Key
 from hooks.component.render.files import is_inside
 from hooks.component.sources import flux
 
@@ -81,17 +81,19 @@ def _is_at_or_above(obj: CheckedObject, component: CheckedObject | None) -> bool
 
 def check_dependencies(objects: Sequence[CheckedObject], everything: Sequence[CheckedObject]) -> Iterator[CheckFinding]:
     """`objects` are valid, while `everything` also has those that are invalid or exist elsewhere."""
-    known = {ComponentName.of(obj.raw) for obj in everything if is_component(obj.raw)}
-    components = {ComponentName.of(obj.raw): obj for obj in objects if is_component(obj.raw)}
+    known = {component_key_of(obj.raw) for obj in everything if is_component(obj.raw)}
+    components = {component_key_of(obj.raw): obj for obj in objects if is_component(obj.raw)}
     edges = {name: dependency_names(obj.raw) for name, obj in components.items()}
     for name, obj in components.items():
         if fault := check_dependency_names(obj.raw):
             yield error(fault, obj, "spec.dependencies")
             continue
         for missing in (other for other in edges[name] if other not in known):
-            yield absence_error(f"dependency {missing} {unmet_reason(obj.raw, None, None)}", obj, missing.name)
+            yield absence_error(f"dependency {missing.path} {unmet_reason(obj.raw, None, None)}", obj, missing.name)
         if cycle := find_cycle(name, edges):
-            yield error(f"spec.dependencies form a cycle, {' -> '.join(map(str, cycle))}: remove one of them", obj)
+            yield error(
+                f"spec.dependencies form a cycle, {' -> '.join(key.path for key in cycle)}: remove one of them", obj
+            )
 
 
 def check_pod_inputs(objects: Sequence[CheckedObject], everything: Sequence[CheckedObject]) -> Iterator[CheckFinding]:

@@ -23,6 +23,7 @@ from hooks.cli.commands.check.encrypted import MaskedFiles
 from hooks.cli.commands.check.schemas import SchemaCheck
 from hooks.cli.commands.check.secret_values import has_encrypted_values, mask_input
 from hooks.common.advice import Advice
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.parsing.documents import read_values
 from hooks.common.parsing.errors import InvalidFileError
@@ -34,7 +35,6 @@ from hooks.component.model.kinds import CRD
 from hooks.component.model.profiles import expand_profile
 from hooks.component.model.resources import BLUEPRINT
 from hooks.component.model.spec import ComponentSpec
-from hooks.component.model.status import Key
 from hooks.component.planning.cluster_facts import ClusterFacts
 from hooks.component.planning.remote_charts import (
     ChartAddress,

@@ -20,11 +20,14 @@ from hooks.cli.commands.confirm.review import Answer, Change, Review, advised_co
 from hooks.cli.objects.arguments import describe_scope, report_errors, run_with_objects
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.consents import is_waiting, waits_for_approval
-from hooks.cli.objects.inventory import inventory_of
+from hooks.cli.objects.inventory import local_entries
+from hooks.cli.objects.keys import is_component
 from hooks.cli.objects.lookup import find_named_objects, list_installed
 from hooks.cli.objects.object_client import FIELD_MANAGER, CommandError, ObjectClient
-from hooks.cli.objects.views import ObjectKey, ObjectView
+from hooks.cli.objects.views import ObjectView
 from hooks.cli.output.formatting import print_message
+from hooks.common.advice import Subject
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.model.names import APPROVE
 from hooks.component.model.remedies import PASS_WINDOW
@@ -148,16 +151,16 @@ async def _review_and_print(objects: ObjectClient, namespace: str, args: Namespa
     return reviews
 
 
-async def _find_asking(reader: CachedReader, obj: ObjectView, path: Sequence[ObjectKey] = ()) -> list[ObjectView]:
+async def _find_asking(reader: CachedReader, obj: ObjectView, path: Sequence[Key] = ()) -> list[ObjectView]:
     """Returns the adopted rules and grants that ask for a Component or its children. Its own questions come first."""
     if any(advice.name == REVOKE_ACCESS.name for advice in obj.message.advice):
         return [obj]
-    if not obj.key.is_component or is_waiting(obj) or has_gated_release(obj):
+    if not is_component(obj.key) or is_waiting(obj) or has_gated_release(obj):
         return []
     asking = []
-    for entry in inventory_of(obj):
-        may_ask = entry.key.is_component or reader.objects.catalog.get(entry.key.kind)
-        inner = await reader.get_view(entry.key) if may_ask and entry.started and not entry.ready else None
+    for key, entry in local_entries(obj):
+        may_ask = is_component(key) or reader.objects.catalog.get(key.kind)
+        inner = await reader.get_view(key) if may_ask and entry.started and not entry.ready else None
         if isinstance(inner, ObjectView) and inner.key not in path:
             asking += await _find_asking(reader, inner, (*path, obj.key))
     return asking
@@ -224,7 +227,7 @@ def _check_answer(review: Review, answer: Answer) -> None:
         raise CommandError(f"nothing was changed, because {key} has no waiting release. To confirm this, remove --now")
     if answer is Answer.YES and review.release and not waits_for_approval(review.waiting):
         cause = f"nothing was changed, because the release of {key} only waits for its window"
-        raise CommandError(cause, PASS_WINDOW.advise(key.subject))
+        raise CommandError(cause, PASS_WINDOW.advise(Subject(key)))
     if obstacles and answer is not Answer.KEEP:
         raise CommandError(f"nothing was confirmed, because {obstacles.cause}", *obstacles.advice)
 

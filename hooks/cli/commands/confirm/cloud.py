@@ -13,9 +13,10 @@ from hooks.aruba.planning.deletion import DeletionForecast, forecast_deletion
 from hooks.cli.commands.confirm.losses import Listed, Losses, describe_resource, list_billed
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.object_client import CommandError
-from hooks.cli.objects.views import ObjectKey, ObjectView
+from hooks.cli.objects.views import ObjectView
 from hooks.common.advice import Message
 from hooks.common.advice.remedies import advise_deleting_copies
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 
@@ -40,16 +41,16 @@ async def find_cloud_losses(
     blocked = (other for other in inside if other.reason == BLOCKED and other.namespace == target.key.namespace)
     return Losses(
         lost=tuple(_describe(other, catalog) for other in lost),
-        copies=tuple(map(_key_of, forecast.copies)),
+        copies=tuple(other.object_key for other in forecast.copies),
         billed=list_billed(map(_as_raw, (*forecast.contents, *forecast.copies)), catalog),
         remaining=list_billed((_as_raw(other) for other in forecast.kept), catalog),
         obstacles=forecast.obstacles or (_describe_users(target.key, forecast) if waits_for_users else Message()),
         notes=notes,
-        blocked=tuple(map(_key_of, blocked)),
+        blocked=tuple(other.object_key for other in blocked),
     )
 
 
-async def _copy_objects(reader: CachedReader, target: ObjectKey) -> tuple[ShadowObjects, tuple[str, ...]]:
+async def _copy_objects(reader: CachedReader, target: Key) -> tuple[ShadowObjects, tuple[str, ...]]:
     catalog = reader.objects.catalog
     notes: tuple[str, ...] = ()
     listing = await reader.list_all("")
@@ -67,12 +68,8 @@ async def _copy_objects(reader: CachedReader, target: ObjectKey) -> tuple[Shadow
 
 async def _read_namespaces(reader: CachedReader, names: Iterable[str]) -> dict[str, Raw]:
     """Returns those that the user may read. Their annotations are the defaults of the policies."""
-    found = {name: await reader.get(ObjectKey("Namespace", "", name, group="")) for name in sorted(names)}
+    found = {name: await reader.get(Key("", "Namespace", "", name)) for name in sorted(names)}
     return {name: raw for name, raw in found.items() if isinstance(raw, dict)}
-
-
-def _key_of(other: OtherObject) -> ObjectKey:
-    return ObjectKey(str(other.kind), other.namespace, other.name)
 
 
 def _as_raw(other: OtherObject) -> Raw:
@@ -83,9 +80,9 @@ def _describe(other: OtherObject, catalog: Catalog) -> Listed:
     return Listed(other.identity, describe_resource(_as_raw(other), catalog))
 
 
-def _describe_users(target: ObjectKey, forecast: DeletionForecast) -> Message:
+def _describe_users(target: Key, forecast: DeletionForecast) -> Message:
     if not (forecast.users and forecast.lost):
         return Message()
-    copies = [user.object_name for user in forecast.users if user.kind.source]
+    copies = [user.object_key for user in forecast.users if user.kind.source]
     advice = advise_deleting_copies(copies) if len(copies) == len(forecast.users) else advise_step(USERS_ADVICE)
     return Message(f"{target} is still used by {list_first(list(map(str, forecast.users)))}", (advice,))

@@ -7,10 +7,11 @@ from hooks.cli.commands.confirm.losses import Listed, Losses, describe_resource,
 from hooks.cli.inspection.component_settings import read_installed_settings
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.object_client import CommandError
-from hooks.cli.objects.views import ObjectKey, ObjectView
+from hooks.cli.objects.views import ObjectView
 from hooks.cli.previews.deletion import find_obstacles, preview_deletions
 from hooks.common.advice import Message
 from hooks.common.kube_types.confirmed_data import Identity
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.act.deletion_preview import DeletedObject, DeletionPreview, DeletionRequest
 from hooks.component.engine.decide.pruning.data_loss import RESOURCE_IS_KEPT, DataLoss
@@ -28,7 +29,7 @@ from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.kinds import SERVING_KINDS
 from hooks.component.model.messages import about
 from hooks.component.model.policies import DeletePolicy
-from hooks.component.model.status import Item, Key
+from hooks.component.model.status import Item
 from hooks.component.settings import Settings
 
 KEEP_PREFIX = "keep:"
@@ -55,7 +56,7 @@ async def find_component_losses(reader: CachedReader, obj: ObjectView, tokens: C
     kept = await _find_kept(reader, request, confirmed, preview)
     obstacles = await find_obstacles(component, preview) or _describe_mounted(preview, confirmed)
     obstacles = obstacles or _describe_unready_child(component, preview, confirmed)
-    copy_keys = tuple(ObjectKey(item.key.kind, item.key.namespace, item.key.name, item.key.group) for item in copies)
+    copy_keys = tuple(item.key for item in copies)
     return Losses(
         lost=tuple(dict.fromkeys(lost)),
         copies=copy_keys,
@@ -137,8 +138,8 @@ def _list_unread(deleted: Sequence[DeletedObject], confirmed: Collection[Key]) -
 def _list_unseen(tokens: Collection[str], lost: Sequence[Listed]) -> list[Listed]:
     """Returns the data that the operator has named in a second question, and that the preview has not found."""
     named = (Identity.parse(token.removeprefix(UNLISTED_PREFIX)) for token in tokens if is_unlisted_token(token))
-    found = {item.identity[:3] for item in lost}
-    return [Listed(identity, "WITH ITS DATA; named by the operator") for identity in named if identity[:3] not in found]
+    found = {item.identity.key for item in lost}
+    return [Listed(identity, "WITH ITS DATA; named by the operator") for identity in named if identity.key not in found]
 
 
 def is_unlisted_token(token: str) -> bool:

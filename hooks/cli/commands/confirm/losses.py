@@ -10,9 +10,10 @@ from hooks.aruba.model.phases import GROUP
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.cli.objects.billable import is_billable
 from hooks.cli.objects.facts import read_facts
-from hooks.cli.objects.views import ObjectKey, parse_cloud_object
+from hooks.cli.objects.views import parse_cloud_object
 from hooks.common.advice import Message
 from hooks.common.kube_types.confirmed_data import ConfirmedData, Identity, resource_entry
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 
 
@@ -35,7 +36,7 @@ class Listed(NamedTuple):
 
 class Losses(NamedTuple):
     lost: tuple[Listed, ...] = ()
-    copies: tuple[ObjectKey, ...] = ()
+    copies: tuple[Key, ...] = ()
     """The backups and snapshots that were deleted together with the data, and would otherwise ask again."""
     billed: tuple[Listed, ...] = ()
     """What the answer `keep` leaves in the cloud."""
@@ -44,7 +45,7 @@ class Losses(NamedTuple):
     obstacles: Message = Message()
     """Why the deletion would not start despite a confirmation."""
     notes: tuple[str, ...] = ()
-    blocked: tuple[ObjectKey, ...] = ()
+    blocked: tuple[Key, ...] = ()
     """The cloud objects inside the deleted one whose own deletions are blocked."""
 
     @classmethod

@@ -9,10 +9,11 @@ from hooks.cli.commands.confirm.release import has_gated_release
 from hooks.cli.commands.confirm.review import Answer, ReleaseReview, Review, advised_consents
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.objects.consents import consent_annotations, keeping_annotations
+from hooks.cli.objects.keys import advise_command
 from hooks.cli.objects.views import ObjectView, format_state
 from hooks.cli.output.formatting import print_message, wrap_message
 from hooks.cli.previews.output import as_json, render
-from hooks.common.advice import Advice, Message
+from hooks.common.advice import Advice, Message, Subject
 from hooks.common.advice.remedies import CONFIRM
 from hooks.common.kube_types.confirmed_data import Identity
 from hooks.common.kube_types.objects import Raw, dig
@@ -25,7 +26,7 @@ def print_waiting(waiting: Sequence[ObjectView], args: Namespace) -> None:
         _print_json([_waiting_as_json(obj) for obj in waiting], None)
         return
     for obj in waiting:
-        message = Message(obj.message.cause, (obj.key.advise(CONFIRM),))
+        message = Message(obj.message.cause, (advise_command(obj.key, CONFIRM),))
         print(format_state(obj), *wrap_message(for_cluster(message, args)), sep="\n")
 
 
@@ -109,7 +110,7 @@ def print_answer(reviews: Sequence[Review], answer: Answer, args: Namespace) -> 
         if review.release is None:
             print_message(f"{'The data is kept' if answer is Answer.KEEP else 'Confirmed'}: {key}")
         elif review.release.waits_for_window and answer is not Answer.NOW:
-            advice = PASS_WINDOW.advise(key.subject)
+            advice = PASS_WINDOW.advise(Subject(key))
             print_message(for_cluster(Message(f"Approved for its next window: {key}.", (advice,)), args))
         else:
             print_message(f"Approved: {key}")
@@ -149,4 +150,4 @@ def _loss_as_json(item: Listed) -> Raw:
 
 
 def _identity_as_json(identity: Identity) -> Raw:
-    return {"kind": identity.kind, "namespace": identity.namespace, "name": identity.name}
+    return {"kind": identity.key.kind, "namespace": identity.key.namespace, "name": identity.key.name}

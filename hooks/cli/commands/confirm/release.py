@@ -7,6 +7,7 @@ from hooks.cli.commands.confirm.component import find_asked_tokens, find_compone
 from hooks.cli.commands.confirm.losses import Losses
 from hooks.cli.commands.confirm.review import MAX_LIST_LENGTH, Answer, Change, ReleaseReview, Review, annotation_patch
 from hooks.cli.objects.cached_reader import CachedReader
+from hooks.cli.objects.keys import is_component
 from hooks.cli.objects.object_client import CommandError
 from hooks.cli.objects.views import ObjectView, parse_component
 from hooks.common.kube_types.objects import dig
@@ -28,7 +29,7 @@ _UNREAD = (
 
 def has_gated_release(obj: ObjectView) -> bool:
     """Whether an approval changes anything. It does not if the release only waits for another Component."""
-    if not obj.key.is_component or obj.deleting:
+    if not is_component(obj.key) or obj.deleting:
         return False
     waiting = waiting_release(obj.raw)
     return bool((waiting and (waiting.needsApproval or waiting.opensAt)) or dig(obj.raw, "status", "gate", "loosening"))

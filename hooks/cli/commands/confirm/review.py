@@ -6,19 +6,23 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.aruba.model.annotations import ALLOW_DELETE, DELETE_POLICY, INSTALLATION
+from hooks.aruba.model.keys import cloud_key
 from hooks.cli.commands.confirm.cloud import find_cloud_losses
 from hooks.cli.commands.confirm.component import KEEP_PREFIX, find_component_losses, is_unlisted_token
 from hooks.cli.commands.confirm.losses import Losses
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.consents import Annotation, consent_annotations, keeping_annotations
+from hooks.cli.objects.keys import advise_command, is_component
 from hooks.cli.objects.object_client import CommandError
-from hooks.cli.objects.views import ObjectKey, ObjectView, component_key
+from hooks.cli.objects.views import ObjectView
 from hooks.cli.previews.output import PlanReport
 from hooks.cli.remedies import EXPLAIN
 from hooks.common.kube_types.confirmed_data import LIMITS_ALLOW_DELETE, ConfirmedData
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.tool_keys import CONFIRMATION_REQUIRED, CONFIRMED_DATA, DELETION_CONFIRMED
 from hooks.component.model.advisor import split_tokens
+from hooks.component.model.keys import component_key
 from hooks.component.model.names import CONFIRM
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.remedies import KEEP_OBJECTS
@@ -79,9 +83,9 @@ async def review_object(reader: CachedReader, obj: ObjectView) -> Review:
     annotations = advised_consents(obj)
     if not annotations:
         state = f". {obj.message.cause}" if obj.deleting and obj.message.cause else ""
-        raise CommandError(f"{obj.key} does not wait for a confirmation{state}", obj.key.advise(EXPLAIN))
+        raise CommandError(f"{obj.key} does not wait for a confirmation{state}", advise_command(obj.key, EXPLAIN))
     answers = [await _limit_consent(reader, obj, change) for change in await _as_changes(reader, annotations)]
-    if obj.deleting and not obj.key.is_component and all(change.target.uid != obj.uid for change, _ in answers):
+    if obj.deleting and not is_component(obj.key) and all(change.target.uid != obj.uid for change, _ in answers):
         answers.append(await _confirm_blocked_deletion(reader, obj))
     if obj.reason != CONFIRMATION_REQUIRED:
         answers += await _answer_contents(reader, answers)
@@ -90,7 +94,7 @@ async def review_object(reader: CachedReader, obj: ObjectView) -> Review:
     shown_uids = {item.identity.uid for item in losses.lost}
     consents = [*(change for change, _ in answers), *(copy for copy in copies if copy.target.uid in shown_uids)]
     keeping = list(map(_complete_keeping, await _as_changes(reader, keeping_annotations(obj.message.advice))))
-    if keeping and not obj.key.is_component:  # the copies were deleted together with the data, and would go on waiting
+    if keeping and not is_component(obj.key):  # the copies were deleted together with the data, and would go on waiting
         keeping += (Change(copy.target, annotation_patch({DELETE_POLICY: "orphan"})) for copy in copies)
     if any(advice.name == KEEP_OBJECTS.name for advice in obj.message.advice):
         keeping.append(Change(obj, {"metadata": {}, "spec": {"deletePolicy": DeletePolicy.ORPHAN}}))
@@ -186,13 +190,13 @@ def _complete_keeping(keeping: Change) -> Change:
     return Change(keeping.target, annotation_patch({CONFIRM: ",".join(tokens)}))
 
 
-def _allow_deletion(key: ObjectKey) -> Annotation:
+def _allow_deletion(key: Key) -> Annotation:
     return Annotation(f"{key.kind.lower()}.{key.group}", key.namespace, key.name, ALLOW_DELETE, key.name)
 
 
 async def _as_changes(reader: CachedReader, annotations: Iterable[Annotation]) -> list[Change]:
     """Groups the annotations by their object. The tokens of several steps of a Component share one annotation."""
-    by_object: dict[ObjectKey, dict[str, str]] = {}
+    by_object: dict[Key, dict[str, str]] = {}
     for annotation in annotations:
         values = by_object.setdefault(_object_key(reader, annotation), {})
         earlier = split_tokens(values.get(CONFIRM, "")) if annotation.key == CONFIRM else []
@@ -210,11 +214,11 @@ def annotation_patch(annotations: dict[str, str]) -> Raw:
     return {"metadata": {"annotations": annotations}}
 
 
-def _object_key(reader: CachedReader, annotation: Annotation) -> ObjectKey:
+def _object_key(reader: CachedReader, annotation: Annotation) -> Key:
     namespace, name = annotation.namespace, annotation.name
     candidates = [
         component_key(namespace, name),
-        *(ObjectKey(str(kind), namespace, name) for kind in reader.objects.catalog),
+        *(cloud_key(str(kind), namespace, name) for kind in reader.objects.catalog),
     ]
     for key in candidates:
         if annotation.resource == f"{key.kind.lower()}.{key.group}":

@@ -15,13 +15,14 @@ from hooks.cli.components.verdict import default_timeout
 from hooks.cli.connection.cluster import CRD_API, CommandClient
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.objects.component_lookup import component_path
+from hooks.cli.objects.keys import advise_command
 from hooks.cli.objects.object_client import CommandError
-from hooks.cli.objects.views import component_key
 from hooks.cli.output.formatting import print_line, print_message, print_stderr
 from hooks.cli.remedies import EXPLAIN, RUN_TESTS
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
+from hooks.component.model.keys import component_key
 from hooks.component.model.remedies import APPROVE_RELEASE, PASS_WINDOW
 from hooks.component.model.resources import COMPONENT
 from hooks.kube.transport import path_of
@@ -50,7 +51,7 @@ async def follow_component(
     key = component_key(namespace, bundle.name)
     if code:
         is_explained = any(advice.name in (APPROVE_RELEASE.name, PASS_WINDOW.name) for advice in message.advice)
-        _print_stderr(for_cluster(message if is_explained else message.with_advice(key.advise(EXPLAIN)), args))
+        _print_stderr(for_cluster(message if is_explained else message.with_advice(advise_command(key, EXPLAIN)), args))
         return code
     for name in await _find_kept_crds(cluster, component, live) if live else ():
         _print_stderr(f"note: the chart no longer has the CRD {name}, but it is kept for those who still use it")
@@ -60,7 +61,7 @@ async def follow_component(
     if live and (note := history.describe_unstored(live)):
         _print_stderr(f"note: {note}")
     if has_tests(bundle.files):
-        _print_stderr(for_cluster(Message("note: the chart has tests", (key.advise(RUN_TESTS),)), args))
+        _print_stderr(for_cluster(Message("note: the chart has tests", (advise_command(key, RUN_TESTS),)), args))
     return 0
 
 

@@ -18,6 +18,7 @@ from hooks.cli.objects.views import message_of, parse_component
 from hooks.cli.output.formatting import print_line, print_message
 from hooks.common.advice import Message
 from hooks.common.kube_types.conditions import ready_condition
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import one_line
@@ -26,7 +27,7 @@ from hooks.component.engine.read.gate import waiting_release
 from hooks.component.model.advisor import split_tokens
 from hooks.component.model.kinds import CRD
 from hooks.component.model.names import CONFIRM
-from hooks.component.model.status import Key, OperationStage, Phase, Reason, State
+from hooks.component.model.status import OperationStage, Phase, Reason, State
 
 POLL_INTERVAL = 0.5
 """Seconds between two reads."""

@@ -8,8 +8,10 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.cli.connection.cluster import CommandClient, meta
 from hooks.cli.inspection.finding import Finding, fail, not_checked, ok
 from hooks.cli.objects.consents import is_waiting
-from hooks.cli.objects.views import ObjectKey, parse_object
+from hooks.cli.objects.keys import advise_command, is_component
+from hooks.cli.objects.views import parse_object
 from hooks.common.advice.remedies import CONFIRM
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 
@@ -43,9 +45,9 @@ async def check_downgrade(cluster: CommandClient, crds: Sequence[Raw], older: Se
 
 def _check_object(item: Raw, crd: Raw, old: Raw | None, catalog: Catalog) -> Iterator[Finding]:
     """No schema shows in which cases the older version asks, so each open question counts."""
-    key = ObjectKey(crd["spec"]["names"]["kind"], meta(item)["namespace"], meta(item)["name"], crd["spec"]["group"])
-    if (key.is_component or catalog.get(key.kind)) and is_waiting(parse_object(catalog, key, item)):
-        yield fail(f"{key} waits for a confirmation, which the older version may skip", key.advise(CONFIRM))
+    key = Key(crd["spec"]["group"], crd["spec"]["names"]["kind"], meta(item)["namespace"], meta(item)["name"])
+    if (is_component(key) or catalog.get(key.kind)) and is_waiting(parse_object(catalog, key, item)):
+        yield fail(f"{key} waits for a confirmation, which the older version may skip", advise_command(key, CONFIRM))
     if old is None:
         fix = "release or delete it first: the older version neither manages nor protects it"
         yield fail(f"the older version does not know {key}", fix)

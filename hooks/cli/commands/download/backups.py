@@ -7,12 +7,12 @@ from hooks.aruba.cloud.paths import PROJECTS
 from hooks.aruba.kinds.dbaasbackup import DBAAS_BACKUP
 from hooks.aruba.model.annotations import RESOURCE_TENANT, recorded_value
 from hooks.aruba.model.failure import Failure
+from hooks.aruba.model.keys import cloud_key
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.wire import Listing
 from hooks.cli.connection.cloud import RetryingCloud
 from hooks.cli.objects.arguments import parse_object_names
 from hooks.cli.objects.object_client import CommandError, ObjectClient
-from hooks.cli.objects.views import ObjectKey
 from hooks.cli.output.formatting import format_table
 from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.kube_types.objects import dig
@@ -39,7 +39,7 @@ async def read_address(objects: ObjectClient, namespace: str, words: list[str]) 
     (kind, name), *more = parse_object_names(objects.catalog, words, str(DBAAS_BACKUP))
     if more or kind != str(DBAAS_BACKUP):
         raise CommandError(f"only a {DBAAS_BACKUP} can be downloaded: name exactly one")
-    key = ObjectKey(kind, namespace, name)
+    key = cloud_key(kind, namespace, name)
     try:
         backup = await objects.get(key)
     except CommandError as error:

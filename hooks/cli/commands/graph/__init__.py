@@ -14,14 +14,17 @@ from hooks.cli.commands.graph.drawing import (
     ObjectGraph,
     format_graph,
     remove_transitive_edges,
+    sort_edges,
 )
 from hooks.cli.objects.arguments import run_with_objects
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.inventory import dependencies_of, inventory_of, source_of
+from hooks.cli.objects.keys import AnyKey, display_order, is_component
 from hooks.cli.objects.object_client import ObjectClient
-from hooks.cli.objects.views import ObjectKey, ObjectView
+from hooks.cli.objects.views import ObjectView
 from hooks.cli.output.formatting import print_stderr
 from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 
@@ -47,32 +50,34 @@ async def print_graph(objects: ObjectClient, namespace: str, args: Namespace) ->
 async def build_graph(reader: CachedReader, namespace: str = "") -> ObjectGraph:
     """Reads the objects of both operators, and those that they refer to."""
     listing = await reader.list_all(namespace)
-    nodes: dict[ObjectKey, str] = {}
+    nodes: dict[AnyKey, str] = {}
     edges: list[GraphEdge] = []
     for key, obj in listing.by_key.items():
-        if key.is_component:
+        if is_component(key):
             records = [record for record in inventory_of(obj) if record.key != key]
             nodes |= {record.key: record.phase for record in records}
             edges += (GraphEdge(key, record.key) for record in records)
         edges += _reference_edges(obj)
     nodes |= {key: _phase(key, obj.raw) for key, obj in listing.by_key.items()}
-    for end in sorted({end for edge in edges for end in edge[:2]} - set(nodes)):
+    ends = {end for edge in edges for end in edge[:2] if isinstance(end, Key)}
+    for end in sorted(ends - set(nodes), key=display_order):
         failure = listing.failures.get(end.kind) if namespace in ("", end.namespace) else None
         found = failure or await reader.get(end)
         nodes[end] = MISSING if found is None else UNREADABLE if isinstance(found, KubeFailure) else _phase(end, found)
-    return ObjectGraph(dict(sorted(nodes.items())), sorted(edges), listing.problems)
+    ordered = {key: nodes[key] for key in sorted(nodes, key=display_order)}
+    return ObjectGraph(ordered, sort_edges(edges), listing.problems)
 
 
-def _phase(key: ObjectKey, item: Raw) -> str:
-    if key.group == GROUP or key.is_component:
-        return str(dig(item, "status", "state" if key.is_component else "phase") or "no status yet")
+def _phase(key: Key, item: Raw) -> str:
+    if key.group == GROUP or is_component(key):
+        return str(dig(item, "status", "state" if is_component(key) else "phase") or "no status yet")
     # A source has conditions; a Blueprint has none.
     ready = dig(conditions_by_type(dig(item, "status", "conditions")), "Ready", "status")
     return "Ready" if ready in (None, "True") else "not ready"
 
 
 def _reference_edges(obj: ObjectView) -> Iterator[GraphEdge]:
-    if obj.key.is_component:
+    if is_component(obj.key):
         yield from (GraphEdge(obj.key, other, "dependency") for other in dependencies_of(obj) if other != obj.key)
         yield from (GraphEdge(obj.key, other, "source") for other in (source_of(obj),) if other)
     for field, other in obj.references:

@@ -1,13 +1,13 @@
 """A graph of objects and references, and its source as Mermaid or Graphviz DOT. Used by `graph`."""
 
 from collections import deque
-from collections.abc import Callable, Container, Iterator
+from collections.abc import Callable, Container, Iterable, Iterator
 from itertools import islice
 from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.aruba.model.phases import Phase
-from hooks.cli.objects.views import ObjectKey
+from hooks.cli.objects.keys import AnyKey, cluster_of, display_order, without_cluster
 from hooks.common.text import one_line
 
 MISSING, UNREADABLE = "missing", "not readable"
@@ -43,17 +43,25 @@ _STYLE_BY_PHASE = MappingProxyType(
 class GraphEdge(NamedTuple):
     """An arrow from an owner to its child without a label, or from an object to a reference with the field's name."""
 
-    start: ObjectKey
-    end: ObjectKey
+    start: AnyKey
+    end: AnyKey
     label: str = ""
+
+    @property
+    def order(self) -> tuple[tuple[str, ...], tuple[str, ...], str]:
+        return display_order(self.start), display_order(self.end), self.label
 
 
 class ObjectGraph(NamedTuple):
     """Nodes with their phases, edges, and why some kinds are not readable."""
 
-    nodes: dict[ObjectKey, str]
+    nodes: dict[AnyKey, str]
     edges: list[GraphEdge]
     problems: list[str]
+
+
+def sort_edges(edges: Iterable[GraphEdge]) -> list[GraphEdge]:
+    return sorted(edges, key=lambda edge: edge.order)
 
 
 def remove_transitive_edges(graph: ObjectGraph, attached: Container[str]) -> ObjectGraph:
@@ -67,24 +75,24 @@ def remove_transitive_edges(graph: ObjectGraph, attached: Container[str]) -> Obj
         for start, end, label in graph.edges
     }
     # Dicts instead of sets, so that a search is repeatable.
-    incoming: dict[ObjectKey, dict[GraphEdge, None]] = {key: {} for key in graph.nodes}
-    for edge in sorted(edges):
+    incoming: dict[AnyKey, dict[GraphEdge, None]] = {key: {} for key in graph.nodes}
+    for edge in sort_edges(edges):
         incoming[edge.end][edge] = None
-    for edge in sorted(edges, key=lambda edge: (not edge.label, edge)):
+    for edge in sorted(edges, key=lambda edge: (not edge.label, edge.order)):
         del incoming[edge.end][edge]
         if edge.start not in islice(_predecessors(edge.end, incoming), MAX_SEARCHED_EDGES):
             incoming[edge.end][edge] = None
-    drawn = sorted(edge for group in incoming.values() for edge in group)
+    drawn = sort_edges(edge for group in incoming.values() for edge in group)
     return graph._replace(nodes={key: graph.nodes[key] for key in _order_depth_first(graph, drawn)}, edges=drawn)
 
 
-def _order_depth_first(graph: ObjectGraph, edges: list[GraphEdge]) -> list[ObjectKey]:
+def _order_depth_first(graph: ObjectGraph, edges: list[GraphEdge]) -> list[AnyKey]:
     """Orders the nodes for the layout of Mermaid. With owners first, servers stay near their security group."""
     owners, ends = {edge.start for edge in edges if not edge.label}, {edge.end for edge in edges}
-    successors: dict[ObjectKey, list[ObjectKey]] = {key: [] for key in graph.nodes}
+    successors: dict[AnyKey, list[AnyKey]] = {key: [] for key in graph.nodes}
     for edge in sorted(edges, key=lambda edge: edge.end not in owners):
         successors[edge.start].append(edge.end)
-    visited: dict[ObjectKey, None] = {}
+    visited: dict[AnyKey, None] = {}
     stack = sorted(graph.nodes, key=lambda key: key in ends)[::-1]
     while stack:
         if (key := stack.pop()) not in visited:
@@ -93,7 +101,7 @@ def _order_depth_first(graph: ObjectGraph, edges: list[GraphEdge]) -> list[Objec
     return list(visited)
 
 
-def _predecessors(key: ObjectKey, incoming: dict[ObjectKey, dict[GraphEdge, None]]) -> Iterator[ObjectKey]:
+def _predecessors(key: AnyKey, incoming: dict[AnyKey, dict[GraphEdge, None]]) -> Iterator[AnyKey]:
     """Yields the start of each edge that leads to this node, the nearest first."""
     visited, queue = {key}, deque([key])
     while queue:
@@ -146,9 +154,9 @@ def _format_dot(graph: ObjectGraph) -> Iterator[str]:
     yield "}"
 
 
-def _format_label(key: ObjectKey, phase: str, escape: Callable[[str], str], line_break: str) -> str:
-    name = f"{key.namespace}/{key.name}" if key.namespace else key.name
-    return line_break.join(escape(part) for part in (name, f"{key.kind} - {phase}", key.cluster) if part)
+def _format_label(key: AnyKey, phase: str, escape: Callable[[str], str], line_break: str) -> str:
+    name = without_cluster(key).path
+    return line_break.join(escape(part) for part in (name, f"{key.kind} - {phase}", cluster_of(key)) if part)
 
 
 def escape_mermaid(text: str) -> str:

@@ -8,11 +8,11 @@ from contextlib import suppress
 from pathlib import Path
 
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.parsing.documents import find_objects
 from hooks.component.importing.flux_setup import IMAGE_AUTOMATION, FluxSetup
 from hooks.component.importing.result import ImportedComponent
-from hooks.component.model.status import Key
 
 _GUIDE = "docs/apps/from-flux.md#keep-versions-up-to-date"
 _HELM_REPOSITORY = "HelmRepository"

@@ -22,9 +22,9 @@ from hooks.cli.connection.cluster_flags import cluster_flags, for_cluster
 from hooks.cli.output.formatting import print_line, print_stderr
 from hooks.cli.usage.import_ import STDOUT
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.text import list_first, one_line
 from hooks.component.importing.result import ImportedComponent, ImportNote
-from hooks.component.model.status import Key
 
 Command = tuple[str, ...]
 

@@ -12,6 +12,7 @@ from hooks.cli.installation.workloads import list_workloads
 from hooks.cli.output.formatting import print_stderr
 from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.importing.conversions import optional_references
@@ -22,7 +23,6 @@ from hooks.component.importing.result import ImportNote
 from hooks.component.model.flux import APPLIED_KINDS, KUSTOMIZATION, FluxObject
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import Key
 from hooks.component.sources import flux as sources
 from hooks.component.sources.flux_origins import ARTIFACT_GENERATOR
 from hooks.component.sources.secrets import KINDS

@@ -28,11 +28,11 @@ from hooks.cli.objects.object_client import CommandError
 from hooks.cli.output.formatting import report_failure
 from hooks.cli.output.yaml_output import as_yaml
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.importing.result import ImportedComponent, ImportNote
 from hooks.component.model.resources import BLUEPRINT
-from hooks.component.model.status import Key
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import Worker
 from hooks.component.render.process import WorkerProcess

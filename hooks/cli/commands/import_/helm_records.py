@@ -9,6 +9,7 @@ from typing import NamedTuple
 from hooks.cli.connection.cluster import CommandClient, path_name
 from hooks.cli.installation.operators import CHARTS
 from hooks.cli.objects.object_client import require
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.kube_types.tool_keys import FLUX_RELEASE
@@ -16,7 +17,6 @@ from hooks.common.parsing.documents import find_objects
 from hooks.component.controllers.takeover.helm_release import by_revision, unpack_record
 from hooks.component.importing.result import ImportNote
 from hooks.component.model.flux import HELM_RELEASE
-from hooks.component.model.status import Key
 from hooks.kube.rest import METADATA_LIST
 from hooks.kube.transport import path_of
 

@@ -8,11 +8,11 @@ from hooks.cli.commands.install.stopped_cloud_access import read_planned_rbac
 from hooks.cli.connection.cluster import ADMISSION_API, CommandClient, path_name
 from hooks.cli.inspection.rbac import RBAC_GROUP, Access, Grant, Rbac, role_binding
 from hooks.cli.installation.releases import api
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.component.manifests.access import CHANGE_INPUT, INPUTS_POLICY
 from hooks.component.model.names import API_VERSION
-from hooks.component.model.status import Key
 from hooks.component.sources.flux_origins import FLUX_GROUPS
 from hooks.component.sources.inputs import INPUT_PLURALS, follow_inputs, privileged_inputs
 from hooks.kube.transport import path_of

@@ -16,11 +16,13 @@ from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.diagnosis.search import describe_causes
 from hooks.cli.objects import operator_requests
 from hooks.cli.objects.arguments import run_with_objects
+from hooks.cli.objects.keys import is_component
 from hooks.cli.objects.object_client import CommandError, ObjectClient, is_reconciled
-from hooks.cli.objects.views import ObjectKey, ObjectView
+from hooks.cli.objects.views import ObjectView
 from hooks.cli.output.formatting import print_message, print_stderr, report_failure
 from hooks.cli.usage.options import DEFAULT_TIMEOUT
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dig
 from hooks.common.times import parse_duration
 from hooks.component.engine.decide.fields.edits import FieldEdit, describe_edits
@@ -34,7 +36,7 @@ def run(args: Namespace) -> int:
 
 async def request_reconcile(objects: ObjectClient, namespace: str, args: Namespace) -> int:
     selected = await operator_requests.select_objects(objects, namespace, args)
-    cloud_objects = [obj.key for obj in selected if not obj.key.is_component]
+    cloud_objects = [obj.key for obj in selected if not is_component(obj.key)]
     if cloud_objects and (args.with_source or args.revision):
         raise CommandError(f"{cloud_objects[0]} has no source: --with-source and --revision apply only to Components")
     objects.timeout = _default_timeout(selected, args) if args.timeout is None else args.timeout
@@ -42,7 +44,7 @@ async def request_reconcile(objects: ObjectClient, namespace: str, args: Namespa
     for obj in suspended:
         print_message(for_cluster(Message(f"{obj.key} is suspended, so it is skipped", obj.advise_resume()), args))
     active, sources = [obj for obj in selected if not _is_suspended(obj)], SourceClient(objects)
-    finder, components = LiveEditFinder(objects.cluster), [obj for obj in active if obj.key.is_component]
+    finder, components = LiveEditFinder(objects.cluster), [obj for obj in active if is_component(obj.key)]
     edits = {} if args.no_wait else {obj.key: (await finder.find(obj.raw)).edits for obj in components}
     if any(_is_in_history(obj, args.revision) for obj in components):
         print_stderr(
@@ -67,7 +69,7 @@ def _waits_for_result(args: Namespace) -> bool:
 
 def _default_timeout(selected: list[ObjectView], args: Namespace) -> float:
     if _waits_for_result(args):
-        components = (default_timeout(obj.raw) for obj in selected if obj.key.is_component)
+        components = (default_timeout(obj.raw) for obj in selected if is_component(obj.key))
         return max(components, default=DEFAULT_WAIT).total_seconds()
     return parse_duration(DEFAULT_TIMEOUT).total_seconds()
 
@@ -77,10 +79,10 @@ async def _await_results(
 ) -> int:
     """Prints the result for each object, with the cause of a failure. Returns the exit code."""
     deadline, code = objects.cluster.clock.monotonic() + objects.timeout, 0
-    printed: set[ObjectKey] = set()
+    printed: set[Key] = set()
     retries = SourceRetries(sources, objects.cluster.clock)
     for obj in selected:
-        if obj.key.is_component:
+        if is_component(obj.key):
             waiter = ResultWaiter(objects, retries, obj.key, args.revision or "", args)
             unfinished = await waiter.wait(deadline)
             ready = list(waiter.components.values())
@@ -117,9 +119,7 @@ async def _print_failure(objects: ObjectClient, unfinished: Unfinished, args: Na
     print_stderr("reconcile", f"{unfinished.key} {verdict}: {unfinished.message.cause}")
 
 
-async def _print_repairs(
-    objects: ObjectClient, finder: LiveEditFinder, edits: dict[ObjectKey, tuple[LiveEdit, ...]]
-) -> None:
+async def _print_repairs(objects: ObjectClient, finder: LiveEditFinder, edits: dict[Key, tuple[LiveEdit, ...]]) -> None:
     """`edits` are those that `finder` has found before the request."""
     later_finder = LiveEditFinder(objects.cluster)
     for key, before in edits.items():
@@ -149,4 +149,4 @@ def _is_in_history(obj: ObjectView, revision: str | None) -> bool:
 
 def _is_suspended(obj: ObjectView) -> bool:
     """Whether an object is suspended. A Component's status can lag behind its spec, and its deletion always runs."""
-    return bool(dig(obj.raw, "spec", "suspend") and not obj.deleting) if obj.key.is_component else obj.suspended
+    return bool(dig(obj.raw, "spec", "suspend") and not obj.deleting) if is_component(obj.key) else obj.suspended

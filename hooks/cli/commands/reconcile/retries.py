@@ -8,9 +8,9 @@ from typing import NamedTuple
 
 from hooks.cli.components.fetching import SourceState, last_result
 from hooks.cli.components.sources import SourceClient, describe_source, find_origins
-from hooks.cli.objects.views import ObjectKey
 from hooks.common.advice import Message
 from hooks.common.clock import Clock
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.sources import flux
 
@@ -36,11 +36,11 @@ class SourceRetries:
     def __init__(self, sources: SourceClient, clock: Clock) -> None:
         self._sources = sources
         self._clock = clock
-        self._requests: dict[tuple[ObjectKey, int], _Request] = {}
-        self._failing_since: dict[ObjectKey, float] = {}
-        self._undecided_at: dict[ObjectKey, float] = {}
+        self._requests: dict[tuple[Key, int], _Request] = {}
+        self._failing_since: dict[Key, float] = {}
+        self._undecided_at: dict[Key, float] = {}
 
-    async def read(self, key: ObjectKey) -> SourceState | None:
+    async def read(self, key: Key) -> SourceState | None:
         """Returns the version that a source has now, or None if the user may not read the source."""
         live = await self._sources.get(key)
         if not isinstance(live, dict) or key.group != flux.GROUP or dig(live, "spec", "suspend"):
@@ -57,11 +57,11 @@ class SourceRetries:
             self._undecided_at[key] = self._clock.monotonic()
         return state
 
-    def is_retrying(self, key: ObjectKey) -> bool:
+    def is_retrying(self, key: Key) -> bool:
         """Says whether the status of a Component may still show a failure of this source that is about to end."""
         return key in self._undecided_at and self._clock.monotonic() < self._undecided_at[key] + NOTICE_TIME
 
-    async def _refresh_repository(self, key: ObjectKey, live: Raw) -> SourceState | None:
+    async def _refresh_repository(self, key: Key, live: Raw) -> SourceState | None:
         """Returns why a HelmChart waits for its repository or fails with it. None means that the chart is next."""
         repository_key = next(iter(find_origins(key, live)), None)
         if repository_key is None:
@@ -76,7 +76,7 @@ class SourceRetries:
         state = await self._fetch_once(repository_key, repository)
         return state if state.message else None
 
-    async def _fetch_once(self, key: ObjectKey, live: Raw) -> SourceState:
+    async def _fetch_once(self, key: Key, live: Raw) -> SourceState:
         """Asks Flux for a fetch unless that has been done. Returns the answer, or a message about the wait for it."""
         version = key, live["metadata"].get("generation")
         handled = dig(live, "status", "lastHandledReconcileAt")

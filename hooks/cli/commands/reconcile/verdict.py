@@ -6,8 +6,9 @@ from typing import NamedTuple
 from hooks.cli.components.fetching import SourceState
 from hooks.cli.components.verdict import has_failed
 from hooks.cli.objects.object_client import is_request_handled
-from hooks.cli.objects.views import ObjectKey, ObjectView
+from hooks.cli.objects.views import ObjectView
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dig
 from hooks.component.engine.decide.other_components.parents import is_pinned
 from hooks.component.engine.decide.rollback.history import FAILURE_GRACE
@@ -18,7 +19,7 @@ from hooks.component.model.status import State
 class Unfinished(NamedTuple):
     """Why a Component does not have the revision yet, or will not get it."""
 
-    key: ObjectKey
+    key: Key
     message: Message
     failed: bool = False
     is_held: bool = False

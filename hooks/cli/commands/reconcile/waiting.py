@@ -10,14 +10,15 @@ from hooks.cli.commands.reconcile.retries import SourceRetries
 from hooks.cli.commands.reconcile.verdict import Unfinished, attempted_revision, check_attempt, check_result
 from hooks.cli.components.fetching import SourceState
 from hooks.cli.connection.cluster_flags import for_cluster
-from hooks.cli.objects.inventory import dependencies_of, inventory_of, source_of
+from hooks.cli.objects.inventory import dependencies_of, inventory_of, local_entries, source_of
+from hooks.cli.objects.keys import is_component
 from hooks.cli.objects.object_client import ObjectClient
-from hooks.cli.objects.views import ObjectKey, ObjectView, component_key, parse_component
+from hooks.cli.objects.views import ObjectView, parse_component
 from hooks.cli.output.formatting import print_message
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.decide.other_components.parents import (
     follows_same_source,
     has_rendered,
@@ -25,6 +26,7 @@ from hooks.component.engine.decide.other_components.parents import (
     is_pinned,
     parent_of,
 )
+from hooks.component.model.keys import component_key_of
 from hooks.component.model.source_revisions import matches_revision, short_revision
 from hooks.component.model.status import State
 from hooks.component.sources import flux
@@ -38,10 +40,8 @@ SILENCE_LIMIT = 10.0
 class ResultWaiter:
     """Waits for one Component. `wanted` names a revision, or is empty for the one that its source has."""
 
-    def __init__(
-        self, objects: ObjectClient, sources: SourceRetries, root: ObjectKey, wanted: str, args: Namespace
-    ) -> None:
-        self.components: dict[ObjectKey, ObjectView] = {}
+    def __init__(self, objects: ObjectClient, sources: SourceRetries, root: Key, wanted: str, args: Namespace) -> None:
+        self.components: dict[Key, ObjectView] = {}
         """The Components that the last round has examined, beginning with the root."""
         self._objects = objects
         self._clock = objects.cluster.clock
@@ -50,8 +50,8 @@ class ResultWaiter:
         self._wanted = wanted
         self._args = args
         self._has_attempted = False
-        self._source_states: dict[ObjectKey, SourceState | None] = {}
-        self._changed_at: dict[ObjectKey, tuple[object, float]] = {}
+        self._source_states: dict[Key, SourceState | None] = {}
+        self._changed_at: dict[Key, tuple[object, float]] = {}
 
     async def wait(self, deadline: float) -> Unfinished | None:
         """Returns None after a success. Otherwise it returns the failure, or what is still missing at the deadline."""
@@ -80,10 +80,10 @@ class ResultWaiter:
         found = await self._examine(self._root, self._wanted)
         return next((item for item in reversed(found) if item.failed), found[-1] if found else None)
 
-    async def _await_parents(self, obj: ObjectView, visited: set[ObjectKey]) -> Unfinished | None:
+    async def _await_parents(self, obj: ObjectView, visited: set[Key]) -> Unfinished | None:
         """Waits for a parent with the same source, because the revision may also change the spec of this Component."""
         name = parent_of(obj.raw)
-        parent = await self._read(component_key(*name)) if name and component_key(*name) not in visited else None
+        parent = await self._read(name) if name and name not in visited else None
         if not isinstance(parent, ObjectView) or not follows_same_source(parent.raw, obj.raw):
             return None
         unchanged_for = self._unchanged_for(parent)
@@ -91,15 +91,15 @@ class ResultWaiter:
         # Once the root has had the revision, a newer one in the parent must not end in a timeout.
         wanted = "" if self._has_attempted else self._wanted
         waiting = waiting or check_attempt(parent, wanted, await self._source_of(parent), unchanged_for)
-        if waiting or has_written(parent.raw, ComponentName.of(obj.raw)):
+        if waiting or has_written(parent.raw, component_key_of(obj.raw)):
             return waiting
         result = check_result(parent, unchanged_for)
         return await self._after_retries(parent, result) if result else None
 
     async def _after_retries(self, obj: ObjectView, result: Unfinished) -> Unfinished:
         """Judges the sources that an unready Component waits for. A failure does not count while Flux tries again."""
-        unready = (entry.key for entry in inventory_of(obj) if entry.started and not (entry.ready or entry.is_dropped))
-        keys = [key for key in unready if key.group == flux.GROUP and not key.cluster]
+        unready = (key for key, entry in local_entries(obj) if entry.started and not (entry.ready or entry.is_dropped))
+        keys = [key for key in unready if key.group == flux.GROUP]
         for key in keys:
             state = await self._read_source(key)
             if state and state.failed and not result.failed:
@@ -109,7 +109,7 @@ class ResultWaiter:
             return result._replace(failed=False)
         return result
 
-    async def _examine(self, key: ObjectKey, wanted: str) -> list[Unfinished]:
+    async def _examine(self, key: Key, wanted: str) -> list[Unfinished]:
         """Returns what is unfinished of a Component, followed by what is unfinished below it."""
         obj = await self._read(key)
         if isinstance(obj, Unfinished):
@@ -128,7 +128,7 @@ class ResultWaiter:
                 found += await self._examine_below(other, obj)
         return found
 
-    async def _examine_below(self, key: ObjectKey, user: ObjectView) -> list[Unfinished]:
+    async def _examine_below(self, key: Key, user: ObjectView) -> list[Unfinished]:
         """A Component with the same source needs the same revision, also if the user may not read that source."""
         obj = await self._read(key)
         if isinstance(obj, Unfinished):  # one that does not exist yet is part of the wait of `user`
@@ -136,9 +136,9 @@ class ResultWaiter:
         follows = follows_same_source(user.raw, obj.raw) and not is_pinned(obj.raw)
         return await self._examine(key, attempted_revision(user) if follows else "")
 
-    def _next_components(self, obj: ObjectView) -> list[ObjectKey]:
+    def _next_components(self, obj: ObjectView) -> list[Key]:
         """Returns the children that have their new spec, and the dependencies if the Component may wait for them."""
-        children = (entry for entry in inventory_of(obj) if entry.key.is_component and has_rendered(obj.raw))
+        children = (entry for entry in inventory_of(obj) if is_component(entry.key) and has_rendered(obj.raw))
         current = [entry.key for entry in children if entry.started and not entry.is_dropped]
         return [*current, *(dependencies_of(obj) if obj.phase == State.PENDING else ())]
 
@@ -151,7 +151,7 @@ class ResultWaiter:
             return Unfinished(root.key, Message(cause), failed=True)
         return None
 
-    async def _read(self, key: ObjectKey) -> ObjectView | Unfinished:
+    async def _read(self, key: Key) -> ObjectView | Unfinished:
         live = await self._objects.cluster.get_path(self._objects.path(key))
         if isinstance(live, KubeFailure):
             return Unfinished(key, Message(f"it cannot be read: {live.text}"), failed=live.permanent)
@@ -163,7 +163,7 @@ class ResultWaiter:
         key = source_of(obj)
         return await self._read_source(key) if key else None
 
-    async def _read_source(self, key: ObjectKey) -> SourceState | None:
+    async def _read_source(self, key: Key) -> SourceState | None:
         if key not in self._source_states:
             self._source_states[key] = await self._sources.read(key)
         return self._source_states[key]

@@ -17,8 +17,9 @@ from hooks.cli.connection.cluster import CommandClient, path_name
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.objects.arguments import run_with_objects
 from hooks.cli.objects.component_lookup import parse_component_name
+from hooks.cli.objects.keys import advise_command
 from hooks.cli.objects.object_client import CommandError, ObjectClient
-from hooks.cli.objects.views import ObjectView, component_key, message_of, parse_component
+from hooks.cli.objects.views import ObjectView, message_of, parse_component
 from hooks.cli.output.formatting import ProgressMessages, print_line, print_message, wrap_message
 from hooks.cli.previews.deletion import describe_loss
 from hooks.cli.remedies import EXPLAIN
@@ -31,6 +32,7 @@ from hooks.common.text import list_first, one_line
 from hooks.component.engine.decide.other_components.dependencies import dependency_names
 from hooks.component.engine.decide.pruning.keep_or_delete import has_hooks_to_run
 from hooks.component.engine.read.component import Component, read_component
+from hooks.component.model.keys import component_key
 from hooks.component.model.remedies import DELETE_OBJECT
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
 from hooks.component.model.status import Reason
@@ -120,7 +122,8 @@ def _check_removable(raw: Raw, sources: Sequence[LiveObject], neighbours: Neighb
             f"Component {namespace}/{name} does not use a source that deploy has created, so nothing was deleted",
             (DELETE_OBJECT if subject.applier.tool is Tool.HAND else remedies.REMOVE_AT_SOURCE).advise(subject),
         )
-    if users := [path_name(other) for other in neighbours.active if (namespace, name) in dependency_names(other)]:
+    key = component_key(namespace, name)
+    if users := [path_name(other) for other in neighbours.active if key in dependency_names(other)]:
         raise CommandError(
             f"these Components depend on {namespace}/{name}, so nothing was deleted: {list_first(users)}. Remove them "
             "first, or change their spec.dependencies"
@@ -149,7 +152,9 @@ def _refuse_data_loss(component: Component, forecasts: Sequence[Forecast]) -> No
         raise CommandError(
             f"nothing was deleted, because {loss.cause}",
             *loss.advice,
-            remedies.REMOVE_AT_SOURCE.advise(obj.subject) if is_applied else obj.key.advise(remedies.REMOVE_WITH_DATA),
+            remedies.REMOVE_AT_SOURCE.advise(obj.subject)
+            if is_applied
+            else advise_command(obj.key, remedies.REMOVE_WITH_DATA),
         )
 
 
@@ -194,5 +199,5 @@ async def _wait_until_gone(cluster: CommandClient, item: LiveObject, args: Names
                 raise CommandError(f"{cause}. It is kept while a Component uses it, also one in another Namespace")
             if item.resource != COMPONENT:
                 raise CommandError(f"{cause}. Check that its controller runs")
-            raise CommandError(cause, component_key(item.key.namespace, item.key.name).advise(EXPLAIN))
+            raise CommandError(cause, advise_command(component_key(item.key.namespace, item.key.name), EXPLAIN))
         await clock.sleep(min(max(FIRST_POLL_INTERVAL, (now - started) / 20), POLL_INTERVAL))

@@ -6,12 +6,13 @@ from typing import NamedTuple
 from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.previews.deletion import UNDESCRIBED, find_obstacles, find_undescribed, preview_deletions
 from hooks.common.advice import Advice, Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.act.deletion_preview import DeletedObject, DeletionPreview, DeletionRequest
 from hooks.component.engine.decide.pruning.keep_or_delete import Deletion, delete_policies
 from hooks.component.engine.read.component import Component
 from hooks.component.model.kinds import NAMESPACE, PVC, STATEFUL_SET
-from hooks.component.model.status import Item, Key
+from hooks.component.model.status import Item
 
 _UNCHECKED = "unless the operator finds related objects that you cannot list"
 

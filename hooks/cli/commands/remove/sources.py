@@ -13,11 +13,11 @@ from hooks.cli.objects.component_lookup import component_path
 from hooks.cli.objects.object_client import CommandError, require
 from hooks.common.advice import Message, Subject
 from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.component.model.resources import BLUEPRINT
-from hooks.component.model.status import Key
 from hooks.component.sources import flux, secret_files
 from hooks.component.sources.secrets import SECRET
 
@@ -119,7 +119,7 @@ async def _reason_to_keep(cluster: CommandClient, source: LiveObject, neighbours
             users += [f"{resource.kind} {path_name(item)}" for item in items if _reads(item, source.key)]
     if users:
         return Message(f"it is the source of {list_first(users)}")
-    delete = remedies.DELETE_SOURCE.advise(Subject(source.key.object_name))
+    delete = remedies.DELETE_SOURCE.advise(Subject(source.key))
     return Message() if complete else Message("you cannot check whether other Namespaces use it", (delete,))
 
 

@@ -15,8 +15,9 @@ from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.objects.arguments import run_with_objects
 from hooks.cli.objects.component_lookup import annotate_component, component_path, find_component, is_component_kind
 from hooks.cli.objects.consents import message_with_confirm
+from hooks.cli.objects.keys import advise_command
 from hooks.cli.objects.object_client import CommandError, ObjectClient
-from hooks.cli.objects.views import component_key, message_of, parse_component
+from hooks.cli.objects.views import message_of, parse_component
 from hooks.cli.output.formatting import print_message
 from hooks.cli.remedies import EXPLAIN, RECONCILE
 from hooks.common.kube_types.results import KubeFailure
@@ -24,6 +25,7 @@ from hooks.common.times import format_precise
 from hooks.component.engine.decide.rollback.history import find_revision, have_same_objects, valid_entries
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.gate import waiting_release
+from hooks.component.model.keys import component_key
 from hooks.component.model.messages import describe_rolling_back
 from hooks.component.model.names import ROLLBACK
 from hooks.component.model.status import Reason, Revision, State
@@ -81,10 +83,10 @@ def _nothing_to_roll_back(component: Component) -> CommandError:
         f"nothing was rolled back: the latest change of {key} has not written anything, so revision {in_use.revision} "
         f"is still in use. {cause}. Fix or revert that change"
     )
-    advice = [key.advise(EXPLAIN)]
+    advice = [advise_command(key, EXPLAIN)]
     earlier = _earlier_revisions(component, in_use)
     if earlier and earlier[-1].secret:
-        advice.append(key.advise(NAME_REVISION, in_use=in_use.revision, revision=earlier[-1].revision))
+        advice.append(advise_command(key, NAME_REVISION, in_use=in_use.revision, revision=earlier[-1].revision))
     return CommandError(text, *advice)
 
 
@@ -128,7 +130,9 @@ def _refuse_helm_syntax(names: Sequence[str]) -> None:
 
 async def _undo(cluster: CommandClient, component: Component, args: Namespace) -> int:
     if ROLLBACK not in component.annotations:
-        retry = component_key(component.namespace, component.name).advise(RECONCILE, verb="retry a failed upgrade")
+        retry = advise_command(
+            component_key(component.namespace, component.name), RECONCILE, verb="retry a failed upgrade"
+        )
         raise CommandError("there is no manual rollback to undo", retry)
     await annotate_component(cluster, component, ROLLBACK, None)
     print(f"Component {component.namespace}/{component.name} is applying its source again")
@@ -164,6 +168,6 @@ async def _wait_until(
             if all(condition.reason != Reason.RESTARTING for condition in live.status.conditions):
                 progress.print_step(message)
         if cluster.clock.monotonic() >= deadline:
-            why = component_key(obj.namespace, obj.name).advise(EXPLAIN)
+            why = advise_command(component_key(obj.namespace, obj.name), EXPLAIN)
             raise CommandError(f"not finished within {args.timeout:g} s (the operator keeps trying)", why)
         await cluster.clock.sleep(POLL_INTERVAL)

@@ -6,10 +6,10 @@ from typing import NamedTuple
 from hooks.aruba.planning.simulation import PlanVerb
 from hooks.cli.previews.output import PlanReport
 from hooks.cli.previews.rendered import is_cloud_object
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.read.component import Component
 from hooks.component.model.descriptions import Kinds
-from hooks.component.model.status import Key
 from hooks.component.planning.changes import ChangeVerb, ObjectChange
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.stored import StoredManifests

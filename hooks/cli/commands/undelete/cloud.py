@@ -31,13 +31,14 @@ from hooks.cli.commands.undelete.recreate import (
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.deleters import advise_cancellation
 from hooks.cli.objects.object_client import CommandError, ObjectClient, is_reconciled
-from hooks.cli.objects.views import ObjectKey, ObjectView, OwnerIndex, format_state
+from hooks.cli.objects.views import ObjectView, OwnerIndex, format_state
 from hooks.cli.output.formatting import print_message, wrap_message
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.text import capitalize
 
 
-async def undelete_cloud_object(objects: ObjectClient, journal: UndeleteJournal, key: ObjectKey) -> bool:
+async def undelete_cloud_object(objects: ObjectClient, journal: UndeleteJournal, key: Key) -> bool:
     """Finishes an interrupted run, and takes back a deletion that is left."""
     interrupted = journal.find(objects.catalog, key).items()
     results = [await _resume_interrupted(objects, journal, file, on_hold) for file, on_hold in interrupted]
@@ -101,7 +102,7 @@ async def _resume_interrupted(
 
 
 async def _replace_held(objects: ObjectClient, file: Path, on_hold: list[ObjectView]) -> bool:
-    still_deleting: dict[ObjectKey, ObjectView] = {}
+    still_deleting: dict[Key, ObjectView] = {}
     try:
         for old in on_hold:
             await recreate_object(objects, old)

@@ -22,18 +22,20 @@ from hooks.cli.commands.undelete.pause_deletion import check_not_deleted_again
 from hooks.cli.commands.undelete.replace_component import check_replaceable, pause, replace_component, resume
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.deleters import find_pruner, is_namespace_deleting
-from hooks.cli.objects.inventory import inventory_of
+from hooks.cli.objects.inventory import local_entries
+from hooks.cli.objects.keys import display_order, is_component
 from hooks.cli.objects.object_client import CommandError, ObjectClient, is_reconciled
 from hooks.cli.objects.object_tree import sort_owners_first
-from hooks.cli.objects.views import ObjectKey, ObjectView, format_state
+from hooks.cli.objects.views import ObjectView, format_state
 from hooks.cli.output.formatting import print_message, wrap_message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import capitalize
 from hooks.component.model.names import UNDELETE
 from hooks.component.model.status import Reason
 
 
-async def undelete_component(objects: ObjectClient, journal: UndeleteJournal, key: ObjectKey) -> bool:
+async def undelete_component(objects: ObjectClient, journal: UndeleteJournal, key: Key) -> bool:
     """Finishes an interrupted run, and takes back a deletion that is left. Says whether everything is back."""
     results = []
     for file, (old,) in journal.find(objects.catalog, key).items():
@@ -75,7 +77,7 @@ async def _start(objects: ObjectClient, journal: UndeleteJournal, target: Object
 
 
 async def _finish(
-    objects: ObjectClient, journal: UndeleteJournal, file: Path, old: ObjectView, data_at_risk: Iterable[ObjectKey] = ()
+    objects: ObjectClient, journal: UndeleteJournal, file: Path, old: ObjectView, data_at_risk: Iterable[Key] = ()
 ) -> bool:
     try:
         await stop_delete_hooks(objects, read_saved(old))
@@ -98,16 +100,16 @@ async def _undelete_dependents(objects: ObjectClient, journal: UndeleteJournal, 
     """Undeletes the cloud objects and Components. One that is lost must not keep the Component from working."""
     reader, results = CachedReader(objects), []
     unfinished = {obj.key for saved in journal.load_unfinished(objects.catalog).values() for obj in saved}
-    keys = {entry.key for entry in inventory_of(component) if can_undelete(objects, entry.key)} - {component.key}
-    found = [await _read_dependent(reader, key) for key in sorted(keys)]
+    keys = {key for key, _ in local_entries(component) if can_undelete(objects, key)} - {component.key}
+    found = [await _read_dependent(reader, key) for key in sorted(keys, key=display_order)]
     deleting = sort_owners_first(obj for obj in found if obj and obj.deleting)
-    for key in dict.fromkeys((*sorted(keys & unfinished), *(obj.key for obj in deleting))):
+    for key in dict.fromkeys((*sorted(keys & unfinished, key=display_order), *(obj.key for obj in deleting))):
         live = await objects.get(key)
         if not (journal.find(objects.catalog, key) or (live and live.deleting)):  # it has come back with its owner
             continue
         try:
             if live is None or not await find_pruner(CachedReader(objects), live):
-                undelete = undelete_component if key.is_component else undelete_cloud_object
+                undelete = undelete_component if is_component(key) else undelete_cloud_object
                 results.append(await undelete(objects, journal, key))
         except CommandError as error:
             if journal.find(objects.catalog, key):
@@ -117,7 +119,7 @@ async def _undelete_dependents(objects: ObjectClient, journal: UndeleteJournal, 
     return all(results)
 
 
-async def _read_dependent(reader: CachedReader, key: ObjectKey) -> ObjectView | None:
+async def _read_dependent(reader: CachedReader, key: Key) -> ObjectView | None:
     """Returns None if the dependent is gone, or if the user may not read it. `report_deletion` has named both."""
     found = await reader.get_view(key)
     if isinstance(found, KubeFailure) and not found.permanent:
@@ -125,5 +127,5 @@ async def _read_dependent(reader: CachedReader, key: ObjectKey) -> ObjectView | 
     return found if isinstance(found, ObjectView) else None
 
 
-def _too_late_message(key: ObjectKey) -> str:
+def _too_late_message(key: Key) -> str:
     return f"too late for {key}: its deletion has finished. Apply its manifest again to install it anew"

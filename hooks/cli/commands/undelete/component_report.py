@@ -10,10 +10,12 @@ from hooks.cli.commands.undelete.delete_hooks import started_delete_hooks
 from hooks.cli.commands.undelete.replace_component import KUBERNETES_FINALIZERS
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.inventory import source_of
+from hooks.cli.objects.keys import is_schedule
 from hooks.cli.objects.object_client import ObjectClient
-from hooks.cli.objects.views import ObjectKey, ObjectView, parse_component
+from hooks.cli.objects.views import ObjectView, parse_component
 from hooks.cli.output.formatting import print_message
 from hooks.common.advice import Tool
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.read.component import Component
@@ -37,12 +39,12 @@ _UNKNOWN = "Possibly deleted, and then created again without any data; they cann
 class DeletionReport(NamedTuple):
     is_intact: bool
     """False if data is lost, or is about to be."""
-    data_at_risk: list[ObjectKey]
+    data_at_risk: list[Key]
     """The dependents with data that are being deleted, and that can be undeleted unless their deletion ends first."""
 
 
-def can_undelete(objects: ObjectClient, key: ObjectKey) -> bool:
-    return objects.supports(key) and not key.is_schedule
+def can_undelete(objects: ObjectClient, key: Key) -> bool:
+    return objects.supports(key) and not is_schedule(key)
 
 
 async def report_deletion(objects: ObjectClient, old: ObjectView) -> DeletionReport:
@@ -57,7 +59,7 @@ async def report_deletion(objects: ObjectClient, old: ObjectView) -> DeletionRep
             fate = await _fate_of(reader, component, item)
             groups[fate].append(str(item.key))
             if fate == _UNDELETED and default_kinds()[item.key[:2]].data:
-                data_at_risk.append(ObjectKey(item.kind, item.namespace, item.name, item.group))
+                data_at_risk.append(item.key)
     groups["These delete hooks have started. They are stopped, but what they have done remains"] += (
         str(item.key) for item in started_delete_hooks(component)
     )
@@ -72,7 +74,7 @@ async def report_deletion(objects: ObjectClient, old: ObjectView) -> DeletionRep
     return DeletionReport(is_intact, data_at_risk)
 
 
-async def report_late_losses(objects: ObjectClient, data_at_risk: Iterable[ObjectKey]) -> bool:
+async def report_late_losses(objects: ObjectClient, data_at_risk: Iterable[Key]) -> bool:
     """Names the dependents whose deletion has ended since the first report. Returns False if there are any."""
     lost = [str(key) for key in data_at_risk if await objects.get(key) is None]
     _print_group(_LOST, lost)
@@ -88,7 +90,7 @@ def _print_group(title: str, names: Sequence[str]) -> None:
 
 async def _fate_of(reader: CachedReader, component: Component, item: Item) -> str:
     """Returns the title under which the dependent is listed, or an empty text if the deletion has not reached it."""
-    key, description = ObjectKey(item.kind, item.namespace, item.name, item.group), default_kinds()[item.key[:2]]
+    key, description = item.key, default_kinds()[item.key[:2]]
     live = await reader.get(key) if component.status.cluster in (None, LOCAL) else KubeFailure("another cluster")
     if isinstance(live, KubeFailure):
         waiting = (other for other in component.status.inventory if other.phase is Phase.SCHEDULED_FOR_DELETION)

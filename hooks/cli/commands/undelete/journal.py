@@ -9,7 +9,8 @@ from urllib.parse import quote
 
 from hooks.aruba.model.catalog import Catalog
 from hooks.cli.objects.object_client import CommandError
-from hooks.cli.objects.views import ObjectKey, ObjectView, parse_cloud_object, parse_component
+from hooks.cli.objects.views import ObjectView, parse_cloud_object, parse_component
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.documents import read_json
 from hooks.common.parsing.errors import InvalidFileError
@@ -40,7 +41,7 @@ class UndeleteJournal:
             raise CommandError(f"{text}. It may contain the only copy of an object: repair it, or move it away")
         return found
 
-    def find(self, catalog: Catalog, key: ObjectKey) -> dict[Path, list[ObjectView]]:
+    def find(self, catalog: Catalog, key: Key) -> dict[Path, list[ObjectView]]:
         """Returns the unfinished runs that have saved this object."""
         runs = self.load_unfinished(catalog).items()
         return {file: saved for file, saved in runs if any(obj.key == key for obj in saved)}

@@ -10,12 +10,15 @@ from collections.abc import Iterator
 from types import MappingProxyType
 
 from hooks.aruba.model.annotations import DELETE_POLICY, MODE, SUSPEND, UNDELETE
+from hooks.aruba.model.keys import cloud_key
 from hooks.aruba.model.remedies import KEEP_RESOURCE
 from hooks.cli.commands.undelete import remedies
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.deleters import advise_cancellation, find_deleter, find_pruner, is_namespace_deleting
+from hooks.cli.objects.keys import is_component
 from hooks.cli.objects.object_client import CommandError, ObjectClient, is_reconciled
-from hooks.cli.objects.views import ObjectKey, ObjectView, OwnerIndex
+from hooks.cli.objects.views import ObjectView, OwnerIndex
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 
@@ -26,7 +29,7 @@ SOURCE_GRACE = 10.0
 
 async def list_visible_objects(objects: ObjectClient, namespace: str) -> OwnerIndex:
     """Lists all namespaces, or only this one if the user may not see more."""
-    path = objects.path(ObjectKey("Project", "", ""))
+    path = objects.path(cloud_key("Project", "", ""))
     response = await objects.cluster.request("GET", path, query={"limit": "1"})
     forbidden = not isinstance(response, KubeFailure) and response.status_code == 403
     return await objects.list_cloud_objects(namespace if forbidden else "")
@@ -62,7 +65,7 @@ async def check_not_deleted_again(objects: ObjectClient, target: ObjectView) -> 
     while pruner := await find_pruner(CachedReader(objects), target):
         if clock.monotonic() >= give_up_at:
             cause = f"{pruner.key} would delete {target.key} again, because the source that it has applied lacks it"
-            cause += ". Put it back there first" if target.key.is_component else ""
+            cause += ". Put it back there first" if is_component(target.key) else ""
             raise CommandError(cause, *await advise_cancellation(CachedReader(objects), target))
         await clock.sleep(1)
 
@@ -75,14 +78,14 @@ async def check_no_deleting_owner(objects: ObjectClient, target: ObjectView) -> 
         raise CommandError(cause, *await advise_cancellation(reader, deleter))
 
 
-def too_late_message(key: ObjectKey) -> str:
+def too_late_message(key: Key) -> str:
     return f"too late for {key}: the DELETE was sent to the cloud. Apply its manifest again to create a new resource"
 
 
-async def hold_deletions(objects: ObjectClient, target: ObjectView) -> tuple[list[ObjectView], list[ObjectKey]]:
+async def hold_deletions(objects: ObjectClient, target: ObjectView) -> tuple[list[ObjectView], list[Key]]:
     """Returns the objects on hold, owners first, and those whose deletion continues because it was too late."""
-    on_hold: dict[ObjectKey, ObjectView] = {}
-    too_late: list[ObjectKey] = []
+    on_hold: dict[Key, ObjectView] = {}
+    too_late: list[Key] = []
     while True:  # an owner deletes more children until it has seen its hold
         index = await list_visible_objects(objects, target.key.namespace)
         affected = {target.key: target} | {obj.key: obj for obj in _find_terminating(index, target.key, set())}
@@ -93,11 +96,11 @@ async def hold_deletions(objects: ObjectClient, target: ObjectView) -> tuple[lis
         too_late += [obj.key for obj in new if obj.key not in on_hold]
 
 
-async def try_hold(objects: ObjectClient, deleting: list[ObjectView]) -> dict[ObjectKey, ObjectView]:
+async def try_hold(objects: ObjectClient, deleting: list[ObjectView]) -> dict[Key, ObjectView]:
     """Puts deletions on hold, and returns the objects for which no DELETE was sent. The other deletions continue."""
     for obj in deleting:
         await objects.patch_metadata(obj, lambda live: _hold_metadata(live, objects.reconcile_annotation(live.key)))
-    on_hold: dict[ObjectKey, ObjectView] = {}
+    on_hold: dict[Key, ObjectView] = {}
     for obj in deleting:
         live = await objects.wait_until(obj.key, is_reconciled)
         if live is not None and live.uid == obj.uid and not live.deletion_sent:
@@ -107,7 +110,7 @@ async def try_hold(objects: ObjectClient, deleting: list[ObjectView]) -> dict[Ob
     return on_hold
 
 
-def _find_terminating(index: OwnerIndex, key: ObjectKey, visited: set[ObjectKey]) -> Iterator[ObjectView]:
+def _find_terminating(index: OwnerIndex, key: Key, visited: set[Key]) -> Iterator[ObjectView]:
     """Yields what is being deleted of this object, its dependents, and what they refer to.
 
     A volume that only waits for its server would be deleted in the moment in which the server's object is replaced.

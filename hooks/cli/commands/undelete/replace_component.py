@@ -8,8 +8,9 @@ from hooks.cli.commands.undelete.requests import write
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.inventory import inventory_of, source_of
 from hooks.cli.objects.object_client import MAX_ATTEMPTS, CommandError, ObjectClient
-from hooks.cli.objects.views import ObjectKey, ObjectView
+from hooks.cli.objects.views import ObjectView
 from hooks.cli.output.formatting import print_message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from hooks.common.times import format_precise
@@ -109,7 +110,7 @@ async def _create(objects: ObjectClient, old: ObjectView, *, dry_run: bool = Fal
 
 async def _remains(objects: ObjectClient, old: ObjectView, owner: Raw) -> bool:
     """Whether an owner is certain to exist. Otherwise Kubernetes could delete the new Component at once."""
-    key = ObjectKey(owner["kind"], old.key.namespace, owner["name"], owner["apiVersion"].rpartition("/")[0])
+    key = Key(owner["apiVersion"].rpartition("/")[0], owner["kind"], old.key.namespace, owner["name"])
     found = await CachedReader(objects).get(key)
     return dig(found, "metadata", "uid") == owner["uid"] and not dig(found, "metadata", "deletionTimestamp")
 

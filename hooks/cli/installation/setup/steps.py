@@ -13,7 +13,8 @@ from hooks import __version__
 from hooks.cli.installation.operators import OperatorChart, parse_version
 from hooks.cli.installation.setup import remedies
 from hooks.cli.installation.workloads import Workload
-from hooks.common.advice import Advice, Applier, ObjectName, Subject, Tool
+from hooks.common.advice import Advice, Applier, Subject, Tool
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 
 Step = Advice | str
@@ -233,7 +234,7 @@ def scale(workload: Workload, replicas: int, purpose: str) -> Advice:
 
 def read_log(workload: Workload, pod: str = "", *, previous: bool = False) -> Advice:
     """Returns the step that shows the log of a workload, or of one of its Pods."""
-    subject = Subject(ObjectName("Pod", workload.namespace, pod)) if pod else workload.subject
+    subject = Subject(Key("", "Pod", workload.namespace, pod)) if pod else workload.subject
     flags = ("--all-pods",) * (not pod and workload.replicas > 1) + ("--previous",) * previous
     return remedies.READ_LOG.advise(subject, flags=(*flags, "--tail=50"))
 

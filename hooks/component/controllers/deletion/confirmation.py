@@ -3,6 +3,7 @@
 from enum import Enum, auto
 
 from hooks.common.advice.subject import Applier
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 from hooks.component.controllers.deletion.terminating_namespace import read_terminating_namespace
@@ -18,7 +19,6 @@ from hooks.component.engine.report.outcome import Outcome, deletion_blocked
 from hooks.component.model import remedies
 from hooks.component.model.messages import explain
 from hooks.component.model.policies import DeletePolicy
-from hooks.component.model.status import Key
 
 
 class Question(Enum):

@@ -7,6 +7,7 @@ decrypted: because of the spec, an annotation, a rollback or a new version of th
 
 from collections.abc import Iterator
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import checked
 from hooks.common.text import list_first
@@ -19,7 +20,7 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import remedies
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.messages import explain
-from hooks.component.model.status import Key, OperationStage
+from hooks.component.model.status import OperationStage
 from hooks.component.render.generated.fields import GENERATED_SUFFIX, decoded_fields
 from hooks.component.render.sops.ciphertext_check import find_encrypted_fields
 from hooks.kube.interface import ClusterClient

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Container, Mapping, Sequence
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.text import list_first
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.confirmation import Confirmation
@@ -12,7 +13,7 @@ from hooks.component.model import remedies
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.kinds import CRD
 from hooks.component.model.messages import explain
-from hooks.component.model.status import Item, Key
+from hooks.component.model.status import Item
 from hooks.component.render.process import RenderResult
 
 

@@ -7,6 +7,7 @@ A skipped manifest has no object, so it stops the next change of the values or f
 
 from collections.abc import Iterable, Iterator, Sequence
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.text import list_first
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.ports import Ports
@@ -25,7 +26,7 @@ from hooks.component.engine.read.helm_hooks import events_of, split_hooks
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.helm import ROLLBACK_EVENTS
 from hooks.component.model.messages import sentences
-from hooks.component.model.status import Item, Key, OperationStage, Phase
+from hooks.component.model.status import Item, OperationStage, Phase
 from hooks.component.render.text_warnings import Change, TextWarning, describe_warnings, manifest_name
 from hooks.kube.interface import ClusterClient
 

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from datetime import timedelta
 from typing import NamedTuple
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import checked
 from hooks.common.times import parse_time
@@ -20,7 +21,7 @@ from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.names import SAP_OPERATOR_NAME
-from hooks.component.model.status import Item, Key, OperationType, Phase
+from hooks.component.model.status import Item, OperationType, Phase
 from hooks.component.render.generated.calls import CallTable, Field
 from hooks.component.render.generated.check import Holder, Texts
 from hooks.component.render.generated.fields import field_texts, holder_name

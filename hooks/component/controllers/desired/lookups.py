@@ -6,6 +6,7 @@ from typing import Any, NamedTuple
 
 from hooks.common.json_depth import KEPT_DEPTH, is_too_deep, truncate_depth
 from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.common.kube_types.tool_keys import HELM_RELEASE, MANAGED_BY
@@ -19,7 +20,6 @@ from hooks.component.engine.read.location import LOCAL
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.names import HOOK, PRIVILEGED_INPUT, WAKE_LABELS
 from hooks.component.model.redaction import Redactor
-from hooks.component.model.status import Key
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import select_files, select_path
 from hooks.component.render.job import LOCAL_CLUSTER, UNAVAILABLE, Answer, Query, group_down_error

@@ -7,6 +7,7 @@ So is a chart that copies a value from one of its objects into another, which wo
 from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.component.controllers.desired.own_objects import can_find, lookups_of, possible_keys
 from hooks.component.controllers.desired.own_writes import HIDDEN_KINDS, OwnView
@@ -16,7 +17,7 @@ from hooks.component.engine.read.gitops_annotations import CREATE_ONLY
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.names import HOOK
 from hooks.component.model.resources import WORKLOAD_KINDS
-from hooks.component.model.status import ComponentStatus, Key
+from hooks.component.model.status import ComponentStatus
 from hooks.component.render.generated.fields import field_texts
 from hooks.component.render.generated.lines import find_changed_data
 from hooks.component.render.process import RenderResult

@@ -7,6 +7,7 @@ miss some objects, shows what depends on that.
 from collections.abc import Awaitable, Callable, Container, Iterator, Sequence
 from functools import partial
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
@@ -21,7 +22,7 @@ from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.names import HOOK
 from hooks.component.model.resources import PVCS
-from hooks.component.model.status import ComponentStatus, Key, OperationType
+from hooks.component.model.status import ComponentStatus, OperationType
 from hooks.component.render.process import RenderResult
 
 MAX_GUARDS = 5

@@ -9,11 +9,11 @@ from collections.abc import Collection, Iterator, Mapping
 from copy import deepcopy
 from typing import Any
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.secrets import with_stored_data
 from hooks.component.model.names import DIGEST
 from hooks.component.model.resources import WORKLOAD_KINDS
-from hooks.component.model.status import Key
 from hooks.component.stored.own_writes import OwnWrite, Path
 
 DATA_KINDS = (("", "Secret"), ("", "ConfigMap"))

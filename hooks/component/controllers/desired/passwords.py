@@ -7,6 +7,7 @@ change or move without a reason, the Component asks.
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from typing import NamedTuple
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.text import list_first
 from hooks.component.controllers.desired.existing_values import ExistingValues, find_dependents, proposed_texts
 from hooks.component.controllers.desired.rendering import Desired
@@ -17,7 +18,6 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import remedies
 from hooks.component.model.faults import Fault, FaultError, refused
 from hooks.component.model.messages import explain, sentences
-from hooks.component.model.status import Key
 from hooks.component.render.generated.calls import Place
 from hooks.component.render.generated.check import Change, Effect, Stored, find_changes
 from hooks.component.render.remedies import KEEP_GENERATING

@@ -12,6 +12,7 @@ from typing import NamedTuple
 from hooks.common.advice import Message
 from hooks.common.deadline import time_left
 from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked
 from hooks.common.kube_types.secrets import with_stored_data
@@ -59,7 +60,7 @@ from hooks.component.model.faults import FaultError, invalid, missing, require
 from hooks.component.model.helm import TEST, annotations_of
 from hooks.component.model.names import INTEGER_VALUES, TEST_AT
 from hooks.component.model.spec import ComponentSpec, PostBuild, SourceRef
-from hooks.component.model.status import ComponentStatus, Key, Operation, OperationStage, Phase, Takeover
+from hooks.component.model.status import ComponentStatus, Operation, OperationStage, Phase, Takeover
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import entry_folder, is_inside, read_values_files, select_path
 from hooks.component.render.generated.calls import plain_table

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.text import list_first, one_line
 from hooks.component.engine.decide.handover.progress import entry_of
 from hooks.component.engine.read.dependent import Dependent
@@ -11,7 +12,7 @@ from hooks.component.engine.report.diff import HiddenFields, changed_fields, mas
 from hooks.component.model.kinds import COMPONENT_KIND, SECRET
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.secret_fields import EVERYTHING
-from hooks.component.model.status import Item, Key
+from hooks.component.model.status import Item
 from hooks.component.stored.manifests import StoredManifests
 
 MAX_LINES = 40

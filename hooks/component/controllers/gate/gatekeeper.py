@@ -8,6 +8,7 @@ from functools import partial
 from typing import NamedTuple, Self
 
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import MAX_LISTED, one_line
@@ -35,7 +36,6 @@ from hooks.component.engine.decide.gate.passing import (
 )
 from hooks.component.engine.decide.gate.rotation import Difference, find_differences, is_rotation
 from hooks.component.engine.decide.handover.offers import find_pending_change, without_offers
-from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.gate import read_approval
 from hooks.component.engine.read.helm_hooks import events_of
@@ -43,16 +43,7 @@ from hooks.component.engine.report.gate import describe_secrets, describe_wait, 
 from hooks.component.engine.report.outcome import MUST_STORE, NextPass, Outcome, StatusChanges, fault_result
 from hooks.component.model.faults import Fault, FaultError, or_fault
 from hooks.component.model.helm import TEST
-from hooks.component.model.status import (
-    Gate,
-    GatedRelease,
-    Key,
-    Operation,
-    PendingChange,
-    Reason,
-    State,
-    WaitingRelease,
-)
+from hooks.component.model.status import Gate, GatedRelease, Operation, PendingChange, Reason, State, WaitingRelease
 from hooks.component.stored.manifests import StoredManifests
 
 Apply = Callable[[], Awaitable[Outcome]]
@@ -81,7 +72,7 @@ class Gatekeeper:
         self,
         component: Component,
         inputs: Inputs,
-        holder: ComponentName | None,
+        holder: Key | None,
         release: Release,
         target: TargetCluster,
         ports: Ports,
@@ -193,7 +184,7 @@ class Gatekeeper:
             token=token,
             needsApproval=obstacles.needs_approval,
             opensAt=obstacles.opens_at and obstacles.opens_at.astimezone(UTC),
-            heldBy=obstacles.holder and str(obstacles.holder),
+            heldBy=obstacles.holder and obstacles.holder.path,
             changes=describe_changes(changes, desired.objects, hooks, (running, manifests), self._component.redactor),
             dropped=changes.dropped_entries,
             children=changes.child_entries,
@@ -239,7 +230,7 @@ class Gatekeeper:
         outcome = await self._continue_running()
         if self._holder:  # its release may bring what the templates lack
             secrets = self._name_changed_secrets()
-            waiting = WaitingRelease(processingDigest=self._inputs.digest, heldBy=str(self._holder), secrets=secrets)
+            waiting = WaitingRelease(processingDigest=self._inputs.digest, heldBy=self._holder.path, secrets=secrets)
             outcome = outcome.merge(StatusChanges(pending_change=PendingChange(processingDigest=self._inputs.digest)))
             gate = self._gate.model_copy(update={"waiting": waiting})
             return self._report(outcome, gate, Obstacles(holder=self._holder))

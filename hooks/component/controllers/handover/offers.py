@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Mapping
 
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import checked, none_if_refused
 from hooks.common.text import list_first
@@ -18,7 +19,6 @@ from hooks.component.engine.decide.handover.offers import (
     other_owner,
 )
 from hooks.component.engine.decide.handover.takers import can_hand_over
-from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.decide.other_components.parents import parent_of
 from hooks.component.engine.decide.pruning.inventory_verdicts import Deletions
 from hooks.component.engine.observe.concurrency import gather_or_fail
@@ -33,7 +33,7 @@ from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.names import DROPPED
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import Key, Phase, Reason, State
+from hooks.component.model.status import Phase, Reason, State
 
 
 def allows_other_namespaces(ports: Ports) -> bool:
@@ -47,7 +47,7 @@ class OfferReader:
     def __init__(self, taker: Component, ports: Ports) -> None:
         self._taker = taker
         self._ports = ports
-        self._givers: dict[ComponentName, Raw] = {}
+        self._givers: dict[Key, Raw] = {}
         self._keys: set[Key] = set()
 
     async def read(self, dependents: Mapping[Key, Dependent], live: Mapping[Key, Raw], owner: OwnerId) -> Offers:
@@ -70,15 +70,15 @@ class OfferReader:
         uids: set[str] = set()
         raw: Raw | None = self._taker.raw
         while raw and (name := parent_of(raw)):
-            raw = checked(await self._ports.kube.get_shared(COMPONENT.plural, *name))
+            raw = checked(await self._ports.kube.get_shared(COMPONENT.plural, name.namespace, name.name))
             if raw is None or raw["metadata"]["uid"] in uids:
                 break
             uids.add(raw["metadata"]["uid"])
         return frozenset(uids)
 
-    async def _read_giver(self, name: ComponentName) -> Giver | None:
-        chain: dict[ComponentName, Component] = {}
-        following: ComponentName | None = name
+    async def _read_giver(self, name: Key) -> Giver | None:
+        chain: dict[Key, Component] = {}
+        following: Key | None = name
         while following and following not in chain and (component := await self._read_component(following)):
             chain[following] = component
             following = parent_of(component.raw)
@@ -87,10 +87,10 @@ class OfferReader:
         giver, *ancestors = chain.values()
         return Giver(giver, ancestors)
 
-    async def _read_component(self, name: ComponentName) -> Component | None:
+    async def _read_component(self, name: Key) -> Component | None:
         if name.namespace != self._taker.namespace and not allows_other_namespaces(self._ports):
             return None
-        found = checked(await self._ports.kube.get_shared(COMPONENT.plural, *name))
+        found = checked(await self._ports.kube.get_shared(COMPONENT.plural, name.namespace, name.name))
         return next(iter(_readable([found])), None)
 
     async def wake_givers(self) -> None:
@@ -122,7 +122,7 @@ async def check_handed_over(component: Component, target: TargetCluster, ports: 
         target.client.get(resource, item.namespace, item.name) for item, resource in missing if resource
     )
     found = {Key.of(live): name for live in others if live and (name := other_owner(live, owner))}
-    takers = {key: name.name if name.namespace == component.namespace else str(name) for key, name in found.items()}
+    takers = {key: name.name if name.namespace == component.namespace else name.path for key, name in found.items()}
     if not takers:
         return None
     # The parent must not count them as deleted with this Component, and after a revert they must be claimed again.

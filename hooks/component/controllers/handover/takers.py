@@ -3,18 +3,19 @@
 from collections.abc import Collection, Mapping
 from itertools import starmap
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import checked
 from hooks.component.controllers.handover.offers import allows_other_namespaces
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.handover.progress import needed_objects, recorded_objects, unwritten_entries
 from hooks.component.engine.decide.handover.takers import Takers, find_claims, find_peers, has_unwritten_child
-from hooks.component.engine.decide.other_components.dependencies import ComponentName, qualified_source
+from hooks.component.engine.decide.other_components.dependencies import qualified_source
 from hooks.component.engine.read.component import Component
 from hooks.component.model.descriptions import may_hold_data
+from hooks.component.model.keys import component_key_of
 from hooks.component.model.kinds import COMPONENT_KIND, SECRET
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import Key
 from hooks.component.render.manifest_search import find_manifests, normal_folder, read_documents
 from hooks.component.sources.source import FetchedSource
 
@@ -27,7 +28,7 @@ class TakerReader:
         self._source = source
         self._ports = ports
         self._found: Takers | None = None
-        self._claimants: dict[ComponentName, Raw] = {}
+        self._claimants: dict[Key, Raw] = {}
 
     async def read(self, dropped: Mapping[Key, Raw]) -> Takers:
         """Lists the Components once in a pass. The first call has all dropped objects, because passes only delete."""
@@ -46,7 +47,7 @@ class TakerReader:
         components = await self._list_components()
         peers = find_peers(self._giver.raw, components, artifact.digest if artifact else None)
         passwords = frozenset(key for key in dropped if _may_be_password(key, self._giver.raw))
-        takers = Takers({}, tuple(map(ComponentName.of, peers.reading)), peers.has_other_sources, passwords=passwords)
+        takers = Takers({}, tuple(map(component_key_of, peers.reading)), peers.has_other_sources, passwords=passwords)
         if peers.late:
             takers = takers._replace(for_late=_describe_wait(peers.late[0]))
         if not (peers.undecided or any(map(unwritten_entries, peers.all))):
@@ -64,8 +65,8 @@ class TakerReader:
             claims |= dict.fromkeys(wanted, reason)
             possible |= dict.fromkeys((*with_data, *passwords), reason)
         for key, part, peer in find_claims(contents, peers.all):
-            self._claimants[ComponentName.of(peer)] = peer
-            claims[key] = f"until Component {ComponentName.of(peer)} has taken {'it' if part == key else part} over"
+            self._claimants[component_key_of(peer)] = peer
+            claims[key] = f"until {component_key_of(peer)} has taken {'it' if part == key else part} over"
         return takers._replace(claims=claims, possible=possible, passwords=passwords)
 
     async def _list_components(self) -> list[Raw]:
@@ -81,7 +82,7 @@ class TakerReader:
             holder = pending.pop()
             for part in recorded_objects(holder) - contents.keys():
                 contents[part] = holder
-                if part[:2] == COMPONENT_KIND and (child := await self._get(ComponentName(part.namespace, part.name))):
+                if part[:2] == COMPONENT_KIND and (child := await self._get(part)):
                     pending.append(child)
         return contents
 
@@ -96,18 +97,18 @@ class TakerReader:
         documents = read_documents(files, folder, used_folders, adds_unused=has_unwritten_child(peer))
         found = find_manifests((part for parts in contents.values() for part in parts), documents)
         if found:
-            own = {(key.kind, key.name) for key in needed_objects(await self._get(ComponentName.of(peer)) or {})}
+            own = {(key.kind, key.name) for key in needed_objects(await self._get(component_key_of(peer)) or {})}
             found = {key for key in found if (key.kind, key.name) not in own}
         return [key for key, parts in contents.items() if not found.isdisjoint(parts)]
 
-    async def _get(self, name: ComponentName) -> Raw | None:
+    async def _get(self, name: Key) -> Raw | None:
         if name.namespace != self._giver.namespace and not allows_other_namespaces(self._ports):
             return None
-        return checked(await self._ports.kube.get_shared(COMPONENT.plural, *name))
+        return checked(await self._ports.kube.get_shared(COMPONENT.plural, name.namespace, name.name))
 
 
 def _describe_wait(peer: Raw) -> str:
-    return f"until Component {ComponentName.of(peer)} has applied this source, which may move it there"
+    return f"until {component_key_of(peer)} has applied this source, which may move it there"
 
 
 def _may_be_password(key: Key, component: Raw) -> bool:

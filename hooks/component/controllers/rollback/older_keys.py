@@ -6,6 +6,7 @@ names those whose live Secret has the older value, which leaves out the password
 
 from collections import defaultdict
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.common.kube_types.secrets import unwrap_base64
 from hooks.component.clusters.target import TargetCluster
@@ -15,7 +16,7 @@ from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.handover.takers import without_hash
 from hooks.component.engine.read.component import Component
 from hooks.component.model import kinds
-from hooks.component.model.status import Key, Operation, OperationStage
+from hooks.component.model.status import Operation, OperationStage
 from hooks.component.sources.secrets import SECRET
 from hooks.component.stored.manifests import StoredManifests
 

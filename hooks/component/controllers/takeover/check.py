@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked
 from hooks.common.kube_types.tool_keys import APP_INSTANCE, ARGO_INSTALLATION, MANAGED_BY, TOOL_KEYS
@@ -33,7 +34,7 @@ from hooks.component.engine.report.outcome import MUST_STORE, Outcome, StatusCha
 from hooks.component.model import remedies
 from hooks.component.model.messages import explain, join_messages
 from hooks.component.model.names import OWNER_ID, PREFIX
-from hooks.component.model.status import Key, Operation, OperationStage, Phase, Reason, State, Takeover
+from hooks.component.model.status import Operation, OperationStage, Phase, Reason, State, Takeover
 from hooks.component.render.process import RenderResult
 from hooks.kube.interface import ClusterClient
 

@@ -17,6 +17,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import NamedTuple
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import checked, none_if_refused, or_failure
 from hooks.common.parsing.documents import find_objects
@@ -33,7 +34,7 @@ from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.names import HOOK
 from hooks.component.model.resources import WORKLOADS
-from hooks.component.model.status import Key, Operation, OperationStage, OperationType, Takeover
+from hooks.component.model.status import Operation, OperationStage, OperationType, Takeover
 from hooks.component.render.job import values_digest
 from hooks.component.sources.secrets import SECRET
 from hooks.kube.interface import ClusterClient

@@ -10,6 +10,7 @@ import posixpath
 from collections.abc import Collection, Iterator, Mapping
 from typing import NamedTuple
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import RequestFailed, checked, none_if_refused
 from hooks.common.text import list_first, one_line
@@ -20,7 +21,6 @@ from hooks.component.engine.read.component import Component
 from hooks.component.model.flux import APPLIED_KINDS, HELM_RELEASE, KUSTOMIZATION, AppliedKind, FluxObject
 from hooks.component.model.policies import ComponentDeletePolicy
 from hooks.component.model.spec import ComponentSpec, PostBuild
-from hooks.component.model.status import Key
 from hooks.component.sources.flux import FluxSource
 from hooks.component.sources.registry import find_source
 

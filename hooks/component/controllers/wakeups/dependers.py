@@ -18,20 +18,21 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.search import depends_on_label
 from hooks.component.controllers.wake_labels import labels_of
 from hooks.component.engine.decide.other_components.dependencies import (
-    ComponentName,
     has_applied_version,
     has_failed,
     is_ready,
+    short_id,
 )
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.read.component import Component, waits_for_readiness
 from hooks.component.engine.read.digest import short_digest
+from hooks.component.model.keys import component_key_of
 from hooks.component.model.names import DEPENDS_ON_PREFIX, HAS_DEPENDERS
 
 
 async def wake_dependers(dependency: Raw, ports: Ports) -> None:
-    label, state = depends_on_label(ComponentName.of(dependency)), _state_of(dependency)
+    label, state = depends_on_label(component_key_of(dependency)), _state_of(dependency)
     outdated = await ports.search.find_dependers(dependency, unseen=state)
     remaining = (raw for raw in outdated if not is_deleting(raw))
     checked(await ports.labels.set_labels(remaining, {label: state}))
@@ -73,10 +74,10 @@ class DependencyWatch:
 
     async def unsubscribe(self) -> None:
         """Wakes the dependencies whose deletion may wait for this Component, which is about to be gone."""
-        await self._wake_deleting({name.short_id for name in self._ports.dependencies.allowed_names(self._raw)})
+        await self._wake_deleting({short_id(name) for name in self._ports.dependencies.allowed_names(self._raw)})
 
     async def _label_dependency(self, raw: Raw) -> KubeFailure | None:
-        labels = {HAS_DEPENDERS: ComponentName.of(raw).short_id}
+        labels = {HAS_DEPENDERS: short_id(component_key_of(raw))}
         return None if _is_labelled(raw) else await self._ports.labels.set_labels([raw], labels)
 
     async def _wake_deleting(self, short_ids: Collection[str]) -> None:
@@ -90,7 +91,7 @@ class DependencyWatch:
 
 
 def _is_labelled(component: Raw) -> bool:
-    return labels_of(component).get(HAS_DEPENDERS) == ComponentName.of(component).short_id
+    return labels_of(component).get(HAS_DEPENDERS) == short_id(component_key_of(component))
 
 
 def _state_of(dependency: Raw | None) -> str:

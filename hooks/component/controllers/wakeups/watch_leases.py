@@ -13,19 +13,20 @@ from collections.abc import Container, Iterable, Mapping
 from typing import NamedTuple
 
 from hooks.common.deadline import time_limit
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.leases import LeaseStore, describe_refusal
-from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import short_digest
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.report.outcome import Outcome
+from hooks.component.model.keys import component_key, component_key_of
 from hooks.component.model.names import WATCHES_DELETION
 from hooks.component.model.resources import COMPONENT, LEASES, NAMESPACES, WORKLOADS
-from hooks.component.model.status import Item, Key, State
+from hooks.component.model.status import Item, State
 
 MISSING_LEASE_POLL = 30.0
 """Seconds between two passes while a workload has no Lease."""
@@ -37,7 +38,7 @@ _WORKLOADS_BY_KIND = {kind.kind: kind for kind in WORKLOADS}
 class WatchedWorkload(NamedTuple):
     """What the annotation of a watch Lease claims."""
 
-    component: ComponentName
+    component: Key
     workload: Key
 
 
@@ -46,7 +47,7 @@ def read_watched(lease: Raw) -> WatchedWorkload | None:
     match (meta.get("annotations") or {}).get(WATCHES_DELETION, "").split("/"):
         case [namespace, name, kind, workload] if kind in _WORKLOADS_BY_KIND:
             key = Key(_WORKLOADS_BY_KIND[kind].group, kind, meta["namespace"], workload)
-            return WatchedWorkload(ComponentName(namespace, name), key)
+            return WatchedWorkload(component_key(namespace, name), key)
         case _:
             return None
 
@@ -114,7 +115,7 @@ async def delete_watch_leases(leases: LeaseStore) -> None:
 
 async def _delete_unneeded(leases: LeaseStore, needed: Container[Key]) -> None:
     """Deletes the Component's watch Leases for all other workloads. One that is orphaned would keep its Lease."""
-    name = ComponentName.of(leases.component.raw)
+    name = component_key_of(leases.component.raw)
 
     def is_unneeded(lease: Raw) -> bool:
         watched = read_watched(lease)

@@ -2,6 +2,7 @@
 
 from math import ceil
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import RequestFailed
 from hooks.common.reconcile.requeue import MAX_RETRY_AFTER
@@ -13,7 +14,6 @@ from hooks.component.controllers.wakeups.dependers import wake_dependers
 from hooks.component.controllers.wakeups.sources import wake_flux_users
 from hooks.component.controllers.wakeups.workloads import on_lease, on_workload
 from hooks.component.model.resources import COMPONENT, LEASES, WORKLOAD_KINDS
-from hooks.component.model.status import Key
 from hooks.component.sources import flux
 
 _FLUX_KINDS = {(flux.GROUP, kind.name): kind for kind in flux.KINDS}

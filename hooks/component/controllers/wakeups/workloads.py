@@ -5,16 +5,16 @@ expression, with the annotation `drift`, and for a running Helm hook, every chan
 is also checked again later, because a running pass may still store an older result.
 """
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import checked, none_if_refused
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.wakeups.watch_leases import has_both_owners, read_watched
-from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.decide.wakeups import Reaction, react_to_workload
 from hooks.component.engine.observe.ownership import is_owned_by, owner_id, owner_of
 from hooks.component.engine.report.status import MAX_POLL_DELAY
+from hooks.component.model.keys import component_key
 from hooks.component.model.resources import LEASES
-from hooks.component.model.status import Key
 
 
 async def on_workload(live: Raw, ports: Ports) -> float | None:
@@ -26,7 +26,7 @@ async def on_workload(live: Raw, ports: Ports) -> float | None:
     namespace, _, name = owner_of(live).partition("/")[2].partition("/")
     if not is_owned_by(live, owner_id(cluster_id, namespace, name)):  # its Component is in another cluster
         return None
-    component = await ports.search.find_owner(Key.of(live), ComponentName(namespace, name))
+    component = await ports.search.find_owner(Key.of(live), component_key(namespace, name))
     if component is None:
         return None
     reaction = react_to_workload(component, live, ports.clock.now())

@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.common.text import list_first, one_line
@@ -28,7 +29,6 @@ from hooks.component.model.kinds import RUN_KINDS, SECRET, SERVICE, STATEFUL_SET
 from hooks.component.model.messages import explain, sentences
 from hooks.component.model.names import UPDATE_POLICY
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
-from hooks.component.model.status import Key
 from hooks.kube.interface import ClusterClient, WriteResult
 
 IMMUTABLE_ERRORS = ("immutable", "updates to", "may not change", "may not be changed", "cannot change")

@@ -8,6 +8,7 @@ from typing import NamedTuple, Protocol
 from hooks.common.advice import Message
 from hooks.common.deadline import time_left
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale, checked, or_failure
 from hooks.common.reconcile.ports import PassClock
@@ -32,7 +33,7 @@ from hooks.component.model.messages import about, explain
 from hooks.component.model.names import DIGEST, FINALIZERS, OWNER_ID, RESULT_FINALIZER, SAP_OPERATOR_NAME, UPDATE_POLICY
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
 from hooks.component.model.resources import NAMESPACES
-from hooks.component.model.status import Item, Key
+from hooks.component.model.status import Item
 from hooks.kube.interface import ABSENT_VERSION, HELD_BY_PREDECESSOR, ClusterClient, WriteResult
 
 

@@ -6,6 +6,7 @@ It uses the preview that `confirm` prints. So the operator asks exactly if that 
 from collections.abc import Iterable, Mapping
 
 from hooks.common.kube_types.confirmed_data import ConfirmedData, Identity
+from hooks.common.kube_types.keys import Key
 from hooks.component.engine.act.deletion_preview import DeletedObject, DeletionPreview, PreviewAccess, preview_snapshot
 from hooks.component.engine.decide.pruning.advance_consent import has_advance_consent
 from hooks.component.engine.decide.pruning.inventory_verdicts import find_verdicts
@@ -13,7 +14,7 @@ from hooks.component.engine.decide.pruning.keep_or_delete import Verdict, consen
 from hooks.component.engine.decide.rules import Ask
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.model.kinds import COMPONENT_KIND, NAMESPACE, PROJECT
-from hooks.component.model.status import Item, Key
+from hooks.component.model.status import Item
 
 
 async def find_cleared(

@@ -7,6 +7,7 @@ from enum import Enum, auto
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.keys import Key
 from hooks.component.engine.act.contents import find_data_at_risk
 from hooks.component.engine.act.deletion_preview import PreviewAccess, preview_snapshot
 from hooks.component.engine.act.forecast import observe_deletion
@@ -21,7 +22,7 @@ from hooks.component.model.kinds import COMPONENT_KIND, CRD, NAMESPACE, PROJECT
 from hooks.component.model.messages import about, explain
 from hooks.component.model.names import GROUP, OWNER_ID
 from hooks.component.model.own_cluster import OwnCluster
-from hooks.component.model.status import Item, Key
+from hooks.component.model.status import Item
 from hooks.kube.interface import ClusterClient
 
 

@@ -7,6 +7,7 @@ from typing import NamedTuple
 from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, checked, or_failure
 from hooks.component.engine.observe.concurrency import gather_or_fail
@@ -22,7 +23,7 @@ from hooks.component.model.kinds import CRD, STATEFUL_SET
 from hooks.component.model.names import HOOK_RUN, OWNER_ID
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import Item, Key
+from hooks.component.model.status import Item
 from hooks.kube.interface import ClusterClient
 
 _DERIVED_KINDS = frozenset({"Event", "Endpoints"})

@@ -8,6 +8,7 @@ from datetime import datetime
 from typing import NamedTuple
 
 from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
@@ -30,7 +31,7 @@ from hooks.component.engine.observe.relations import Relatives
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.kinds import COMPONENT_KIND
-from hooks.component.model.status import Item, Key, State
+from hooks.component.model.status import Item, State
 from hooks.kube.interface import ClusterClient
 
 IN_OTHER_CLUSTER = "it is in another cluster"

@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import RequestFailed, checked, or_failure
 from hooks.component.engine.decide.applying.jobs import PURGE_PHASES
@@ -36,7 +37,7 @@ from hooks.component.engine.read.gitops_annotations import is_paused
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.kinds import NAMESPACE, RUN_KINDS
 from hooks.component.model.own_cluster import OwnCluster
-from hooks.component.model.status import Item, Key, Phase
+from hooks.component.model.status import Item, Phase
 from hooks.kube.interface import ClusterClient
 
 _IN_SYNC = "in sync"

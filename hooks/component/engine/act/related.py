@@ -5,6 +5,7 @@ from datetime import timedelta
 
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.confirmed_data import ConfirmedData
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, checked, none_if_refused
 from hooks.common.text import MAX_LISTED
@@ -32,7 +33,7 @@ from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import COMPONENT_KIND, HPA, POD, PVC, SECRET, STATEFUL_SET, STORAGE_CLASS, deletes_pvcs
 from hooks.component.model.names import RESTART_POLICY
 from hooks.component.model.resources import WORKLOAD_KINDS
-from hooks.component.model.status import Item, Key, Readiness
+from hooks.component.model.status import Item, Readiness
 from hooks.kube.interface import ClusterClient
 
 POD_GRACE = timedelta(seconds=15)

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.common.text import list_first
@@ -16,7 +17,6 @@ from hooks.component.engine.read.workloads import ordinals_of
 from hooks.component.model import remedies
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.messages import explain
-from hooks.component.model.status import Key
 
 
 async def explain_replacement(

@@ -4,6 +4,7 @@ from collections.abc import Callable, Container
 from typing import Any
 
 from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked
 from hooks.component.engine.act.deletion_guards import Blocked
@@ -22,7 +23,6 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.workloads import CLAIM_SIZES, POD_ANNOTATIONS, REPLICAS, requested_size
 from hooks.component.model.kinds import deletes_pvcs
 from hooks.component.model.resources import PVCS
-from hooks.component.model.status import Key
 from hooks.kube.interface import ClusterClient, WriteResult
 
 _NO_EXPANSION_ERROR = "must support resize"

@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.act.apply import ApplyListener, ApplyResult, DependentWriter
@@ -44,7 +45,7 @@ from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.policies import MissingNamespacesPolicy
 from hooks.component.model.resources import COMPONENT, WORKLOAD_KINDS
-from hooks.component.model.status import Item, Key, OperationType
+from hooks.component.model.status import Item, OperationType
 from hooks.kube.interface import ClusterClient
 
 MAX_REPEATED_WRITES = 5

@@ -11,6 +11,7 @@ from collections.abc import Sequence
 
 from hooks.common.advice import Message
 from hooks.common.deadline import half_of_time_left
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.component.engine.act.advice import is_denied_by_admission
@@ -20,7 +21,6 @@ from hooks.component.engine.decide.pruning.admission_rules import find_correctio
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.read.gitops_annotations import FLUX_SSA
-from hooks.component.model.status import Key
 from hooks.kube.interface import HELD_BY_PREDECESSOR
 
 _SCHEMA_ERROR = "failed to create typed patch"

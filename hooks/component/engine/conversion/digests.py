@@ -8,12 +8,13 @@ what: first for the version of the Component, and from the first render on for o
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.conversion.sap_digest import sap_digests
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import component_digest
 from hooks.component.model.names import SAP_OPERATOR_NAME
-from hooks.component.model.status import ComponentStatus, Item, Key, SourceStatus
+from hooks.component.model.status import ComponentStatus, Item, SourceStatus
 
 
 def keep_sap_source_digest(status: ComponentStatus, source: SourceStatus) -> SourceStatus:

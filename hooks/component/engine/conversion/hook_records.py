@@ -6,6 +6,7 @@ so that it runs no install hook after a downgrade.
 
 from collections.abc import Collection, Container, Iterable
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import ONCE_DIGEST
@@ -13,7 +14,7 @@ from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.names import HOOK
 from hooks.component.model.policies import ReconcilePolicy
-from hooks.component.model.status import HookResult, HookRun, Item, Key, Operation, OperationStage, OperationType, Phase
+from hooks.component.model.status import HookResult, HookRun, Item, Operation, OperationStage, OperationType, Phase
 
 _SUCCEEDED = (Phase.READY, Phase.SCHEDULED_FOR_COMPLETION, Phase.COMPLETING, Phase.COMPLETED)
 _HOOK_POLICIES = (ReconcilePolicy.ONCE, ReconcilePolicy.ON_OBJECT_OR_COMPONENT_CHANGE)

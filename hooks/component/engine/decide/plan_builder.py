@@ -1,10 +1,11 @@
 """The base class of the planners in `applying.waves` and `pruning.planner`."""
 
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.order import delete_key
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
-from hooks.component.model.status import Item, Key, Phase, Readiness
+from hooks.component.model.status import Item, Phase, Readiness
 
 
 class PlanBuilder:

@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.confirmed_data import ConfirmedData
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.decide.handover.offers import NO_OFFERS, Offers
@@ -24,7 +25,7 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.described import find_successors
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.descriptions import default_kinds
-from hooks.component.model.status import ExistingObjects, Item, Key, LeftResource, ManagedType
+from hooks.component.model.status import ExistingObjects, Item, LeftResource, ManagedType
 
 DEFAULT_POLICIES = DeletePolicies(default_kinds())
 

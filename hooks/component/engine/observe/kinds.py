@@ -8,6 +8,7 @@ with it.
 from collections.abc import Mapping
 
 from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import checked, none_if_refused
@@ -18,7 +19,6 @@ from hooks.component.model.descriptions import Kinds, default_kinds
 from hooks.component.model.kinds import COMPONENT_KIND, is_custom
 from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME
 from hooks.component.model.own_cluster import OwnCluster
-from hooks.component.model.status import Key
 from hooks.kube.interface import ClusterClient
 
 _COMMON_DOMAINS = (SAP_OPERATOR_NAME, "kubernetes.io", "k8s.io", "helm.sh")

@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 from hooks.common.advice import Message
 from hooks.common.advice.details import read_message
 from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first, one_line
 from hooks.component.engine.observe.kstatus import quote_message
@@ -18,7 +19,6 @@ from hooks.component.model.kinds import CONFIG_MAP, SECRET, is_custom
 from hooks.component.model.messages import ObjectWait, explain, object_wait
 from hooks.component.model.names import ADOPTION_POLICY, FINALIZERS, OWNER_ID, ROOT
 from hooks.component.model.policies import AdoptionPolicy
-from hooks.component.model.status import Key
 
 _MAX_CAUSE_LENGTH = 300
 

@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping
 from datetime import datetime, timedelta
 
 from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.common.times import parse_time
 from hooks.component.engine.observe.kstatus import (
@@ -22,7 +23,7 @@ from hooks.component.engine.read.workloads import value_at, values_at
 from hooks.component.model.health_checks import Rule
 from hooks.component.model.kinds import API_SERVICE, CRD, DAEMON_SET, DEPLOYMENT, JOB, POD, is_custom
 from hooks.component.model.names import HOOK_RUN, SAP_OPERATOR_NAME, STATUS_HINT
-from hooks.component.model.status import Key, Readiness
+from hooks.component.model.status import Readiness
 
 REQUIRED_CONDITIONS: dict[tuple[str, str], tuple[str, ...]] = {
     CRD: ("Established", "NamesAccepted"),

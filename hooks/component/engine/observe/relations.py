@@ -5,6 +5,7 @@ from collections.abc import Container, Iterator, Mapping
 from types import MappingProxyType
 from typing import NamedTuple
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.kind_description import Reference
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.observe.ownership import is_deleting
@@ -17,7 +18,6 @@ from hooks.component.engine.read.described import (
     resource_id,
 )
 from hooks.component.model.descriptions import GroupKind, Kinds, target_kind
-from hooks.component.model.status import Key
 
 
 class Relatives(NamedTuple):

@@ -7,6 +7,7 @@ from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, 
 from typing import TypeVar
 
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, none_if_refused
 from hooks.component.engine.observe.concurrency import gather_or_fail
@@ -18,7 +19,7 @@ from hooks.component.model.descriptions import GroupKind, Kinds, target_kind
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT, NAMESPACES
-from hooks.component.model.status import Key, State
+from hooks.component.model.status import State
 from hooks.kube.interface import ClusterClient
 
 T = TypeVar("T")

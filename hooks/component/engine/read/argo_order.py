@@ -6,13 +6,13 @@ It is a choice, because a source may have these annotations although Argo CD has
 import re
 from collections.abc import Iterable, Sequence
 
+from hooks.common.kube_types.keys import Key
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import digest
 from hooks.component.engine.read.validation import MemberIndex
 from hooks.component.model.helm import annotation_values, annotations_of
 from hooks.component.model.kinds import RUN_KINDS
 from hooks.component.model.names import APPLY_ORDER, ARGO_HOOK, ARGO_WAVE, DELETE_ORDER, RECONCILE_POLICY
-from hooks.component.model.status import Key
 
 _PHASE_OFFSETS = {"presync": -20_000, "sync": 0, "postsync": 20_000}
 _MAX_WAVE = 9_999

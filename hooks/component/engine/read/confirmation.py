@@ -31,8 +31,8 @@ def _approved_tokens(component: Component) -> tuple[str, ...]:
     gate, operation = component.status.gate, component.status.operation
     if not (gate and gate.consent and gate.running and operation) or operation.rollback or component.deleting:
         return ()
-    named = {Identity.parse(token)[:3] for token in gate.consent}
-    has_data = any(item.key[1:] in named for item in component.status.inventory)
+    named = {Identity.parse(token).key for token in gate.consent}
+    has_data = any(item.key._replace(group="") in named for item in component.status.inventory)
     return gate.consent if has_data and gate.running.operation.revision == operation.revision else ()
 
 

@@ -3,12 +3,12 @@
 What users have told their previous tool still counts. docs/reference/component-operator/annotations.md has the table.
 """
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.model.helm import annotation_values, annotations_of
 from hooks.component.model.kinds import JOB
 from hooks.component.model.names import ARGO_HOOK, RESOURCE_POLICY
 from hooks.component.model.policies import UpdatePolicy
-from hooks.component.model.status import Key
 
 FLUX_PRUNE = "kustomize.toolkit.fluxcd.io/prune"
 FLUX_RECONCILE = "kustomize.toolkit.fluxcd.io/reconcile"

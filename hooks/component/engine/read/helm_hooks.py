@@ -5,6 +5,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.read.annotations import AnnotationReader
 from hooks.component.engine.read.argo_order import with_argo_order
@@ -17,7 +18,6 @@ from hooks.component.model.faults import Fault
 from hooks.component.model.helm import TEST, TEST_EVENTS, annotation_values, annotations_of
 from hooks.component.model.kinds import CRD, RUN_KINDS
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
-from hooks.component.model.status import Key
 
 HOOK_WAVE = 101
 """Hooks without a weight come after the waves below -101, and before those above 101, as in SAP's operator."""

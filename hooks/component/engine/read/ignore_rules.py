@@ -3,11 +3,11 @@
 import re
 from collections.abc import Iterable, Iterator
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.component.model.faults import format_value
 from hooks.component.model.kinds import PVC
 from hooks.component.model.spec import IgnoredFields
-from hooks.component.model.status import Key
 
 Pointer = tuple[str, ...]
 _POINTER = re.compile(r"(/([^/~]|~[01])+)+")

@@ -8,10 +8,10 @@ from base64 import b64encode
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.model.faults import format_value
 from hooks.component.model.names import DIGEST, OWNER_ID
-from hooks.component.model.status import Key
 
 _SECRET = ("", "Secret")
 _STRING_MAPS = {("", "ConfigMap"): ("data",), _SECRET: ("data", "stringData")}

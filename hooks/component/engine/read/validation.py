@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 from hooks.component.engine.read.annotations import AnnotationReader, own_delete_policy, read_interval
@@ -36,7 +37,7 @@ from hooks.component.model.policies import (
     UpdatePolicy,
 )
 from hooks.component.model.spec import ComponentSpec, IgnoredFields
-from hooks.component.model.status import Item, Key, ManagedType, selected_types
+from hooks.component.model.status import Item, ManagedType, selected_types
 
 DEFAULT_REAPPLY = timedelta(hours=1)
 _UNSUPPORTED_HOOK_KINDS = (

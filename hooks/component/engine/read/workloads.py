@@ -4,10 +4,10 @@ from collections.abc import Iterator
 from decimal import Decimal
 from typing import Any
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.quantities import parse_quantity
 from hooks.component.model.kinds import CONFIG_MAP, SECRET
-from hooks.component.model.status import Key
 
 CLAIM_SIZES = ("spec", "volumeClaimTemplates", "*", "spec", "resources", "requests", "storage")
 REPLICAS = ("spec", "replicas")

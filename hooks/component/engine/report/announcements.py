@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator
 from datetime import timedelta
 from typing import NamedTuple
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import MAX_LISTED, list_first
 from hooks.component.engine.read.digest import short_digest
@@ -15,7 +16,7 @@ from hooks.component.engine.report.outcome import DELETED, Outcome
 from hooks.component.model.helm import TEST
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.source_revisions import attempted_commit, short_revision
-from hooks.component.model.status import Key, Phase, Reason, State
+from hooks.component.model.status import Phase, Reason, State
 
 PENDING_GRACE = timedelta(minutes=1)
 """A source or a Secret that is missing for less than this may still be on its way."""
@@ -168,8 +169,10 @@ def _failure_signature(status: Raw, outcome: Outcome) -> str:
     if outcome.reason is Reason.ROLLED_BACK:
         return str(outcome.reason)
     message = outcome.own_message or outcome.message
+    # The signature is stored, so the order of these parts must not change.
+    objects = [(key.kind, key.namespace, key.name, key.group) for key in message.objects]
     if failed_runs := sorted({item["failedIn"] for item in status.get("inventory") or () if item.get("failedIn")}):
-        return short_digest(failed_runs, message.objects[:1] or message.cause)
+        return short_digest(failed_runs, objects[:1] or message.cause)
     if outcome.progress.waits_for_objects or outcome.state is State.PROCESSING:
         return "NotReady"
-    return short_digest(message.objects or message.cause)
+    return short_digest(objects or message.cause)

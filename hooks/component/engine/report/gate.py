@@ -58,7 +58,7 @@ def describe_wait(subject: str, obstacles: Obstacles) -> str:
     if obstacles.opens_at:
         parts.append(f"the window that opens at {_format_local(obstacles.opens_at)}")
     if obstacles.holder:
-        parts.append(f"the release of Component {obstacles.holder}")
+        parts.append(f"the release of {obstacles.holder}")
     return f"{subject} waits for {' and for '.join(parts)}"
 
 
@@ -77,7 +77,7 @@ def _name_obstacles(obstacles: Obstacles) -> list[str]:
     if obstacles.opens_at:
         names.append(_format_local(obstacles.opens_at))
     if obstacles.holder:
-        names.append(str(obstacles.holder))
+        names.append(obstacles.holder.path)
     return names
 
 

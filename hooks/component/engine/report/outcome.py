@@ -9,6 +9,7 @@ from types import MappingProxyType
 from typing import Any, NamedTuple
 
 from hooks.common.advice import Message, Remedy
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first, one_line
 from hooks.component.engine.decide.release.operation import NO_OPERATION
@@ -24,7 +25,6 @@ from hooks.component.model.status import (
     ExistingObjects,
     Gate,
     Item,
-    Key,
     LeftResource,
     ObjectState,
     Operation,
@@ -325,7 +325,7 @@ def with_waiting_removals(outcome: Outcome, inventory: Iterable[Item], wanted: C
 
 def _with_removals(outcome: Outcome, lead: str, keys: Iterable[Key]) -> Outcome:
     """Names those of the objects that the message does not name already. A step of a normal rollout needs no list."""
-    names = sorted(str(key) for key in keys if key.object_name not in outcome.message.objects)
+    names = sorted(str(key) for key in keys if key not in outcome.message.objects)
     if not names or not (outcome.progress.waits_for_objects or outcome.state is State.ERROR):
         return outcome
     sentence = f"{lead}: {list_first(names)}"

@@ -18,6 +18,7 @@ from hooks.common.advice import Message
 from hooks.common.advice.details import details_of, read_message, status_text
 from hooks.common.advice.message import MAX_MESSAGE_LENGTH
 from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.reconcile.requeue import jitter
 from hooks.common.text import one_line
@@ -32,7 +33,7 @@ from hooks.component.model.health_checks import HEALTH_CHECK_INTERVAL, kinds_tha
 from hooks.component.model.names import RECONCILE_AT
 from hooks.component.model.source_revisions import source_revisions
 from hooks.component.model.spec import ApiModel
-from hooks.component.model.status import HookResult, Item, Key, OperationStage, Phase, Reason, State
+from hooks.component.model.status import HookResult, Item, OperationStage, Phase, Reason, State
 
 MAX_POLL_DELAY = 10.0
 _HOLDER_POLL_DELAY = 30.0

@@ -4,6 +4,7 @@ import marshal
 import re
 from base64 import b64encode
 
+from hooks.common.kube_types.keys import Key
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.passwords import Question
 from hooks.component.controllers.desired.rendering import Desired
@@ -12,7 +13,7 @@ from hooks.component.controllers.storing import ReleaseWriter
 from hooks.component.engine.read.digest import digest
 from hooks.component.model.faults import or_fault
 from hooks.component.model.names import CONFIRM
-from hooks.component.model.status import Key, OperationStage, SourceStatus
+from hooks.component.model.status import OperationStage, SourceStatus
 from hooks.component.render.generated.fields import field_texts
 from hooks.component.render.pipeline import run_job
 from hooks.component.render.process import read_reply

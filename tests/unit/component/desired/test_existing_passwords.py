@@ -2,6 +2,7 @@
 
 import pytest
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import RequestFailed
 from hooks.common.times import format_time
 from hooks.component.controllers.desired.existing_values import read_existing_values
@@ -11,7 +12,7 @@ from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.read.confirmation import Confirmation
 from hooks.component.model.faults import Fault
 from hooks.component.model.names import DROPPED, HOOK
-from hooks.component.model.status import Key, OperationType
+from hooks.component.model.status import OperationType
 from hooks.component.names import KEY_SECRET
 from hooks.component.render.pool import SlowRenderError
 from hooks.component.stored.release import RECORD_KEY, VALUES_KEY, PrivateState, read_record

@@ -2,8 +2,8 @@
 
 import pytest
 
+from hooks.common.kube_types.keys import Key
 from hooks.component.controllers.desired.own_writes import OwnView
-from hooks.component.model.status import Key
 from tests.unit.component.desired.installation import encode
 from tests.unit.component.engine.deletions import live
 from tests.unit.component.engine.manifests import manifest

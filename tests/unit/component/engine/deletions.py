@@ -7,6 +7,7 @@ data of its Server. A Network is a part of a Project, and has no data.
 import json
 from datetime import timedelta
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.times import format_time
 from hooks.component.engine.decide.pruning.keep_or_delete import DeletePolicies
 from hooks.component.engine.decide.rules import CONVERTED, UPGRADE
@@ -15,7 +16,7 @@ from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.read.component import read_component
 from hooks.component.model.descriptions import Kinds
 from hooks.component.model.names import API_VERSION, DELETE_POLICY, OWNER_ID, SHARED_WITH_PREFIX
-from hooks.component.model.status import Item, Key
+from hooks.component.model.status import Item
 from tests.support.time import EPOCH
 from tests.unit.component.engine.manifests import config_map, valid_dependents
 

@@ -1,8 +1,8 @@
 """A cluster with prepared objects, for tests that let single requests of a deletion fail."""
 
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import KubeFailure, Stale
-from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import API_VERSIONS, DESCRIPTIONS, NOW, OURS, by_key, live
 
 UNAVAILABLE = KubeFailure("the API server is down", code=503)

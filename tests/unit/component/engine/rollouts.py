@@ -3,12 +3,12 @@
 from datetime import timedelta
 
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.common.kube_types.keys import Key
 from hooks.component.engine.decide.applying.waves import plan_waves
 from hooks.component.engine.decide.steps import RelatedState, Snapshot, WriteAction
 from hooks.component.engine.observe.kstatus import CURRENT, in_progress
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.names import DIGEST, OWNER_ID
-from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import NOW, OURS, PVC, component, policies
 from tests.unit.component.engine.manifests import SERVED, manifest, valid_dependents
 

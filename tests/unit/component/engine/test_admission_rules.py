@@ -4,9 +4,9 @@ from datetime import timedelta
 
 import pytest
 
+from hooks.common.kube_types.keys import Key
 from hooks.component.engine.decide.handover.offers import OFFER_TIME
 from hooks.component.engine.decide.pruning.admission_rules import find_corrections
-from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import GATED, PVC
 from tests.unit.component.engine.rollouts import Rollouts, obj, web
 

@@ -6,11 +6,11 @@ from datetime import timedelta
 
 import pytest
 
+from hooks.common.kube_types.keys import Key
 from hooks.component.engine.decide.fields.admitted_values import is_reapply, with_admitted_values
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.names import CONFIG_DIGESTS, DIGEST, SAP_OPERATOR_NAME
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy
-from hooks.component.model.status import Key
 
 HEAD = {"apiVersion": "v1", "kind": "Secret"}
 

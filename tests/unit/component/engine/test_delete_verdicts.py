@@ -2,6 +2,7 @@
 
 import pytest
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.times import format_time
 from hooks.component.engine.decide.pruning.keep_or_delete import (
     DeleteReason,
@@ -15,7 +16,6 @@ from hooks.component.engine.decide.release.operation import RULES_VERSION
 from hooks.component.engine.decide.rules import CONVERTED, PARENT_ROLLBACK, ROLLBACK, UPGRADE, Guard
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
 from hooks.component.model import names
-from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import (
     CONFIRM_PRUNING,
     CRD,

@@ -2,6 +2,7 @@
 
 import pytest
 
+from hooks.common.kube_types.keys import Key
 from hooks.component.engine.decide.pruning.inventory_verdicts import decide_deletions
 from hooks.component.engine.decide.pruning.keep_or_delete import Verdict, Wait, has_hooks_to_run
 from hooks.component.engine.decide.release.operation import NO_OPERATION
@@ -10,7 +11,7 @@ from hooks.component.engine.decide.steps import RelatedState
 from hooks.component.engine.observe.ownership import OwnedPvcs
 from hooks.component.engine.observe.relations import Relatives
 from hooks.component.model.names import DELETE_POLICY
-from hooks.component.model.status import Key, OperationStage, OperationType
+from hooks.component.model.status import OperationStage, OperationType
 from tests.unit.component.engine.deletions import (
     CRD,
     DELETES_PVCS,

@@ -5,6 +5,7 @@ from datetime import timedelta
 
 import pytest
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.times import format_time
 from hooks.component.engine.decide.pruning.keep_or_delete import consent_token
 from hooks.component.engine.decide.pruning.while_waiting import prune_while_waiting
@@ -13,7 +14,6 @@ from hooks.component.engine.decide.steps import Plan, RelatedState
 from hooks.component.engine.observe.ownership import OwnedPvcs
 from hooks.component.engine.observe.relations import Relatives
 from hooks.component.model.descriptions import Kinds
-from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import (
     CONFIRM_PRUNING,
     CRD,

@@ -6,6 +6,7 @@ from types import SimpleNamespace
 import pytest
 
 from hooks.cli.components.verdict import has_failed
+from hooks.common.kube_types.keys import Key
 from hooks.component.controllers.health_checks import HealthChecker
 from hooks.component.controllers.rollback.remediation import remediate
 from hooks.component.engine.decide.release.operation import RULES_VERSION
@@ -15,7 +16,7 @@ from hooks.component.engine.observe.readiness import assess_readiness
 from hooks.component.engine.read.component import read_component
 from hooks.component.engine.report.outcome import StatusChanges, rollout_outcome
 from hooks.component.model.kinds import DEPLOYMENT, JOB
-from hooks.component.model.status import Key, Operation, OperationType, Readiness, Reason, State
+from hooks.component.model.status import Operation, OperationType, Readiness, Reason, State
 from tests.unit.component.engine.rollouts import Rollouts, obj, web
 
 

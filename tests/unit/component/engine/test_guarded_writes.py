@@ -2,6 +2,7 @@
 
 import pytest
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import RequestFailed
 from hooks.component.engine.act.apply import DependentWriter
 from hooks.component.engine.act.resizing import VolumeResizer, size_patch
@@ -9,7 +10,6 @@ from hooks.component.engine.decide.steps import Step, WriteAction
 from hooks.component.engine.decide.volumes.volume_growth import VolumeGrowth
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.names import SAP_OPERATOR_NAME
-from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import CRD, KINDS, OTHER, OURS, PVC, live, record, snapshot
 from tests.unit.component.engine.manifests import config_map, valid_dependents
 from tests.unit.component.engine.prepared_cluster import (

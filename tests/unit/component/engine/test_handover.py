@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from hooks.common.times import format_time
 from hooks.component.engine.decide.applying.waves import plan_waves
@@ -28,7 +29,6 @@ from hooks.component.engine.decide.rollback.reverts import plan_paused_deletion,
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import DROPPED, PRUNE
 from hooks.component.model.policies import AdoptionPolicy
-from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import (
     CRD,
     EARLIER,

@@ -6,6 +6,7 @@ import pytest
 
 from hooks.cli.commands.rollback import _select_revision
 from hooks.cli.objects.object_client import CommandError
+from hooks.common.kube_types.keys import Key
 from hooks.component.engine.decide.rollback.history import (
     MAX_SHARED_REVISIONS,
     ManifestDigests,
@@ -25,7 +26,7 @@ from hooks.component.engine.decide.rollback.history import (
 )
 from hooks.component.model.names import HOOK, ROLLBACK
 from hooks.component.model.policies import DeletePolicy
-from hooks.component.model.status import ConvertedOperation, Key, Revision, Rollback
+from hooks.component.model.status import ConvertedOperation, Revision, Rollback
 from tests.unit.component.engine.deletions import EARLIER, component, live, record
 from tests.unit.component.stores.prepared_stores import operation, status
 

@@ -3,6 +3,7 @@
 import pytest
 
 from hooks.common.kube_types.confirmed_data import ConfirmedData, Identity
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.tool_keys import CONFIRMED_DATA, DELETION_CONFIRMED
 from hooks.component.engine.decide.pruning.consent import (
     annotate_after_deletion,
@@ -17,7 +18,6 @@ from hooks.component.engine.observe.ownership import OwnedPvcs
 from hooks.component.engine.observe.relations import Relatives
 from hooks.component.engine.read.confirmation import deletion_confirmation, find_deletion_limit
 from hooks.component.model.names import CONFIRM
-from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import (
     CONFIRM_PRUNING,
     GATED,
@@ -74,7 +74,7 @@ def test_an_owner_of_volumes_is_deleted_or_created_again_only_if_the_list_has_th
         for reason in (DeleteReason.RECREATE, DeleteReason.PURGE)
     ]
     for deletion in (pruned, *others):
-        assert [identity.name for identity in deletion.unlisted] == unlisted
+        assert [identity.key.name for identity in deletion.unlisted] == unlisted
         assert deletion.verdict is (Verdict.AFTER_CONSENT if unlisted else Verdict.YES)
 
 

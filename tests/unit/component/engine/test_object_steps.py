@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 
+from hooks.common.kube_types.keys import Key
 from hooks.component.engine.decide.applying.object_steps import may_recreate
 from hooks.component.engine.decide.applying.shared_crds import user_annotations
 from hooks.component.engine.decide.applying.waves import plan_waves
@@ -22,7 +23,6 @@ from hooks.component.model.names import (
     SHARED_WITH_PREFIX,
 )
 from hooks.component.model.policies import AdoptionPolicy, ReconcilePolicy, UpdatePolicy
-from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import (
     CRD,
     DELETE,

@@ -2,10 +2,10 @@
 
 import pytest
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import RequestFailed
 from hooks.component.engine.observe.owned_pvcs import PvcFinder
 from hooks.component.engine.observe.ownership import OwnedPvcs
-from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import OTHER, OURS, PVC, by_key, live
 from tests.unit.component.engine.prepared_cluster import FORBIDDEN, SERVED, UNAVAILABLE, PreparedCluster
 

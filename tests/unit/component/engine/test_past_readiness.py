@@ -2,8 +2,8 @@
 
 import pytest
 
+from hooks.common.kube_types.keys import Key
 from hooks.component.engine.decide.handover.offers import OFFER_TIME
-from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import GATED, PVC
 from tests.unit.component.engine.rollouts import Rollouts, obj, restarting_web, web
 

@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 
+from hooks.common.kube_types.keys import Key
 from hooks.component.engine.decide.applying.shared_crds import uses_shared_crd, with_users
 from hooks.component.engine.decide.pruning.keep_or_delete import consent_token
 from hooks.component.engine.decide.pruning.late_creates import SETTLE_TIME
@@ -11,7 +12,6 @@ from hooks.component.engine.decide.pruning.planner import PrunePlanner
 from hooks.component.engine.decide.steps import WriteAction
 from hooks.component.engine.observe.ownership import OwnedPvcs, is_of_other_cluster, owner_id
 from hooks.component.model.names import DIGEST, OWNER_ID, RESULT_FINALIZER, SAP_OPERATOR_NAME, SHARED_WITH_PREFIX
-from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import (
     CONFIRM_PRUNING,
     CRD,

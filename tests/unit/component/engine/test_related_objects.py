@@ -4,10 +4,10 @@ from types import SimpleNamespace
 
 import pytest
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import RequestFailed
 from hooks.component.engine.act.related import RelatedReader
 from hooks.component.engine.decide.steps import WriteAction
-from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import EARLIER, PVC, live, record, snapshot
 from tests.unit.component.engine.prepared_cluster import FORBIDDEN, SERVED, UNAVAILABLE, PreparedCluster
 

@@ -2,6 +2,7 @@
 
 import pytest
 
+from hooks.common.kube_types.keys import Key
 from hooks.component.engine.decide.pruning.inventory_verdicts import find_verdicts
 from hooks.component.engine.decide.pruning.keep_or_delete import consent_token
 from hooks.component.engine.decide.pruning.related_objects import Problem, Removal, plan_removal
@@ -9,7 +10,6 @@ from hooks.component.engine.decide.rules import ROLLBACK
 from hooks.component.engine.decide.steps import RelatedState
 from hooks.component.engine.observe.relations import Relatives
 from hooks.component.model.names import DELETE_POLICY, OWNER_ID
-from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import (
     CONFIRM_PRUNING,
     CONTROLLED,

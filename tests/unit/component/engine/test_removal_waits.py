@@ -5,6 +5,7 @@ from datetime import timedelta
 
 import pytest
 
+from hooks.common.kube_types.keys import Key
 from hooks.component.engine.decide.pruning.removal_waits import find_awaited
 from hooks.component.engine.decide.pruning.while_waiting import prune_while_waiting
 from hooks.component.engine.decide.rules import UPGRADE
@@ -12,7 +13,6 @@ from hooks.component.engine.decide.steps import Plan, RelatedState
 from hooks.component.engine.observe.kstatus import in_progress
 from hooks.component.engine.observe.relations import Relatives
 from hooks.component.model.descriptions import Kinds
-from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import (
     DESCRIPTIONS,
     EARLIER,

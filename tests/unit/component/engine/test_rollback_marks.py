@@ -2,9 +2,9 @@
 
 import pytest
 
+from hooks.common.kube_types.keys import Key
 from hooks.component.engine.decide.applying.records import update_records
 from hooks.component.engine.decide.rules import ROLLBACK, UPGRADE
-from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import PVC, by_key, live, policies, record, snapshot
 
 VOLUME = live(PVC)

@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 
+from hooks.common.kube_types.keys import Key
 from hooks.component.engine.decide.handover.offers import OFFER_TIME, PATIENCE
 from hooks.component.engine.decide.handover.progress import entry_of
 from hooks.component.engine.decide.handover.takers import (
@@ -13,11 +14,10 @@ from hooks.component.engine.decide.handover.takers import (
     peer_summary,
     without_replaced,
 )
-from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.decide.steps import DEFAULT_POLICIES
 from hooks.component.engine.observe.ownership import owner_id
+from hooks.component.model.keys import component_key
 from hooks.component.model.names import DROPPED
-from hooks.component.model.status import Key
 from hooks.component.render.manifest_search import find_manifests, read_documents
 from tests.unit.component.engine.deletions import NOW, PVC, deleted_names, live, record
 from tests.unit.component.engine.pruning_plans import prune
@@ -168,7 +168,7 @@ def test_only_a_generated_object_with_a_successor_cannot_be_moving():
     assert without_replaced(dropped, needed) == dropped[1:]
 
 
-READING = Takers(reading=(ComponentName("home", "peer"),))
+READING = Takers(reading=(component_key("home", "peer"),))
 
 
 @pytest.mark.parametrize(

@@ -13,6 +13,7 @@ from datetime import timedelta
 import pytest
 
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.common.kube_types.keys import Key
 from hooks.component.engine.conversion.sap_digest import sap_digest
 from hooks.component.engine.read.annotations import read_interval
 from hooks.component.engine.read.validation import check_pruning, read_defaults
@@ -21,7 +22,7 @@ from hooks.component.model.limits import MAX_OBJECTS
 from hooks.component.model.names import DIGEST, OWNER_ID, PREFIX
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy
 from hooks.component.model.spec import ComponentSpec
-from hooks.component.model.status import Key, ManagedType
+from hooks.component.model.status import ManagedType
 from tests.unit.component.engine.manifests import (
     SERVED,  # the built-in kinds that the tests' cluster serves
     SERVED_KINDS,  # the same as `ApiResources`, and the default for `cluster`

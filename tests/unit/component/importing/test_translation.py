@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
+from hooks.common.kube_types.keys import Key
 from hooks.component.importing.fields import FIELDS  # for each Flux kind, a row for each field
 from hooks.component.importing.flux_setup import FluxSetup
 from hooks.component.importing.switch import import_flux, switch_order
 from hooks.component.model.spec import ComponentSpec
-from hooks.component.model.status import Key
 from tests.support.component.flux_objects import flux_object
 from tests.support.component.user import component
 

@@ -3,6 +3,7 @@
 from base64 import b64encode
 from types import SimpleNamespace
 
+from hooks.common.kube_types.keys import Key
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.rendering import validate_stored
 from hooks.component.controllers.stores.random_key import KEY_BYTES, RandomKey
@@ -11,7 +12,7 @@ from hooks.component.controllers.stores.revisions import HistoryStore
 from hooks.component.controllers.storing import ReleaseWriter
 from hooks.component.engine.decide.release.operation import RULES_VERSION
 from hooks.component.engine.read.location import LOCAL, ClusterLocation
-from hooks.component.model.status import Key, Operation
+from hooks.component.model.status import Operation
 from hooks.component.names import KEY_SECRET
 from hooks.component.render.generated.calls import Call
 from hooks.component.stored.manifests import StoredManifests

@@ -2,11 +2,11 @@
 
 import pytest
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import RequestFailed
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.conversion.hooks_secret import HOOKS_SECRET_TYPE
 from hooks.component.engine.decide.release.operation import NO_OPERATION
-from hooks.component.model.status import Key
 from hooks.component.stored.own_writes import OwnWrite, OwnWrites
 from hooks.component.stored.release import (
     NOTES_KEY,

@@ -35,7 +35,7 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.moves import parse_name
 from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.phases import Phase
-from hooks.common.advice import ObjectName
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import raw_at
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
@@ -43,7 +43,7 @@ from hooks.common.times import parse_time
 
 LONGEST_RESTORE = timedelta(hours=1)
 UNKNOWN_OWNER = "an unknown owner (Kubernetes did not list the other objects)"
-Owner = ObjectName | str
+Owner = Key | str
 """The object that owns a resource, a description of an owner that is no known object, or empty if there is none."""
 
 
@@ -246,7 +246,7 @@ def foreign_tag(ctx: Context, live: Live) -> str:
 
 def conflict_record(live: Live, owner: Owner) -> str:
     """Returns the value of `status.conflict`; empty if the owner is unknown."""
-    if isinstance(owner, ObjectName):
+    if isinstance(owner, Key):
         return f"{live.id} {owner.namespace}/{owner.name}"
     return "" if owner == UNKNOWN_OWNER else live.id
 
@@ -263,7 +263,7 @@ async def read_reported_owner(ctx: Context, live: Live, kube: KubePort) -> Owner
         return ""
     raw = await kube.get_object(ctx.kind.names.plural, *name)
     other = OtherObject(ctx.kind, *name, raw if isinstance(raw, dict) else None)
-    return other.object_name if isinstance(raw, KubeFailure) or (raw is not None and owns(other, live)) else None
+    return other.object_key if isinstance(raw, KubeFailure) or (raw is not None and owns(other, live)) else None
 
 
 async def _find_owner(ctx: Context, live: Live, kube: KubePort) -> Owner:
@@ -273,7 +273,7 @@ async def _find_owner(ctx: Context, live: Live, kube: KubePort) -> Owner:
     listed = await list_others(ctx, kube)
     if isinstance(listed, KubeFailure):
         return UNKNOWN_OWNER
-    return next((other.object_name for other in listed if owns(other, live)), "")
+    return next((other.object_key for other in listed if owns(other, live)), "")
 
 
 async def find_owners(ctx: Context, observation: Observation, kube: KubePort) -> dict[str, Owner]:
@@ -291,7 +291,7 @@ async def find_owners(ctx: Context, observation: Observation, kube: KubePort) ->
     listed = await list_others(ctx, kube) if rows else []
     if isinstance(listed, KubeFailure):
         return {}
-    return {row.id.lower(): other.object_name for row in rows for other in listed if owns(other, row)}
+    return {row.id.lower(): other.object_key for row in rows for other in listed if owns(other, row)}
 
 
 async def check_no_rival(ctx: Context, live: Live, kube: KubePort) -> Failure | KubeFailure | None:

@@ -63,7 +63,7 @@ def _refuse_unavailable(ctx: Context, old: OtherObject) -> Observation:
         step = remedies.advise_step("Correct the name" if old.raw is None else "Check that object")
     else:
         cause = "does not exist or does not allow the move"
-        step = remedies.ALLOW_MOVE.advise(Subject(old.object_name), new=meta.path)
+        step = remedies.ALLOW_MOVE.advise(Subject(old.object_key), new=meta.path)
     text = f"Nothing was created, because the annotation {MOVED_FROM} names {old}, which {cause}"
     return _refuse_move(text, step, advise_new_resource(ctx, name_is_taken=False))
 

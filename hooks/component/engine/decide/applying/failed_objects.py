@@ -12,6 +12,7 @@ rollback proceed as if the rule did not exist, because any of them may be what t
 
 from collections.abc import Iterable
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.rollback.history import FAILURE_GRACE
 from hooks.component.engine.decide.rules import Guard, find_rules
@@ -19,7 +20,7 @@ from hooks.component.engine.decide.steps import Plan, ReportedFailure, Snapshot
 from hooks.component.engine.observe.kstatus import ReadinessResult
 from hooks.component.model.kinds import JOB
 from hooks.component.model.messages import object_wait
-from hooks.component.model.status import Item, Key, Operation, Phase, Readiness
+from hooks.component.model.status import Item, Operation, Phase, Readiness
 
 
 def note_earlier_failures(plan: Plan, snapshot: Snapshot) -> Plan:

@@ -7,11 +7,12 @@ order or a TTL. It is treated like a Helm hook, because its object is deleted an
 from datetime import datetime, timedelta
 
 from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import JOB, RUN_KINDS, has_ttl
 from hooks.component.model.names import ARGO_HOOK, PURGE_ORDER
-from hooks.component.model.status import Item, Key, Phase
+from hooks.component.model.status import Item, Phase
 
 PURGE_PHASES = (Phase.SCHEDULED_FOR_COMPLETION, Phase.COMPLETING, Phase.COMPLETED)
 

@@ -5,11 +5,12 @@ Many operators install their own CRDs when they start, so a commit may bring a n
 
 from collections.abc import Iterable
 
+from hooks.common.kube_types.keys import Key
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.built_in_kinds import BUILT_IN_GROUPS
 from hooks.component.model.descriptions import Kinds
 from hooks.component.model.kinds import API_SERVICE, CONFIG_MAP, CRD, POD, RBAC_GROUP, SECRET, covers_kind, is_custom
-from hooks.component.model.status import Item, Key, Phase
+from hooks.component.model.status import Item, Phase
 
 _INSTALLER_GROUPS = frozenset({"apps", "batch", RBAC_GROUP})
 """The workloads that may install a CRD, and the permissions that they need for it."""

@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 from hooks.component.engine.decide.applying.failed_objects import (
@@ -77,7 +78,7 @@ from hooks.component.model.kinds import JOB, RUN_KINDS, STATEFUL_SET, has_ttl
 from hooks.component.model.messages import about, explain, object_wait
 from hooks.component.model.names import PURGE_ORDER
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
-from hooks.component.model.status import Item, Key, Phase, Readiness
+from hooks.component.model.status import Item, Phase, Readiness
 
 
 class ObjectPlanner(PlanBuilder):

@@ -7,6 +7,7 @@ clock.
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.applying.past_readiness import (
     as_after_success,
@@ -22,7 +23,7 @@ from hooks.component.engine.read.described import former_key
 from hooks.component.model.descriptions import Kinds
 from hooks.component.model.kinds import COMPONENT_KIND, NAMESPACE
 from hooks.component.model.policies import DeletePolicy
-from hooks.component.model.status import Item, Key, Phase
+from hooks.component.model.status import Item, Phase
 
 _MAX_FORMER_NAMES = 8
 

@@ -6,13 +6,13 @@ gets a new value. So switching the policy on or off restarts nothing, and both a
 
 from collections.abc import Mapping
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import digest
 from hooks.component.engine.read.workloads import config_sources, pod_annotations, with_pod_annotations
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.names import CONFIG_DIGESTS, RESTARTED_FOR
-from hooks.component.model.status import Key
 
 _ABSENT = "absent"
 

@@ -11,6 +11,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import groupby
 
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.text import list_first
 from hooks.component.engine.decide.applying.failed_objects import note_earlier_failures, note_reported_failures
 from hooks.component.engine.decide.applying.jobs import has_run
@@ -35,7 +36,7 @@ from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.status_hints import HintFault
 from hooks.component.model.messages import about, explain
-from hooks.component.model.status import Item, Key, Phase, Readiness
+from hooks.component.model.status import Item, Phase, Readiness
 
 _UNREADY = (Readiness.IN_PROGRESS, Readiness.FAILED)
 

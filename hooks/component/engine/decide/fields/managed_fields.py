@@ -17,6 +17,7 @@ from functools import reduce
 from typing import Any
 
 from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.tool_keys import ARGO_MANAGERS, FLUX_KUSTOMIZATION, HELM_RELEASE, KEPT_MANAGER
 from hooks.component.engine.decide.fields.exclusive_fields import FieldPath, find_displaced
@@ -27,7 +28,6 @@ from hooks.component.engine.read.gitops_annotations import PROTECTING_KEYS, requ
 from hooks.component.model.kinds import SECRET
 from hooks.component.model.names import DELETE_POLICY, SAP_OPERATOR_NAME
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
-from hooks.component.model.status import Key
 
 _CONTROLLER_MANAGERS = re.compile(r"controller|operator|manager|scaler|injector")
 KUBECTL_PREFIX = "kubectl"

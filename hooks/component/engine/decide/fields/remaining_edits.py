@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.applying.reapply import is_exempt_from_reapply
 from hooks.component.engine.decide.fields.edits import FieldChange, FieldEdit, find_edits
@@ -11,7 +12,7 @@ from hooks.component.engine.observe.ownership import is_owned_by
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.gitops_annotations import is_paused
 from hooks.component.model.policies import UpdatePolicy
-from hooks.component.model.status import Item, Key, Phase
+from hooks.component.model.status import Item, Phase
 
 
 def find_remaining_edits(records: Iterable[Item], snapshot: Snapshot) -> tuple[Key, ...]:

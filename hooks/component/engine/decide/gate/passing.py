@@ -6,7 +6,7 @@ The rules in effect are in the status, so that whoever may edit the spec cannot 
 from datetime import datetime
 from typing import NamedTuple
 
-from hooks.component.engine.decide.other_components.dependencies import ComponentName
+from hooks.common.kube_types.keys import Key
 from hooks.component.engine.decide.release.operation import last_operation
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import short_digest
@@ -23,7 +23,7 @@ class Obstacles(NamedTuple):
 
     needs_approval: bool = False
     opens_at: datetime | None = None
-    holder: ComponentName | None = None
+    holder: Key | None = None
 
 
 def with_current_rules(component: Component, approval: Approval) -> Gate:
@@ -60,7 +60,7 @@ def release_token(component: Component, operation: Operation) -> str:
 
 
 def find_obstacles(
-    rules: ReleaseRules | None, token: str, approval: Approval, holder: ComponentName | None, now: datetime
+    rules: ReleaseRules | None, token: str, approval: Approval, holder: Key | None, now: datetime
 ) -> Obstacles:
     if rules is None:
         return Obstacles(holder=holder)

@@ -17,18 +17,20 @@ from itertools import pairwise
 from types import MappingProxyType
 from typing import NamedTuple
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.applying.shared_crds import uses_shared_crd
 from hooks.component.engine.decide.handover.progress import entry_of, guards_data, is_dropped, pending_change
-from hooks.component.engine.decide.other_components.dependencies import ComponentName, qualified_source
+from hooks.component.engine.decide.other_components.dependencies import qualified_source
 from hooks.component.engine.decide.other_components.parents import are_related, has_read, has_rendered
 from hooks.component.engine.decide.rules import find_rules
 from hooks.component.engine.observe.ownership import OwnerId, has_owner, is_deleting, is_foreign, owner_of
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.keys import component_key, has_valid_name
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.policies import AdoptionPolicy
-from hooks.component.model.status import Item, Key, PendingChange
+from hooks.component.model.status import Item, PendingChange
 
 OFFER_TIME = timedelta(seconds=15)
 """For this long, a Component delays a pruning for the sake of a taker with another source."""
@@ -67,9 +69,7 @@ class Giver(NamedTuple):
     """Its parent, and the Components above that."""
 
 
-def find_contested(
-    dependents: Mapping[Key, Dependent], live: Mapping[Key, Raw], owner: OwnerId
-) -> dict[Key, ComponentName]:
+def find_contested(dependents: Mapping[Key, Dependent], live: Mapping[Key, Raw], owner: OwnerId) -> dict[Key, Key]:
     """Returns the dependents that belong to another Component of this cluster, each with that Component."""
     contested = {}
     for key, obj in live.items():
@@ -82,13 +82,13 @@ def find_contested(
     return contested
 
 
-def other_owner(live: Raw, owner: OwnerId) -> ComponentName | None:
+def other_owner(live: Raw, owner: OwnerId) -> Key | None:
     """Returns the object's owner, if that is another Component in the same cluster."""
     parts = owner_of(live).split("/")
     if not is_foreign(live, owner) or len(parts) != 3 or parts[0] != owner.cluster:
         return None
-    name = ComponentName(*parts[1:])
-    return name if name.valid else None
+    name = component_key(*parts[1:])
+    return name if has_valid_name(name) else None
 
 
 def find_offers(taker: Component, owners: Mapping[Key, Giver], live: Mapping[Key, Raw], now: datetime) -> Offers:

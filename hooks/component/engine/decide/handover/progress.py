@@ -1,6 +1,7 @@
 """Reads from a live Component how far it is with handing its objects over."""
 
 from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.read.component import confirms_pruning
 from hooks.component.engine.read.digest import short_digest
@@ -8,7 +9,7 @@ from hooks.component.engine.read.workloads import values_at
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.kinds import SECRET
 from hooks.component.model.names import DROPPED
-from hooks.component.model.status import Key, PendingChange, Phase, Reason
+from hooks.component.model.status import PendingChange, Phase, Reason
 
 
 def is_dropped(component: Raw) -> bool:

@@ -22,13 +22,10 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from types import MappingProxyType
 from typing import NamedTuple
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.handover.progress import entry_of, is_dropped, pending_change, unwritten_entries
-from hooks.component.engine.decide.other_components.dependencies import (
-    ComponentName,
-    dependency_summary,
-    qualified_source,
-)
+from hooks.component.engine.decide.other_components.dependencies import dependency_summary, qualified_source
 from hooks.component.engine.decide.other_components.parents import (
     are_related,
     has_read,
@@ -38,9 +35,10 @@ from hooks.component.engine.decide.other_components.parents import (
 )
 from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.read.workloads import values_at
+from hooks.component.model.keys import component_key, component_key_of
 from hooks.component.model.kinds import COMPONENT_KIND, CONFIG_MAP, SECRET
 from hooks.component.model.names import DROPPED, OWNER_ID, ROOT
-from hooks.component.model.status import Key, Phase, State
+from hooks.component.model.status import Phase, State
 
 _GENERATED_NAME = re.compile(r"(.+)-[2456789bcdfghkmt]{10}")
 """The name of a ConfigMap or Secret with the hash that kustomize appends."""
@@ -61,7 +59,7 @@ class Takers(NamedTuple):
 
     claims: Mapping[Key, str] = MappingProxyType({})
     """The objects that are kept for another Component, each with the reason."""
-    reading: tuple[ComponentName, ...] = ()
+    reading: tuple[Key, ...] = ()
     """The Components that will soon know whether they take something."""
     has_other_sources: bool = False
     """A parent, child or sibling has another source, which the same commit may have changed."""
@@ -128,8 +126,8 @@ def without_hash(key: Key) -> Key | None:
 
 def find_peers(giver: Raw, components: Iterable[Raw], digest: str | None) -> Peers:
     """`digest` is that of the files in which the giver has dropped the objects."""
-    by_name = {ComponentName.of(raw): raw for raw in components}
-    others = [raw for name, raw in by_name.items() if name != ComponentName.of(giver) and can_hand_over(giver, raw)]
+    by_name = {component_key_of(raw): raw for raw in components}
+    others = [raw for name, raw in by_name.items() if name != component_key_of(giver) and can_hand_over(giver, raw)]
     source = qualified_source(giver)
     has_other_sources = any(are_related(giver, raw) and qualified_source(raw) != source for raw in others)
     peers = [raw for raw in others if not _is_leaving(raw, by_name)]
@@ -155,20 +153,20 @@ def _pin_of(component: Raw) -> tuple[str, str]:
 
 def can_hand_over(giver: Raw, taker: Raw) -> bool:
     """Says whether the Components apply to the same cluster, and belong to the same team or repository."""
-    is_same_namespace = ComponentName.of(giver).namespace == ComponentName.of(taker).namespace
+    is_same_namespace = component_key_of(giver).namespace == component_key_of(taker).namespace
     giver_cluster, taker_cluster = (dig(raw, "spec", "kubeConfig") for raw in (giver, taker))
     if giver_cluster != taker_cluster or (giver_cluster and not is_same_namespace):
         return False
     return is_same_namespace or are_related(giver, taker) or qualified_source(giver) == qualified_source(taker)
 
 
-def _is_leaving(component: Raw | None, components: Mapping[ComponentName, Raw]) -> bool:
+def _is_leaving(component: Raw | None, components: Mapping[Key, Raw]) -> bool:
     """Says whether the Component, or one above it, is dropped or being deleted."""
     visited = set()
-    while component is not None and ComponentName.of(component) not in visited:
+    while component is not None and component_key_of(component) not in visited:
         if is_dropped(component) or is_deleting(component):
             return True
-        visited.add(ComponentName.of(component))
+        visited.add(component_key_of(component))
         parent = parent_of(component)
         component = components.get(parent) if parent else None
     return False
@@ -188,9 +186,9 @@ def _is_reading(peer: Raw, digest: str | None) -> bool:
 
 def _find_changed_with(giver: Raw, peers: Collection[Raw]) -> Iterator[Raw]:
     """If the parent has changed the giver, yields the parent and the other changed children that are not done."""
-    parent = next((raw for raw in peers if ComponentName.of(raw) == parent_of(giver)), None)
+    parent = next((raw for raw in peers if component_key_of(raw) == parent_of(giver)), None)
     changed = _list_changed_children(parent) if parent else {}
-    if parent is None or ComponentName.of(giver) not in changed:
+    if parent is None or component_key_of(giver) not in changed:
         return
     if _owes_child(parent):
         yield parent
@@ -198,9 +196,9 @@ def _find_changed_with(giver: Raw, peers: Collection[Raw]) -> Iterator[Raw]:
     yield from (raw for raw in siblings if not _has_decided(raw, dig(raw, "status", "lastAttemptedDigest")))
 
 
-def _has_new_spec(peer: Raw, changed: Collection[ComponentName]) -> bool:
+def _has_new_spec(peer: Raw, changed: Collection[Key]) -> bool:
     is_applied = dig(peer, "status", "appliedGeneration") == peer["metadata"]["generation"]
-    return ComponentName.of(peer) in changed and not is_applied
+    return component_key_of(peer) in changed and not is_applied
 
 
 def _owes_child(parent: Raw) -> bool:
@@ -216,12 +214,12 @@ def _is_stuck(peer: Raw) -> bool:
     return dig(peer, "status", "state") in (State.ERROR, State.PENDING)
 
 
-def _list_changed_children(parent: Raw) -> dict[ComponentName, str]:
+def _list_changed_children(parent: Raw) -> dict[Key, str]:
     """Returns the children that the parent's latest revision adds or changes, each with the phase of its record."""
     revision = dig(parent, "status", "revision") or 1
     children = (item for item in values_at(parent, "status", "inventory", "*") if item["kind"] == COMPONENT_KIND[1])
     changed = (item for item in children if item.get("changedIn") == revision)
-    return {ComponentName(item["namespace"], item["name"]): item["phase"] for item in changed}
+    return {component_key(item["namespace"], item["name"]): item["phase"] for item in changed}
 
 
 def has_unwritten_child(component: Raw) -> bool:

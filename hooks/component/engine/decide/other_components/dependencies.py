@@ -5,14 +5,12 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import Iterable, Mapping
 from functools import lru_cache
-from typing import NamedTuple
 
-from hooks.common.advice import ObjectName
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.read.component import waits_for_readiness
 from hooks.component.engine.read.digest import short_digest
-from hooks.component.model.names import OBJECT_NAME
-from hooks.component.model.resources import COMPONENT
+from hooks.component.model.keys import component_key, component_key_of, has_valid_name
 from hooks.component.model.status import Artifact, OperationStage, State
 
 MAX_DEPENDENCIES = 100
@@ -20,39 +18,19 @@ NOT_READY = "is not ready"
 _name_digest = lru_cache(1024)(short_digest)
 
 
-class ComponentName(NamedTuple):
-    namespace: str
-    name: str
-
-    @classmethod
-    def of(cls, component: Raw) -> ComponentName:
-        return cls(component["metadata"]["namespace"], component["metadata"]["name"])
-
-    @property
-    def valid(self) -> bool:
-        return all(map(OBJECT_NAME.fullmatch, self))
-
-    @property
-    def short_id(self) -> str:
-        """Stands for the name in labels, which have room for only 63 characters."""
-        return _name_digest(*self)
-
-    @property
-    def object_name(self) -> ObjectName:
-        return ObjectName(COMPONENT.kind, self.namespace, self.name, COMPONENT.group)
-
-    def __str__(self) -> str:
-        return f"{self.namespace}/{self.name}"
+Edges = Mapping[Key, Iterable[Key]]
 
 
-Edges = Mapping[ComponentName, Iterable[ComponentName]]
+def short_id(component: Key) -> str:
+    """Stands for the Component's name in labels, which have room for only 63 characters."""
+    return _name_digest(component.namespace, component.name)
 
 
-def dependency_names(component: Raw, cross_namespace: bool = True) -> list[ComponentName]:
+def dependency_names(component: Raw, cross_namespace: bool = True) -> list[Key]:
     """Returns the dependencies. It reads the raw spec, whose other fields may be invalid."""
-    namespace = ComponentName.of(component).namespace
+    namespace = component_key_of(component).namespace
     refs = (component.get("spec") or {}).get("dependencies") or ()
-    names = (ComponentName(ref.get("namespace") or namespace, ref.get("name") or "") for ref in refs)
+    names = (component_key(ref.get("namespace") or namespace, ref.get("name") or "") for ref in refs)
     return [name for name in dict.fromkeys(names) if cross_namespace or name.namespace == namespace]
 
 
@@ -62,10 +40,12 @@ def check_dependency_names(component: Raw, cross_namespace: bool = True) -> str 
     if len(names) > MAX_DEPENDENCIES:
         return f"spec.dependencies has {len(names)} entries: use at most {MAX_DEPENDENCIES}"
     for name in names:
-        if not name.valid:
-            return f"spec.dependencies has {str(name)[:80]!r}, which is not a valid Component name"
-        if name.namespace != ComponentName.of(component).namespace and not cross_namespace:
-            return f"spec.dependencies has {name}, but the setting cross-namespace-dependencies is false: remove it"
+        if not has_valid_name(name):
+            return f"spec.dependencies has {name.path[:80]!r}, which is not a valid Component name"
+        if name.namespace != component_key_of(component).namespace and not cross_namespace:
+            return (
+                f"spec.dependencies has {name.path}, but the setting cross-namespace-dependencies is false: remove it"
+            )
     return None
 
 
@@ -128,14 +108,14 @@ def _can_pass(component: Raw, dependency: Raw) -> bool:
 
 def qualified_source(component: Raw) -> Raw:
     """Returns `spec.sourceRef` with explicit Namespaces: equal names in two Namespaces are two sources."""
-    namespace, refs = ComponentName.of(component).namespace, (component.get("spec") or {}).get("sourceRef") or {}
+    namespace, refs = component_key_of(component).namespace, (component.get("spec") or {}).get("sourceRef") or {}
     used = {kind: ref for kind, ref in refs.items() if ref}
     return {
         kind: (ref.get("namespace") or namespace, ref["name"]) if "name" in ref else ref for kind, ref in used.items()
     }
 
 
-def find_cycle(start: ComponentName, edges: Edges) -> list[ComponentName]:
+def find_cycle(start: Key, edges: Edges) -> list[Key]:
     """Returns the shortest path from a Component back to itself, with both ends; empty if there is none."""
     previous = _reachable(start, edges)
     if start not in previous:
@@ -146,9 +126,9 @@ def find_cycle(start: ComponentName, edges: Edges) -> list[ComponentName]:
     return path[::-1]
 
 
-def _reachable(start: ComponentName, edges: Edges) -> dict[ComponentName, ComponentName]:
+def _reachable(start: Key, edges: Edges) -> dict[Key, Key]:
     """Returns all Components that are reachable from `start`, each with its predecessor on the path."""
-    previous: dict[ComponentName, ComponentName] = {}
+    previous: dict[Key, Key] = {}
     queue = deque([start])
     while queue:
         name = queue.popleft()
@@ -170,21 +150,21 @@ class DependencyGraph:
     """The dependencies of all Components."""
 
     def __init__(self, components: list[Raw], cross_namespace: bool) -> None:
-        self.dependencies = {ComponentName.of(raw): dependency_names(raw, cross_namespace) for raw in components}
-        self.dependers: dict[ComponentName, list[ComponentName]] = {}
+        self.dependencies = {component_key_of(raw): dependency_names(raw, cross_namespace) for raw in components}
+        self.dependers: dict[Key, list[Key]] = {}
         for name, others in self.dependencies.items():
             for other in others:
                 self.dependers.setdefault(other, []).append(name)
         deleting = (raw for raw in components if raw["metadata"].get("deletionTimestamp"))
-        self.deleting = {ComponentName.of(raw): raw["metadata"].get("uid") for raw in deleting}
+        self.deleting = {component_key_of(raw): raw["metadata"].get("uid") for raw in deleting}
         """The UIDs of the Components that are being deleted."""
 
-    def remove_dependency(self, depender: ComponentName, dependency: ComponentName) -> None:
+    def remove_dependency(self, depender: Key, dependency: Key) -> None:
         if dependency in self.dependencies[depender]:
             self.dependencies[depender].remove(dependency)
             self.dependers[dependency].remove(depender)
 
-    def blockers(self, name: ComponentName) -> list[ComponentName]:
+    def blockers(self, name: Key) -> list[Key]:
         """Returns the Components that must be deleted first. A cycle is deleted once nothing else depends on it."""
         dependers = _reachable(name, self.dependers).keys()
         if dependers <= _reachable(name, self.dependencies).keys() & self.deleting.keys():

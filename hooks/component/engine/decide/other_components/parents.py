@@ -6,33 +6,34 @@ that commit at the same time, so the child would otherwise apply the new files w
 
 from datetime import timedelta
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.handover.progress import entry_of, ready_reason
-from hooks.component.engine.decide.other_components.dependencies import ComponentName, qualified_source
+from hooks.component.engine.decide.other_components.dependencies import qualified_source
 from hooks.component.engine.observe.ownership import is_deleting, is_root, owner_of
 from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.gate import waiting_release
-from hooks.component.model.kinds import COMPONENT_KIND
-from hooks.component.model.status import Key, Phase, Reason, State
+from hooks.component.model.keys import component_key, component_key_of, has_valid_name
+from hooks.component.model.status import Phase, Reason, State
 
 MAX_PARENT_WAIT = timedelta(seconds=30)
 """A parent that has not rendered the revision after this time must not hold up its children any longer."""
 
 
-def parent_of(component: Raw) -> ComponentName | None:
+def parent_of(component: Raw) -> Key | None:
     """Returns the Component that applies this one, unless that is this one or a Component below it."""
     if is_root(component):
         return None
     parts = owner_of(component).split("/")
-    parent = ComponentName(*parts[1:]) if len(parts) == 3 else None
-    return parent if parent and parent.valid and parent != ComponentName.of(component) else None
+    parent = component_key(*parts[1:]) if len(parts) == 3 else None
+    return parent if parent and has_valid_name(parent) and parent != component_key_of(component) else None
 
 
 def are_related(component: Raw, other: Raw) -> bool:
     """Says whether the Components are parent and child, or siblings."""
     parent, other_parent = parent_of(component), parent_of(other)
     are_siblings = parent is not None and parent == other_parent
-    return are_siblings or parent == ComponentName.of(other) or other_parent == ComponentName.of(component)
+    return are_siblings or parent == component_key_of(other) or other_parent == component_key_of(component)
 
 
 def is_pinned(component: Raw) -> bool:
@@ -61,7 +62,7 @@ def has_rendered(component: Raw) -> bool:
     return is_current and ready_reason(component) != Reason.RESTARTING
 
 
-def has_written(parent: Raw, child: ComponentName) -> bool:
+def has_written(parent: Raw, child: Key) -> bool:
     """Says whether a child has the spec of its parent's current revision."""
     return has_rendered(parent) and _record_of(child, parent).get("phase") != Phase.SCHEDULED_FOR_APPLICATION
 
@@ -74,7 +75,7 @@ def must_wait_for_parent(child: Raw, parent: Raw, digest: str | None, waited: ti
         has_attempted = dig(parent, "status", "lastAttemptedDigest") == digest
         has_failed = has_attempted and dig(parent, "status", "state") == State.ERROR
         return not has_failed and waited < MAX_PARENT_WAIT
-    record = _record_of(ComponentName.of(child), parent)
+    record = _record_of(component_key_of(child), parent)
     if not record or record.get("digest") == applied_digest(child):
         return False
     # The parent has dropped the child, holds its new spec back in a wave, or has written it since the child was read.
@@ -85,11 +86,11 @@ def is_held_by_parent(child: Raw, parent: Raw, digest: str | None) -> bool:
     """Says whether the parent has a waiting release that changes the child, or has yet to apply that release to it."""
     if not follows_same_source(parent, child):
         return False
-    name = ComponentName.of(child)
+    name = component_key_of(child)
     waiting = waiting_release(parent)
-    if waiting and entry_of(Key(*COMPONENT_KIND, *name)) in waiting.children:
+    if waiting and entry_of(name) in waiting.children:
         return True
-    if dig(child, "status", "gate", "waiting", "heldBy") != str(ComponentName.of(parent)):
+    if dig(child, "status", "gate", "waiting", "heldBy") != component_key_of(parent).path:
         return False
     if not _has_decided(parent, digest):
         return True
@@ -109,9 +110,9 @@ def _has_decided(parent: Raw, digest: str | None) -> bool:
     return has_attempted and (has_rendered(parent) or waiting_release(parent) is not None)
 
 
-def _record_of(child: ComponentName, parent: Raw) -> Raw:
+def _record_of(child: Key, parent: Raw) -> Raw:
     """Returns the child's entry in the inventory, or an empty one."""
     for item in dig(parent, "status", "inventory") or ():
-        if tuple(item.get(part) for part in ("group", "kind", "namespace", "name")) == (*COMPONENT_KIND, *child):
+        if tuple(item.get(part) for part in ("group", "kind", "namespace", "name")) == child:
             return dict(item)
     return {}

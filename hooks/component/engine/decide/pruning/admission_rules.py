@@ -7,6 +7,7 @@ its own removal waiting, and no revert could end the outage.
 import re
 from collections.abc import Collection, Iterable, Sequence
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.applying.object_steps import ObjectPlanner
 from hooks.component.engine.decide.order import WEBHOOK_KINDS
@@ -17,7 +18,7 @@ from hooks.component.engine.decide.steps import Plan, Snapshot, Step
 from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.workloads import values_at
-from hooks.component.model.status import Item, Key, Phase
+from hooks.component.model.status import Item, Phase
 
 _GROUP = "admissionregistration.k8s.io"
 _POLICY = (_GROUP, "ValidatingAdmissionPolicy")

@@ -4,6 +4,7 @@ This counts only under the default of `prune`. A user who has chosen `confirm-da
 asked, because the most careful setting wins.
 """
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.component import effective_prune_policy
@@ -13,7 +14,6 @@ from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.names import DELETE_POLICY
 from hooks.component.model.policies import DeletePolicy, PrunePolicy
-from hooks.component.model.status import Key
 
 
 def has_advance_consent(live: Raw, kinds: Kinds, *, deleting: bool) -> bool:

@@ -6,6 +6,7 @@ objects. Where the need is unknown, everything of a fitting kind counts that was
 
 from collections.abc import Collection, Iterator, Mapping
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.read.workloads import values_at
 from hooks.component.model.kinds import (
@@ -18,7 +19,6 @@ from hooks.component.model.kinds import (
     SECRET,
     SERVICE_ACCOUNT,
 )
-from hooks.component.model.status import Key
 
 _SOURCE_FIELDS = (("sourceRef",), ("include", "*", "repository"))
 """Where a Flux source refers to another one. A Component has its reference one level deeper."""

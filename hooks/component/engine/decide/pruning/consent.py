@@ -9,6 +9,7 @@ from collections.abc import Iterable
 from itertools import accumulate
 
 from hooks.common.kube_types.confirmed_data import ConfirmedData, Identity
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.tool_keys import CONFIRMED_DATA, DELETION_CONFIRMED
 from hooks.common.text import list_first
@@ -16,7 +17,6 @@ from hooks.component.engine.decide.pruning.keep_or_delete import DeletePolicies,
 from hooks.component.engine.read.confirmation import UNLISTED_PREFIX
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import COMPONENT_KIND, is_custom
-from hooks.component.model.status import Key
 
 Annotations = dict[str, str | None]
 _MAX_UNLISTED_LENGTH = 500

@@ -3,6 +3,7 @@
 from typing import NamedTuple
 
 from hooks.common.kube_types.confirmed_data import Identity
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 from hooks.component.engine.decide.handover.progress import has_handed_over_data
@@ -10,7 +11,6 @@ from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
 from hooks.component.engine.read.described import find_switch, has_handed_over
 from hooks.component.model.descriptions import Kinds
 from hooks.component.model.kinds import COMPONENT_KIND, CRD, deletes_pvcs
-from hooks.component.model.status import Key
 
 
 class DataLoss(NamedTuple):

@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
@@ -25,7 +26,7 @@ from hooks.component.engine.read.workloads import claim_names, pod_spec, values_
 from hooks.component.model import remedies
 from hooks.component.model.kinds import DEPLOYMENT, HPA, SERVING_KINDS, is_custom
 from hooks.component.model.messages import about, sentences
-from hooks.component.model.status import Item, Key, Readiness
+from hooks.component.model.status import Item, Readiness
 
 _CLOCK_SKEW = timedelta(minutes=1)
 

@@ -13,6 +13,7 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.common.kube_types.confirmed_data import ConfirmedData, Identity
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.handover.offers import OFFER_TIME, PATIENCE
 from hooks.component.engine.decide.pruning.child_needs import find_needs
@@ -45,7 +46,7 @@ from hooks.component.model.kinds import (
     SERVING_KINDS,
     covers_kind,
 )
-from hooks.component.model.status import Item, Key
+from hooks.component.model.status import Item
 
 _STAYING = (Verdict.AFTER_CONSENT, Verdict.LATER)
 _REPLACED_IN_EACH_RELEASE = (CONFIG_MAP, JOB)

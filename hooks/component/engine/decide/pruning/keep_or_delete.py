@@ -19,6 +19,7 @@ from enum import Enum, auto
 from typing import NamedTuple
 
 from hooks.common.kube_types.confirmed_data import ConfirmedData, Identity
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import parse_time
 from hooks.component.engine.conversion.hook_records import is_unconverted_hook
@@ -47,7 +48,7 @@ from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import COMPONENT_KIND, CRD, NAMESPACE, RUN_KINDS, STATEFUL_SET
 from hooks.component.model.names import HOOK_RUN, UPDATE_POLICY
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy, read_policy
-from hooks.component.model.status import Item, Key, LeftResource, OperationStage, OperationType, Reason
+from hooks.component.model.status import Item, LeftResource, OperationStage, OperationType, Reason
 
 _BY_POLICY = "by its delete policy"
 

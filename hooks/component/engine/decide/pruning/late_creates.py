@@ -16,10 +16,11 @@ Components is.
 from collections.abc import Iterable, Mapping
 from datetime import datetime, timedelta
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.observe.ownership import OwnerId, is_owned_by
 from hooks.component.engine.read.digest import digest
-from hooks.component.model.status import ExistingObjects, Item, Key
+from hooks.component.model.status import ExistingObjects, Item
 
 SETTLE_TIME = timedelta(seconds=3)
 """The longest time in which a write of an abandoned pass can take effect."""

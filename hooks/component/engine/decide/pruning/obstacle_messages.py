@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.text import list_first
 from hooks.component.engine.decide.pruning.related_objects import Obstacle, Problem, Removal
 from hooks.component.engine.decide.rules import Prune
@@ -12,7 +13,6 @@ from hooks.component.engine.read.described import find_switch
 from hooks.component.model import remedies
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.messages import about, explain, first_listed, join_messages
-from hooks.component.model.status import Key
 
 _NEEDS_PERMISSION = "the operator or this Component needs permission to list"
 

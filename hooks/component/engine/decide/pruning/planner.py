@@ -5,6 +5,7 @@ from datetime import datetime, timedelta
 from itertools import accumulate, groupby, starmap
 
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 from hooks.component.engine.decide.applying.shared_crds import handover_patch, is_shared_with, leave_patch
@@ -55,7 +56,7 @@ from hooks.component.model.kinds import COMPONENT_KIND, CRD, NAMESPACE, PVC, SEC
 from hooks.component.model.messages import about, explain
 from hooks.component.model.names import DELETE_POLICY, OWNER_ID
 from hooks.component.model.policies import DeletePolicy, to_kebab
-from hooks.component.model.status import Item, Key, Phase, Readiness
+from hooks.component.model.status import Item, Phase, Readiness
 
 _MAX_CLAIM_POLL_DELAY = timedelta(seconds=60)
 _MAX_TOKENS_LENGTH = 900
@@ -184,7 +185,7 @@ class PrunePlanner(PlanBuilder):
         names, since = list_first(list(map(str, self._offered))), max(self._offered.values())
         reading, now = self._snapshot.takers.reading, self._snapshot.now
         if awaits_reader(since, self._snapshot):
-            others = list_first([f"Component {name}" for name in reading])
+            others = list_first([str(name) for name in reading])
             wait = Message(f"waiting for {others} to read this source before pruning {names}, which may be moving")
             return plan._replace(waits=(wait,), retry_at=now + min(max(now - since, MIN_POLL_DELAY), POLL_DELAY))
         seconds = OFFER_TIME.total_seconds()

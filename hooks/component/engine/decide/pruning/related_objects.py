@@ -13,6 +13,7 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.common.kube_types.confirmed_data import resource_entry
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.kind_description import ObjectSwitch
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.pruning.keep_or_delete import Verdict, consent_token
@@ -29,7 +30,7 @@ from hooks.component.model.kinds import NAMESPACE
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import Item, Key
+from hooks.component.model.status import Item
 
 _TO_DELETE = (Verdict.YES, Verdict.AFTER_UPGRADE)
 _POSTPONED = (Verdict.AFTER_CONSENT, Verdict.AFTER_UPGRADE, Verdict.LATER)

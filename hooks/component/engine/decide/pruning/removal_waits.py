@@ -16,6 +16,7 @@ With `spec.wait: false`, only data waits once everything is written. `PrunePlann
 from collections.abc import Sequence
 from math import inf
 
+from hooks.common.kube_types.keys import Key
 from hooks.component.engine.decide.applying.past_readiness import has_been_ready, is_unready
 from hooks.component.engine.decide.pruning.early_pruning import find_in_the_way
 from hooks.component.engine.decide.pruning.inventory_verdicts import find_dropped
@@ -26,7 +27,7 @@ from hooks.component.engine.read.component import Component, waits_for_readiness
 from hooks.component.engine.read.described import has_handed_over, lacks_resource
 from hooks.component.model.health_checks import rules_of
 from hooks.component.model.kinds import COMPONENT_KIND, FIREWALL_RULE, SERVING_KINDS
-from hooks.component.model.status import Item, Key, Phase, Readiness, State
+from hooks.component.model.status import Item, Phase, Readiness, State
 
 
 def find_awaited(plan: Plan, starting: Sequence[Item], snapshot: Snapshot, holds_all: bool = False) -> dict[Key, Key]:

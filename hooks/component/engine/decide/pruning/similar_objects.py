@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from datetime import timedelta
 
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dig
 from hooks.common.times import parse_time
 from hooks.component.engine.decide.steps import Snapshot
@@ -15,7 +16,7 @@ from hooks.component.engine.read.described import former_key, resource_id
 from hooks.component.model import remedies
 from hooks.component.model.kinds import COMPONENT_KIND, PVC
 from hooks.component.model.messages import about
-from hooks.component.model.status import Item, Key
+from hooks.component.model.status import Item
 
 _CLOCK_SKEW = timedelta(seconds=2)
 

@@ -4,6 +4,7 @@ from collections.abc import Container, Iterable, Sequence
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.release.operation import RULES_VERSION, is_unchanged_since_success
 from hooks.component.engine.read.component import Component, waits_for_readiness
@@ -13,7 +14,6 @@ from hooks.component.engine.read.helm_hooks import split_hooks
 from hooks.component.model.names import APPROVE, CONFIRM, DIGEST, ROLLBACK, TEST_AT
 from hooks.component.model.status import (
     Item,
-    Key,
     Operation,
     OperationStage,
     OperationType,

@@ -9,6 +9,7 @@ from datetime import datetime, timedelta
 from typing import Any, NamedTuple
 
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.kind_description import RESTORE, IrreversibleField, KindDescription
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
@@ -36,7 +37,7 @@ from hooks.component.model.descriptions import Kinds
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import CRD, SECRET, is_custom
 from hooks.component.model.messages import about
-from hooks.component.model.status import Item, Key, Readiness
+from hooks.component.model.status import Item, Readiness
 
 _AT_ONCE = timedelta(seconds=1)
 READ_WHOLE = (CRD, SECRET)

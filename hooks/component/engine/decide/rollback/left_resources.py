@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Mapping
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.ownership import is_deleting
@@ -13,7 +14,7 @@ from hooks.component.engine.read.described import (
     resource_id,
 )
 from hooks.component.model.descriptions import Kinds
-from hooks.component.model.status import Key, LeftResource
+from hooks.component.model.status import LeftResource
 
 _MAX_RECORDS = 200
 

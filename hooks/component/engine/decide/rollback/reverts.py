@@ -12,6 +12,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from hooks.common.advice import Message
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from hooks.common.text import list_first
@@ -25,7 +26,7 @@ from hooks.component.model import remedies
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import is_custom
 from hooks.component.model.messages import explain
-from hooks.component.model.status import Item, Key
+from hooks.component.model.status import Item
 
 
 def with_reverted_renames(snapshot: Snapshot, inventory: Iterable[Item]) -> dict[Key, Dependent]:

@@ -9,6 +9,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import reduce
 from typing import Any, NamedTuple
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.fields.ignored_fields import with_live_values
 from hooks.component.engine.decide.fields.managed_fields import merge_fields, without_path
@@ -28,7 +29,7 @@ from hooks.component.engine.read.workloads import (
 )
 from hooks.component.model.names import RESTARTED_FOR, SAP_OPERATOR_NAME
 from hooks.component.model.policies import UpdatePolicy
-from hooks.component.model.status import CarriedFields, Key
+from hooks.component.model.status import CarriedFields
 
 CARRYING_MANAGER = "before-replacement"
 """The manager of the carried fields. If only the operator had them, its next update would remove them."""

@@ -1,0 +1,20 @@
+"""The keys of Components."""
+
+from hooks.common.kube_types.keys import Key
+from hooks.common.kube_types.objects import Raw
+from hooks.component.model.names import OBJECT_NAME
+from hooks.component.model.resources import COMPONENT
+
+
+def component_key(namespace: str, name: str) -> Key:
+    return Key(COMPONENT.group, COMPONENT.kind, namespace, name)
+
+
+def component_key_of(component: Raw) -> Key:
+    """Reads only the metadata, because a summary or an item of a list may lack `apiVersion` and `kind`."""
+    return component_key(component["metadata"]["namespace"], component["metadata"]["name"])
+
+
+def has_valid_name(key: Key) -> bool:
+    """Says whether a Component can have this Namespace and this name."""
+    return all(map(OBJECT_NAME.fullmatch, (key.namespace, key.name)))
