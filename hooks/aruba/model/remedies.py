@@ -375,9 +375,9 @@ BIND_SECRETS_ROLE = Remedy(
 )
 RETYPE_SECRET = Remedy(
     "retype-secret",
-    "The operator finds no Secret of the required type under the name in the spec. The advice applies if the Secret "
+    "The operator finds no Secret of the required type under the name in the spec. The command applies if the Secret "
     "exists with another type.",
-    "The type of a Secret cannot change, so replace a Secret of another type with a copy. To do so",
+    "Create the Secret with this type and key. A type cannot change, so to replace a Secret of another type",
     "kubectl patch {object} --type=merge -p {patch} --dry-run=client -o yaml | kubectl replace --force -f -",
     first="correct the type in its manifest or chart if it has one",
 )

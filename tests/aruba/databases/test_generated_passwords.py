@@ -36,11 +36,11 @@ async def stored_password(system: System) -> str | None:
 async def test_no_password_is_sent_before_it_is_stored_and_a_lost_response_keeps_it():
     async with running_system(replicas=2) as system:
         await create_dbaas(system)
-        with inject(system.net, KUBE, respond_with_status(403, "Forbidden"), matching("POST", "/secrets")):
+        refusal = respond_with_status(403, "Forbidden", message="admission webhook: you cannot create this Secret")
+        with inject(system.net, KUBE, refusal, matching("POST", "/secrets")):
             await system.apply(dbaas_user(passwordFrom=GENERATED))
-            assert "has not let the operator create" in await until_reason_message(
-                system, "DBaaSUser", "SecretUnavailable"
-            )
+            message = await until_reason_message(system, "DBaaSUser", "SecretUnavailable")
+            assert "has not let the operator create: check the quota, the admission policies" in message
             assert await system.calls(method="POST", path="/users$") == []
         await system.inject_faults(
             {"match": {"method": "POST", "path": "/users$"}, "times": 1, "then": {"drop": "after"}}

@@ -8,8 +8,8 @@ from typing import NamedTuple
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.fingerprint import Fingerprint
 from hooks.aruba.engine.read.secrets import (
+    REFUSED_WRITE_ADVICE,
     SecretRead,
-    advise_role_binding,
     describe_key,
     is_generated,
     read_secret,
@@ -88,9 +88,7 @@ async def store_generated_password(ctx: Context, kube: KubePort) -> Failure | Ku
     text = f"{describe_key(field.name, key, namespace)}, which Kubernetes has not let the operator create"
     if not created.permanent:
         return created._replace(text=text)
-    if created.code == 403 and "cannot " in created.server_message:
-        return _unavailable(SecretRead(error=text, advice=advise_role_binding(namespace, created)))
-    return _unavailable(SecretRead(error=f"{text}: check the quota and admission policies of the Namespace"))
+    return _unavailable(SecretRead(error=f"{text}: {REFUSED_WRITE_ADVICE}"))
 
 
 def _random_password() -> str:

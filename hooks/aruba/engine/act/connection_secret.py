@@ -17,7 +17,7 @@ from hooks.aruba.engine.decide.failures import rule_for
 from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.fingerprint import Fingerprint
-from hooks.aruba.engine.read.secrets import advise_role_binding, read_secret, rotated_key
+from hooks.aruba.engine.read.secrets import REFUSED_WRITE_ADVICE, advise_role_binding, read_secret, rotated_key
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.marks import CONNECTION
 from hooks.aruba.model.output import Accepted, Download, Written
@@ -234,7 +234,7 @@ class _SecretWriter:
         if not failure.permanent:
             return failure._replace(text=f"cannot write {self._description}") if on_write else failure
         text = f"Kubernetes refuses to write {self._description}"
-        if on_write and not (failure.code == 403 and "cannot " in failure.server_message):
-            advice = "check the quota and admission policies of the Namespace, or delete the Secret if it is immutable"
+        if on_write:
+            advice = f"{REFUSED_WRITE_ADVICE}, or delete the Secret if it is immutable"
             return SecretState(self._recorded, UNAVAILABLE, f"{text}: {advice}")
         return SecretState(self._recorded, UNAVAILABLE, text, advise_role_binding(self._namespace, failure))

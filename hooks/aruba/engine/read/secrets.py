@@ -18,6 +18,9 @@ from hooks.common.reconcile.ports import KubePort
 from hooks.common.webhook_api.requests import Parent
 
 CHART_ADVICE = "ask an administrator to add it to the chart's rbac.userDataSecrets"
+REFUSED_WRITE_ADVICE = "check the quota, the admission policies and the operator's permissions in the Namespace"
+"""Each write follows a read of the same Secret, which already reports a missing binding of the Secrets role."""
+_CHECK_VARIABLE = "Unless an object is about to write it, check the Secret's name, key and type. Opaque is not accepted"
 _RESTORE_GENERATED = (
     "The operator generates a password only for a new user, so restore the Secret from your backup. A Secret with "
     "another value changes the password, which its clients then need too"
@@ -75,11 +78,11 @@ async def read_key(
 
 def _describe_missing(prefix: str, key: SecretKey, types: tuple[str, ...], namespace: str) -> SecretRead:
     text = f"{prefix}, but no such Secret has the type {' or '.join(types)} and the key {key.key!r}"
-    step = "Create the Secret, or add the key"
     if CONNECTION in types:
-        step = "Unless an object is about to write it, check the Secret's name, key and type. Opaque is not accepted"
-    retype = remedies.RETYPE_SECRET.advise(_secret_subject(namespace, key), patch=f'{{"type":"{types[-1]}"}}')
-    return SecretRead(error=text, advice=(remedies.advise_step(step), retype), is_missing=True)
+        advice = remedies.advise_step(_CHECK_VARIABLE)
+    else:
+        advice = remedies.RETYPE_SECRET.advise(_secret_subject(namespace, key), patch=f'{{"type":"{types[-1]}"}}')
+    return SecretRead(error=text, advice=(advice,), is_missing=True)
 
 
 def _validate_value(mark: Confidential, value: bytes) -> str:
