@@ -126,6 +126,11 @@ def target_group(spec: SecurityRuleSpec) -> str | None:
     return spec.target.value if spec.target.type == "SecurityGroup" else None
 
 
+def has_ports(protocol: object) -> bool:
+    """Whether the port of a rule with this protocol has an effect."""
+    return _normalize_protocol(protocol) not in PORTLESS
+
+
 def to_request(properties: Raw) -> Raw:
     """Converts protocol ALL to `ANY`, port ALL to `*` and an address to a CIDR. `ANY` and ICMP get no port."""
     request = dict(properties)

@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.kinds.cloudserver import POWER_STATES
+from hooks.aruba.kinds.securityrule import has_ports
 from hooks.aruba.manifests.cel_rules import Mutability, mutability_of
 from hooks.aruba.manifests.crd import printer_columns
 from hooks.aruba.model.annotations import MOVED_FROM
@@ -229,7 +230,7 @@ def _rule_facts(obj: ObjectView) -> Iterator[Fact]:
         if name := dig(spec, "target", field, "name"):
             peer = f"{kind} {name}"
     preposition = "to" if spec.get("direction") == "Egress" else "from"
-    port = None if spec.get("protocol") in ("ICMP", "ALL", "ANY") else spec.get("port")
+    port = spec.get("port") if has_ports(spec.get("protocol")) else None
     words = (spec.get("direction"), spec.get("protocol"), port, preposition, peer)
     if peer:
         phrase = one_line(" ".join(str(word) for word in words if word))
