@@ -106,7 +106,7 @@ async def test_deploy_refuses_manifests_that_the_profile_would_leave_out(user, c
     files = PackedFiles("files", {"a.yaml": config_map("a").encode(), "b.json": manifest}, literal=True)
     assert await deploy(user, files) == 0
     assert await deploy(user, files, *FLAG) == 2
-    assert "rename b.json" in capsys.readouterr().err
+    assert "reads only .yaml and .yml: b.json. To apply such a file, rename it" in capsys.readouterr().err
     assert "profile" not in await spec_of_app(user)
     listed = files._replace(files=files.files | {"kustomization.yaml": b"resources: [a.yaml, b.json]"})
     assert await deploy(user, listed, *FLAG) == 0
