@@ -306,5 +306,5 @@ dashboard:
     grafana_dashboard: "1"
 
 # do not set this. If it is missing, `helm upgrade --reuse-values` has kept the defaults of an earlier chart,
-# and the chart then ignores `options.prune: automatic`
+# and the chart then refuses `options.prune: automatic`
 defaultsVersion: 2

@@ -24,12 +24,6 @@ class Settings(CommonSettings):
     """All settings with their defaults; `rate_limit` is in requests per second."""
 
     PREFIX: ClassVar[str] = "ARUBA_"
-    REMOVED: ClassVar[Mapping[str, tuple[str, ...]]] = {
-        "tenant-policy": ("any",),
-        "reference-policy": ("any",),
-        "database-consent": ("false",),
-        "adoption-scope": ("any",),
-    }
 
     api_gateway: str = field(default="https://api.arubacloud.com", metadata=parsed_by(url, protects=True))
     keycloak_url: str = field(default="https://mylogin.aruba.it/auth", metadata=parsed_by(url, protects=True))

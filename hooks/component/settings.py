@@ -1,6 +1,5 @@
 """The settings of the Component operator. Its environment variables begin with `COMPONENT_`."""
 
-from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import ClassVar
 
@@ -47,10 +46,6 @@ class Settings(CommonSettings):
     """The settings that all operators have, and those of this one."""
 
     PREFIX: ClassVar[str] = "COMPONENT_"
-    REMOVED: ClassVar[Mapping[str, tuple[str, ...]]] = {
-        "cross-namespace-sources": ("true",),
-        "shared-sources": ("true", "false"),  # it only made an exception from the other setting
-    }
 
     mode: str = field(default="manage", metadata=parsed_by(one_of("manage", "observe"), protects=True))
     """With `observe`, the operator writes no dependents. It only reports what it would do."""

@@ -43,11 +43,6 @@ def flag_value(path: str, default: bool, description: str) -> ChartValue:
     return ChartValue(path, default, BOOLEAN, description)
 
 
-def removed_flag(path: str) -> ChartValue:
-    """Returns a value that only the schema has, because `helm upgrade --reuse-values` carries it along."""
-    return ChartValue(path, None, BOOLEAN, "has no effect", in_values_file=False, is_documented=False)
-
-
 def _empty_value(schema: Schema, empty: Callable[[], object]) -> Callable[[str, str], ChartValue]:
     """Returns a function that declares a value which is empty by default, from its path and its description."""
     return lambda path, description: ChartValue(path, empty(), schema, description)

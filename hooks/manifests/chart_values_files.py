@@ -17,7 +17,6 @@ class ChartValue(NamedTuple):
     schema: Schema
     description: str
     in_values_file: bool = True
-    is_documented: bool = True
 
 
 def render_values(banner: str, table: Iterable[ChartValue]) -> str:
@@ -95,8 +94,7 @@ def template_defaults(table: Iterable[ChartValue]) -> list[Raw]:
 
 def render_readme(banner: str, intro: str, table: Iterable[ChartValue], outro: str) -> str:
     """Returns README.md: the table of values between two handwritten texts."""
-    documented = (value for value in table if value.is_documented)
-    rows = "".join(f"| `{value.path}` | {_format_default(value)} | {value.description} |\n" for value in documented)
+    rows = "".join(f"| `{value.path}` | {_format_default(value)} | {value.description} |\n" for value in table)
     head = f"<!-- {banner} -->\n"
     return f"{head}{intro}\n## Values\n\n| Value | Default | Description |\n|---|---|---|\n{rows}\n{outro}"
 

@@ -18,7 +18,29 @@ from collections.abc import Iterable, Mapping
 from tests.support.releases import LATEST_RELEASE
 
 CORRECTIONS: dict[str, list[str]] = {
-    "9e2089c4": [],
+    "9e2089c4": [
+        # These values had no effect. The charts accepted them only for an upgrade from the release before.
+        "helm/aruba-cloud-operator > admission > tenants: removed",
+        "helm/aruba-cloud-operator > config > separateTenants: removed",
+        "helm/aruba-cloud-operator > rbac > aggregateToEdit: removed",
+        "helm/aruba-cloud-operator > settings > adoption-scope: removed",
+        "helm/aruba-cloud-operator > settings > blocked-prune-policy: removed",
+        "helm/aruba-cloud-operator > settings > database-consent: removed",
+        "helm/aruba-cloud-operator > settings > reference-policy: removed",
+        "helm/aruba-cloud-operator > settings > tenant-policy: removed",
+        "helm/aruba-cloud-operator > admission.tenants.enabled: False is now refused",
+        "helm/aruba-cloud-operator > config.separateTenants: False is now refused",
+        "helm/aruba-cloud-operator > rbac.aggregateToEdit: False is now refused",
+        "helm/aruba-cloud-operator > rbac.aggregateToEdit: True is now refused",
+        "helm/aruba-cloud-operator > settings.blocked-prune-policy: False is now refused",
+        "helm/aruba-cloud-operator > settings.blocked-prune-policy: True is now refused",
+        "helm/aruba-cloud-operator > settings.database-consent: False is now refused",
+        "helm/component-operator > options > crossNamespaceSources: removed",
+        "helm/component-operator > options > sharedSources: removed",
+        "helm/component-operator > options.crossNamespaceSources: True is now refused",
+        "helm/component-operator > options.sharedSources: False is now refused",
+        "helm/component-operator > options.sharedSources: True is now refused",
+    ],
 }
 
 

@@ -14,7 +14,6 @@ from tests.e2e.pages import follow_page
 from tests.manifests.chart.rendering import MINIMAL_VALUES
 from tests.support.guide_objects import SECOND_VPC
 from tests.support.pages import REPO_ROOT, steps, warnings_in
-from tests.support.releases import BEFORE_GROUP_SWITCHES, extract_release
 
 pytestmark = pytest.mark.real_time
 
@@ -38,12 +37,10 @@ async def is_password_in_sync(env: InstallEnvironment, stack: str) -> bool:
 
 
 async def test_single_groups_are_enabled_on_a_release_that_was_installed_with_kind_groups(tmp_path: Path) -> None:
-    """The old chart has only the list `kindGroups`, so the reused values lack the switches in `enableGroups`."""
-    folder = "helm/aruba-cloud-operator"
+    chart = "./helm/aruba-cloud-operator"
     async with install_environment(tmp_path) as env:
         values = tmp_path / "base.json"
         values.write_text(json.dumps(MINIMAL_VALUES | {"compositeControllers": {"enabled": False}}))
-        chart = extract_release(BEFORE_GROUP_SWITCHES, tmp_path / "released", folder) / folder
         await env.sh(
             f"helm install aruba {chart} -n aruba-system --create-namespace -f {values} --set 'kindGroups={{keys}}'"
         )

@@ -25,7 +25,7 @@ from tests.support.component.user import blueprint, component, config_map
 from tests.support.manifests import cloud_object
 from tests.support.ordinary_user import as_ordinary_user
 from tests.support.pages import GET_STARTED, check_output, steps
-from tests.support.releases import BEFORE_INSTALL_COMMAND, extract_release
+from tests.support.releases import LATEST_RELEASE, extract_release
 
 pytestmark = pytest.mark.real_time
 
@@ -208,9 +208,9 @@ async def test_no_reinstallation_lifts_a_restriction_unasked(tmp_path: Path) -> 
         await env.sh(f"{drop} && {components}")
 
 
-async def test_install_upgrades_the_charts_of_an_earlier_release(tmp_path: Path) -> None:
+async def test_install_upgrades_the_charts_of_the_latest_release(tmp_path: Path) -> None:
     """The Helm releases and the Secret of the API key have custom names. Metacontroller is installed separately."""
-    old = extract_release(BEFORE_INSTALL_COMMAND, tmp_path / "old", "helm") / "helm"
+    old = extract_release(LATEST_RELEASE, tmp_path / "old", "helm") / "helm"
     async with packaged_environment(tmp_path) as env:
         env.write("cloud.yaml", env.with_simulator_url("{config: {existingSecret: key}, settings: {rate-limit: 7}}"))
         await install_metacontroller(env)
@@ -232,7 +232,6 @@ async def test_install_upgrades_the_charts_of_an_earlier_release(tmp_path: Path)
 
         output = await env.sh("aruba-hooks install")
         assert "To run a new build, pass --image-tag" in output
-        assert "can no longer write cloud objects" in output
         assert "Secret default/values, read by default/shop: User editor (RoleBinding default/editor)" in output
         assert "Everybody who has the role edit" not in output
         refusal = await env.sh("aruba-hooks install --strict --dry-run", fails=True)

@@ -119,31 +119,3 @@ settings:
 rbac:
   aggregate: true
 {{- end }}
-
-{{/* The restrictions that the access policies have replaced, each with the value that restricts nothing. */}}
-{{- define "aruba.removed" -}}
-settings.tenant-policy: any
-settings.reference-policy: any
-settings.adoption-scope: any
-settings.database-consent: false
-config.separateTenants: false
-admission.tenants.enabled: false
-{{- end }}
-
-{{/* The objects that an operator without access policies holds back. `install` also finds those without a status. */}}
-{{- define "aruba.heldBack" -}}
-{{- $held := list -}}
-{{- range $served := .Capabilities.APIVersions -}}
-{{- if hasPrefix "arubacloud.com/v1alpha1/" $served -}}
-{{- range $item := (lookup (dir $served) (base $served) "" "").items -}}
-{{- $isLeaving := and $item.metadata.deletionTimestamp (eq (dig "annotations" "arubacloud.com/delete-policy" "" $item.metadata) "orphan") -}}
-{{- range dig "status" "conditions" list $item -}}
-{{- if and (not $isLeaving) (has .reason (list "TenantNotAllowed" "ReferenceNotPermitted" "AdoptionNotAllowed")) -}}
-{{- $held = append $held (printf "%s %s/%s" (base $served) $item.metadata.namespace $item.metadata.name) -}}
-{{- end -}}
-{{- end -}}
-{{- end -}}
-{{- end -}}
-{{- end -}}
-{{- toJson (uniq $held) -}}
-{{- end }}

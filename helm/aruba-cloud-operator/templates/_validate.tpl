@@ -6,7 +6,6 @@
       (include "aruba.wrongCredentials" . | fromJsonArray)
       (include "aruba.wrongVault" . | fromJsonArray)
       (include "aruba.wrongPlaces" . | fromJsonArray)
-      (include "aruba.wrongUpgrade" (list . "arubacloud.com") | fromJsonArray)
       (include "aruba.wrongGroups" . | fromJsonArray)
       (include "aruba.wrongUpstream" . | fromJsonArray) -}}
 {{- if $wrong -}}
@@ -79,7 +78,7 @@
 {{- if .Values.config.existingConfigMap -}}
 {{- range $key, $said := .Values.settings -}}
 {{- /* The access policy repeats adoption-policy, and cannot read it from that ConfigMap. */ -}}
-{{- if not (or (has $key $once) (eq $key "adoption-policy") (hasKey (include "aruba.removed" $ | fromYaml) (print "settings." $key))) -}}
+{{- if not (or (has $key $once) (eq $key "adoption-policy")) -}}
 {{- $wrong = append $wrong (printf "settings.%s has no effect together with config.existingConfigMap: put the setting into that ConfigMap" $key) -}}
 {{- end -}}
 {{- end -}}

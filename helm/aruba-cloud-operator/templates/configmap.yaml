@@ -37,7 +37,7 @@ data:
   vault-ca-file: /etc/aruba/vault-ca/ca.crt
   {{- end }}
   {{- end }}
-  {{- range $key, $said := omit .Values.settings "blocked-prune-policy" "tenant-policy" "reference-policy" "database-consent" "adoption-scope" }}
+  {{- range $key, $said := .Values.settings }}
   {{- if and (not (has $key $once)) (include "aruba.text" $said) }}
   {{ $key }}: {{ include "aruba.text" $said | quote }}
   {{- end }}

@@ -18,23 +18,13 @@
 {{ .Values.options.namespace | default .Release.Namespace }}
 {{- end }}
 
-{{/*
-`helm upgrade --reuse-values` keeps the defaults of the earlier chart, which had `prune: automatic` and no
-defaultsVersion. A template cannot tell that default from a user's value, so it takes the choice that loses no data.
-*/}}
-{{- define "component.ignoresPrune" -}}
-{{- if and (eq .Values.options.prune "automatic") (not (hasKey .givenValues "defaultsVersion")) }}true{{ end -}}
-{{- end }}
-
 {{/* Variables instead of a ConfigMap: when the rollout has ended, no Pod works with the old mode or permissions. */}}
 {{- define "component.env" -}}
 - name: COMPONENT_HOOK_AUTH
   value: {{ .Values.hookAuth.mode | default "required" }}
 - name: COMPONENT_NAMESPACE
   value: {{ include "component.keyNamespace" . | quote }}
-{{- $options := omit .Values.options "namespace" "crossNamespaceSources" "sharedSources" }}
-{{- if include "component.ignoresPrune" . }}{{ $options = omit $options "prune" }}{{ end }}
-{{- range $name, $value := $options }}
+{{- range $name, $value := omit .Values.options "namespace" }}
 {{- with ternary (join "," $value) (include "component.text" $value) (kindIs "slice" $value) }}
 - name: COMPONENT_{{ snakecase $name | upper }}
   value: {{ quote . }}
@@ -114,7 +104,10 @@ defaultsVersion. A template cannot tell that default from a user's value, so it 
 {{- $wrong = append $wrong "rbac.namespaces has no effect with rbac.create: false: remove one of the two" -}}
 {{- end -}}
 {{- $wrong = concat $wrong (include "component.wrongNamespaces" . | fromJsonArray) -}}
-{{- $wrong = concat $wrong (include "component.wrongUpgrade" (list . "core.cs.sap.com") | fromJsonArray) -}}
+{{- /* --reuse-values keeps the defaults of the first chart. Those without defaultsVersion had `prune: automatic`. */ -}}
+{{- if and (eq .Values.options.prune "automatic") (not (hasKey .givenValues "defaultsVersion")) -}}
+{{- $wrong = append $wrong "options.prune is automatic, which deletes data without a question, and --reuse-values may have kept it from the defaults of an earlier chart: upgrade with --reset-then-reuse-values, which keeps only your own values" -}}
+{{- end -}}
 {{- if and .Values.rbac.create (eq (include "component.account" .) "default") -}}
 {{- $wrong = append $wrong "serviceAccount.name is missing or default, so every Pod in the Namespace would get the operator's permissions: specify a ServiceAccount that only the operator uses" -}}
 {{- end -}}
@@ -158,33 +151,4 @@ options:
 rbac:
   namespaces: []
   aggregate: false
-{{- end }}
-
-{{/* The restriction that the access policy has replaced, with the value that restricts nothing. */}}
-{{- define "component.removed" -}}
-options.crossNamespaceSources: true
-{{- end }}
-
-{{/* The Components that an operator without the access policy holds back, because their source is not shared. */}}
-{{- define "component.heldBack" -}}
-{{- $held := list -}}
-{{- $crd := lookup "apiextensions.k8s.io/v1" "CustomResourceDefinition" "" "components.core.cs.sap.com" -}}
-{{- $options := dig "metadata" "annotations" "arubacloud.com/restrictions" "{}" $crd | fromJson | dig "options" dict -}}
-{{- if eq (toString $options.crossNamespaceSources) "false" -}}
-{{- range $item := (lookup "core.cs.sap.com/v1alpha1" "Component" "" "").items -}}
-{{- range $field, $ref := $item.spec.sourceRef -}}
-{{- $users := list $ref.namespace -}}
-{{- range $served := $.Capabilities.APIVersions -}}
-{{- if and $ref.namespace $options.sharedSources (hasPrefix "source.toolkit.fluxcd.io/" $served) (eq (lower $field) (print "flux" (base $served) | lower)) -}}
-{{- $source := lookup (dir $served) (base $served) $ref.namespace $ref.name -}}
-{{- $users = dig "metadata" "annotations" "component-operator.cs.sap.com/allow-references-from" "" $source | nospace | splitList "," | concat $users -}}
-{{- end -}}
-{{- end -}}
-{{- if and $ref.namespace (not (or (has $item.metadata.namespace $users) (has "*" $users))) -}}
-{{- $held = append $held (printf "Component %s/%s" $item.metadata.namespace $item.metadata.name) -}}
-{{- end -}}
-{{- end -}}
-{{- end -}}
-{{- end -}}
-{{- toJson $held -}}
 {{- end }}

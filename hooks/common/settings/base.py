@@ -15,7 +15,6 @@ from hooks.common.settings.parsers import Parse, count, level, one_of, tokens
 
 S = TypeVar("S", bound="CommonSettings")
 
-REMOVED_SETTINGS_PAGE = "docs/operate/upgrade.md#replace-consents-with-rolebindings"
 _SERVICE_VARIABLE = re.compile(r"_(SERVICE_HOST|SERVICE_PORT(_\w+)?|PORT|PORT_\d+_(TCP|UDP|SCTP)(_\w+)?)$")
 """Matches variables that Kubernetes sets for each Service; the name of a Service may begin like `PREFIX`."""
 
@@ -44,11 +43,6 @@ class CommonSettings:
     """The settings of every operator. `body_limit` is in bytes. Fields without `repr` are secret and never shown."""
 
     PREFIX: ClassVar[str]
-    REMOVED: ClassVar[Mapping[str, tuple[str, ...]]] = {}
-    """The keys of settings that RoleBindings have replaced, each with the values that restricted nothing.
-
-    Any other value is an error. If it were ignored, the operator would act on the objects that it has held back.
-    """
 
     hook_auth: str = field(default="required", metadata=parsed_by(one_of("required", "none")))
     hook_token: tuple[str, ...] = field(default=(), repr=False, metadata=parsed_by(tokens))
@@ -96,7 +90,7 @@ class CommonSettings:
             except ValueError as fault:
                 faults.append(_describe_invalid(spec, raw, source, fault))
         loaded = cls(**values)
-        faults += [*_describe_missing(loaded, faults), *loaded.conflicts(), *_describe_removed(cls, files, environ)]
+        faults += [*_describe_missing(loaded, faults), *loaded.conflicts()]
         remarks = (*_describe_unknown(cls, files, environ), *loaded.remarks())
         return LoadResult(None if faults else loaded, tuple(faults), remarks)
 
@@ -141,24 +135,13 @@ def _describe_location(settings: CommonSettings, spec: Field[Any]) -> str:
     return f"as file {_key(spec)} in {folder} or in {settings.variable(spec.name)}"
 
 
-def _describe_removed(cls: type[CommonSettings], files: Mapping[str, str], environ: Mapping[str, str]) -> Iterator[str]:
-    for key, unrestricted in cls.REMOVED.items():
-        variable = cls.variable(key)
-        raw, source = (files[key], f"file {key}") if key in files else (environ.get(variable), variable)
-        if raw is not None and (value := strip_invisible(raw)) not in unrestricted:
-            yield (
-                f"{key}: {value[:80]!r} ({source}): this setting no longer exists, and objects that it holds back "
-                f"would be released: follow {REMOVED_SETTINGS_PAGE}, and then remove the setting"
-            )
-
-
 def _describe_unknown(cls: type[CommonSettings], files: Mapping[str, str], environ: Mapping[str, str]) -> Iterator[str]:
     keys = {_key(spec) for spec in cls.all_fields()}
     variables = {cls.variable(key) for key in (*keys, *(spec.metadata["alias"] for spec in cls.all_fields())) if key}
-    for key in sorted(files.keys() - keys - cls.REMOVED.keys()):
+    for key in sorted(files.keys() - keys):
         yield f"{key}: unknown key, ignored{_suggest(key, keys)}"
     prefixed = {name for name in environ if name.startswith(cls.PREFIX) and not _SERVICE_VARIABLE.search(name)}
-    for name in sorted(prefixed - variables - set(map(cls.variable, cls.REMOVED))):
+    for name in sorted(prefixed - variables):
         yield f"{name}: unknown variable, ignored{_suggest(name, variables)}"
 
 

@@ -18,7 +18,6 @@ from hooks.manifests.chart_values import (
     name_value,
     one_of,
     pod_values,
-    removed_flag,
 )
 from hooks.manifests.chart_values_files import ChartValue
 from hooks.manifests.metacontroller import METACONTROLLER_VALUES
@@ -127,7 +126,6 @@ VALUES = (
         2,
         integer(1, 1000),
         "do not set this. If it is missing, `helm upgrade --reuse-values` has kept the defaults of an earlier chart, "
-        "and the chart then ignores `options.prune: automatic`",
+        "and the chart then refuses `options.prune: automatic`",
     ),
-    *map(removed_flag, ("options.crossNamespaceSources", "options.sharedSources")),
 )

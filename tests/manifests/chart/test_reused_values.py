@@ -3,66 +3,52 @@
 from __future__ import annotations
 
 import shutil
+from functools import reduce
 
 import pytest
 import yaml
+from helm_python import HelmError
 
-from tests.manifests.chart.rendering import (
-    HOOK_TOKEN,
-    IMAGE,
-    MINIMAL_VALUES,
-    merged,
-    minimal_values_with,
-    nested,
-    only,
-    render,
-)
-from tests.support.releases import BEFORE_COMPONENTS, BEFORE_HTTP_SOURCES_OPTION, BEFORE_KIND_GROUPS, extract_release
+from tests.manifests.chart.rendering import HOOK_TOKEN, IMAGE, MINIMAL_VALUES, minimal_values_with, nested, only, render
 from tools.charts import CHART, COMPONENT_RELEASE  # CHART is the folder of the Aruba operator's chart
 
 _, _, COMPONENT_CHART = COMPONENT_RELEASE  # Namespace, release name, chart folder
-NO_HTTP_SOURCES = merged(nested("options.httpSources", None), nested("options.artifactServers", None))
-"""The old release lacks these lists. Each stays unset in an upgrade, and the process has the chart's default."""
-CURRENT_LOGIN_URL = nested("config.auth.idp", "https://mylogin.aruba.it/auth")
-"""The value that the upgrade guide tells users to set, because the old default names a host that Aruba has left."""
 
 
 @pytest.mark.sweep
 @pytest.mark.parametrize(
-    ("commit", "chart", "values"),  # tests/compat has the latest release
+    ("chart", "values", "new"),  # tests/compat has the values of the latest release
     [
-        (BEFORE_COMPONENTS, CHART, MINIMAL_VALUES),
-        (BEFORE_KIND_GROUPS, CHART, MINIMAL_VALUES),
-        (BEFORE_HTTP_SOURCES_OPTION, COMPONENT_CHART, IMAGE | HOOK_TOKEN),
+        (CHART, MINIMAL_VALUES, ["kindGroups", "enableGroups", "admission", "config.auth.realm", "dashboard"]),
+        (COMPONENT_CHART, IMAGE | HOOK_TOKEN, ["scratch", "options.renderWorkers", "rbac"]),
     ],
 )
-def test_the_values_file_of_an_older_release_renders_the_same_objects(tmp_path, commit, chart, values):
-    file = f"helm/{chart.name}/values.yaml"
-    reused = shutil.copytree(chart, tmp_path / "new" / chart.name)
-    shutil.copy(extract_release(commit, tmp_path, file) / file, reused)
-    values = merged(values, CURRENT_LOGIN_URL) if chart == CHART else values
-    requests = {"cpu": "50m", "memory": "200Mi"}  # older releases reserved more, and their values keep doing so
-    values = merged(values, {"controller": {"manager": {"resources": {"requests": requests}}}})
-    assert render(values, chart=reused) == render(values if chart == CHART else values | NO_HTTP_SOURCES, chart=chart)
-
-
-@pytest.mark.parametrize(
-    ("is_reused", "chosen", "expected"),
-    [
-        (True, "automatic", None),
-        (True, "confirm-data", "confirm-data"),
-        (True, "confirm-deletion", "confirm-deletion"),
-        (False, "automatic", "automatic"),
-    ],
-)
-def test_reused_values_do_not_keep_the_default_that_prunes_data(tmp_path, is_reused, chosen, expected):
-    chart = shutil.copytree(COMPONENT_CHART, tmp_path / COMPONENT_CHART.name)
+def test_values_that_the_older_chart_lacked_get_their_defaults(tmp_path, chart, values, new):
+    reused = shutil.copytree(chart, tmp_path / chart.name)
     defaults = yaml.safe_load((chart / "values.yaml").read_text())
-    if is_reused:
-        del defaults["defaultsVersion"]
-    (chart / "values.yaml").write_text(yaml.safe_dump(merged(defaults, nested("options.prune", chosen))))
-    (container,) = only("Deployment", render(IMAGE | HOOK_TOKEN, chart=chart))["spec"]["template"]["spec"]["containers"]
-    assert {item["name"]: item.get("value") for item in container["env"]}.get("COMPONENT_PRUNE") == expected
+    for path in new:
+        *sections, name = path.split(".")
+        del reduce(dict.get, sections, defaults)[name]
+    (reused / "values.yaml").write_text(yaml.safe_dump(defaults))
+    assert render(values, chart=reused) == render(values, chart=chart)
+
+
+def render_with_defaults(tmp_path, defaults):
+    chart = shutil.copytree(COMPONENT_CHART, tmp_path / COMPONENT_CHART.name)
+    (chart / "values.yaml").write_text(yaml.safe_dump(defaults))
+    return render(IMAGE | HOOK_TOKEN, chart=chart)
+
+
+def test_reused_defaults_that_prune_data_are_refused(tmp_path):
+    with pytest.raises(HelmError, match=r"options\.prune is automatic.* --reset-then-reuse-values"):
+        render_with_defaults(tmp_path, nested("options.prune", "automatic"))
+
+
+@pytest.mark.parametrize(("version", "chosen"), [({}, "confirm-data"), ({"defaultsVersion": 2}, "automatic")])
+def test_a_prune_policy_that_was_no_default_is_kept(tmp_path, version, chosen):
+    objects = render_with_defaults(tmp_path, version | nested("options.prune", chosen))
+    (container,) = only("Deployment", objects)["spec"]["template"]["spec"]["containers"]
+    assert {"name": "COMPONENT_PRUNE", "value": chosen} in container["env"]
 
 
 @pytest.mark.parametrize("chart", [CHART, COMPONENT_CHART])

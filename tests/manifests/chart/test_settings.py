@@ -186,7 +186,7 @@ GO_CHART_ONLY = {"controller.manager.args", "metricsService.ports", "vault", f"{
 
 
 def test_every_chart_value_is_listed_in_a_table_of_this_file():
-    assert {value.path for value in VALUES if value.is_documented} == set(CHANGED) | GO_CHART_ONLY | READ_BY_HELM
+    assert {value.path for value in VALUES} == set(CHANGED) | GO_CHART_ONLY | READ_BY_HELM
 
 
 def applied_files(values) -> dict[str, str] | None:

@@ -217,18 +217,3 @@ def test_unknown_keys_cause_a_warning_but_no_error():
 def test_service_variables_of_kubernetes_cause_no_warning():
     names = ("SERVICE_HOST", "SERVICE_PORT", "SERVICE_PORT_HTTPS", "PORT", "PORT_443_TCP", "PORT_443_TCP_ADDR")
     assert load(**{f"ARUBA_CLOUD_OPERATOR_{name}": "x" for name in names}).warnings == ()
-
-
-@pytest.mark.parametrize(
-    ("key", "default", "restricting"),
-    [
-        ("tenant-policy", "any", "namespace"),
-        ("reference-policy", "any", "same-tenant"),
-        ("database-consent", "false", "true"),
-        ("adoption-scope", "any", "none"),
-    ],
-)
-def test_a_removed_setting_is_accepted_only_with_its_former_default(key, default, restricting):
-    api_key = {"client-id": "id", "client-secret": "example"}
-    assert Settings.load({key: default}, api_key, {})[1:] == ((), ())
-    assert Settings.load({key: restricting}, api_key, {}).settings is None

@@ -206,35 +206,4 @@ securityContext:
 {{- $drop := printf "To drop them on purpose, first run:\n  kubectl annotate crd %s arubacloud.com/restrictions-" (last .) -}}
 {{- fail (printf "\n\nAn earlier release has restricted its users, and these values would drop its restrictions (docs/operate/uninstall.md).\n%s\n%s\n" $keep $drop) -}}
 {{- end -}}
-{{- with include "aruba.removedIn" (list $root $recorded) | fromJson -}}
-{{- $step := printf "Follow docs/operate/upgrade.md#replace-consents-with-rolebindings, and then run:\n  kubectl annotate crd %s arubacloud.com/restrictions-" $crd.metadata.name -}}
-{{- fail (printf "\n\nAn earlier release has restricted its users with %s, which the access policies replace.\n%s\n" (keys . | sortAlpha | join ", ") $step) -}}
-{{- end -}}
-{{- end }}
-
-{{/* The removed values that restrict, each with the value that does not. Takes the chart's context and some values. */}}
-{{- define "aruba.removedIn" -}}
-{{- $found := dict -}}
-{{- range $path, $open := include "aruba.removed" (first .) | fromYaml -}}
-{{- $value := last $ -}}
-{{- range splitList "." $path }}{{ $value = get ($value | default dict) . }}{{ end -}}
-{{- if not (has (toString $value) (list (toString $open) "" "<nil>")) }}{{ $_ := set $found $path $open }}{{ end -}}
-{{- end -}}
-{{- toJson $found -}}
-{{- end }}
-
-{{/* Refuses to drop a former restriction silently, or to release what it holds back. Takes the context and the API group. */}}
-{{- define "aruba.wrongUpgrade" -}}
-{{- $root := first . -}}
-{{- $guide := "docs/operate/upgrade.md#replace-consents-with-rolebindings" -}}
-{{- $wrong := list -}}
-{{- range $path, $open := include "aruba.removedIn" (list $root $root.Values) | fromJson -}}
-{{- $wrong = append $wrong (printf "%s is replaced by the access policies: follow %s, and then remove the value, or add --set %s=%v" $path $guide $path $open) -}}
-{{- end -}}
-{{- if not (lookup "admissionregistration.k8s.io/v1" "ValidatingAdmissionPolicy" "" (print "access." (last .))) -}}
-{{- with include "aruba.heldBack" $root | fromJsonArray -}}
-{{- $wrong = append $wrong (printf "this version would release objects that a restriction holds back: %s. Follow %s" (join ", " .) $guide) -}}
-{{- end -}}
-{{- end -}}
-{{- toJson $wrong -}}
 {{- end }}

@@ -12,8 +12,6 @@ _WITH_OWN_VALUE = (
 ).split()
 """Settings that have their own value in the chart, so `settings` does not accept them."""
 
-_REMOVED = ("blocked-prune-policy", "tenant-policy", "reference-policy", "database-consent", "adoption-scope")
-
 _ENUMS = MappingProxyType(
     {
         "mode": ["manage", "observe"],
@@ -35,8 +33,6 @@ def _setting_schemas() -> dict[str, Schema]:
     schemas: dict[str, Schema] = {key: {} for key in keys if key not in _WITH_OWN_VALUE}
     schemas |= {key: {"enum": choices} for key, choices in _ENUMS.items()}
     schemas["cloud-overrides"] = {"type": ["string", "object"]}
-    # Helm would refuse to upgrade a release that has stored one of these keys. The templates do not pass them on.
-    schemas |= {key: {"description": "has no effect"} for key in _REMOVED}
     return schemas
 
 

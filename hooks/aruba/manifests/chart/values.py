@@ -20,7 +20,6 @@ from hooks.manifests.chart_values import (
     name_value,
     one_of,
     pod_values,
-    removed_flag,
     text_value,
 )
 from hooks.manifests.chart_values_files import ChartValue
@@ -188,5 +187,4 @@ VALUES = (
     *pod_values(_RESOURCES, "the replicas share the rate limit"),
     *_CLUSTER_INTEGRATION,
     *(ChartValue(p, None, s, t, False) for p, s, t in GO_CHART_VALUES),
-    *map(removed_flag, ("config.separateTenants", "admission.tenants.enabled", "rbac.aggregateToEdit")),
 )

@@ -10,7 +10,7 @@ from subprocess import CompletedProcess, run
 from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
-from helm_python import Chart, Config, HelmError, HelmNotFoundError
+from helm_python import Chart, Config, HelmError, HelmNotFoundError, HelmValuesError
 
 from hooks.cli.connection.kubeconfigs import ClusterAccess
 from hooks.cli.installation.operators import INSTALL_LABELS, OperatorChart
@@ -48,6 +48,10 @@ def render_chart(chart: OperatorChart, release: str, namespace: str, values: Raw
         with Chart.load(chart.folder) as loaded:
             loaded.validate_schema(values)
             files = loaded.render(values, name=release, namespace=namespace)
+    except HelmValuesError as error:
+        cause = str(error).removeprefix(f"{chart.name}:").strip()
+        step = f"Correct the value, or remove a stored one with --set {chart.operator}.PATH=null"
+        raise CommandError(f"the chart {chart.name} refuses its values: {cause}. {step}") from None
     except HelmError as error:
         cause = str(error).partition("): ")[2] if str(error).startswith("execution error") else str(error)
         raise CommandError(f"the chart {chart.name} refuses its values: {cause.strip()}") from None

@@ -1,5 +1,6 @@
 """Decides the chart values of an installation, without a cluster."""
 
+import json
 from collections.abc import Sequence
 from typing import NamedTuple
 
@@ -70,7 +71,8 @@ def choose_values(
         values = merge_values(values, {"image": image if is_same_version else image | {"tag": "", "digest": ""}})
     if choices.image_tag:
         values = merge_values(values, {"image": {"tag": choices.image_tag, "digest": ""}})
-    values = merge_values(values, choices.values)
+    schema = json.loads((chart.folder / "values.schema.json").read_text("utf-8"))
+    values = _without_unknown_nulls(merge_values(values, choices.values), schema)
     if choices.restrict_to and chart.has_team_accounts:
         values = _restrict(values, choices.restrict_to)
     if choices.databases_in and chart.has_kind_groups:
@@ -111,6 +113,16 @@ def raise_memory(effective: Raw, chosen: Raw, estimate: MemoryEstimate) -> Raw:
 def api_key_secret(values: Raw) -> str:
     """Returns the Secret with the one API key, or an empty string if the key comes from Vault or from the values."""
     return "" if _has_other_credentials(values) else dig(values, "config", "existingSecret") or ""
+
+
+def _without_unknown_nulls(values: Raw, schema: Raw) -> Raw:
+    """Lets `null` remove a stored value that the chart does not know. The schema would refuse the null too."""
+    if "properties" not in schema:
+        return values
+    known = schema["properties"]
+    kept = {name: value for name, value in values.items() if value is not None or name in known}
+    sections = [name for name, value in kept.items() if isinstance(value, dict) and name in known]
+    return kept | {name: _without_unknown_nulls(kept[name], known[name]) for name in sections}
 
 
 def _restrict(values: Raw, namespaces: tuple[str, ...]) -> Raw:
