@@ -15,8 +15,8 @@ from comparisons.incidents.manifests import manifest
 from comparisons.incidents.namespace import DrillNamespace, poll_pause
 from comparisons.incidents.repository import REQUESTED_AT, DrillRepository
 from hooks.common.times import parse_time
-from hooks.component.engine.decide.rollback.history import FAILURE_GRACE
 from hooks.component.model.names import API_VERSION, RECONCILE_AT, WOKEN
+from hooks.component.model.operations import FAILURE_GRACE
 from tests.e2e.controlplane.processes import run_plugin
 from tests.support.checks import condition
 from tests.support.component.user import whole_message

@@ -15,10 +15,10 @@ from hooks.common.kube_types.results import Stale
 from hooks.component.engine.act.apply import DependentWriter
 from hooks.component.engine.decide.applying.records import build_record
 from hooks.component.engine.decide.steps import Step, WriteAction
-from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.names import UPDATE_POLICY
+from hooks.component.model.owners import owner_id
 from hooks.component.names import FLUX_API_VERSION, NAMESPACE, operator_names
 from hooks.kube import KubeClient
 from hooks.manifests import all_controllers

@@ -24,9 +24,9 @@ from hooks.component.engine.decide.applying import waves as engine
 from hooks.component.engine.decide.applying.records import mark_unneeded
 from hooks.component.engine.decide.pruning import late_creates
 from hooks.component.engine.decide.steps import Snapshot, WriteAction
-from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.report.outcome import DELETED as DELETED_OUTCOME
 from hooks.component.engine.report.outcome import deletion_outcome
+from hooks.component.model.owners import owner_id
 from hooks.component.model.status import ExistingObjects, Item
 from tests.properties.exploration import without_garbage_collection
 from tests.support.time import EPOCH

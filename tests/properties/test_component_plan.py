@@ -19,9 +19,9 @@ from hooks.component.engine.decide.pruning.late_creates import (
     SETTLE_TIME,  # how long an abandoned pass's write can take
 )
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
-from hooks.component.engine.observe.ownership import has_owner, is_owned_by, owner_id
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.names import SAP_OPERATOR_NAME
+from hooks.component.model.owners import has_owner, is_owned_by, owner_id
 from hooks.component.model.policies import AdoptionPolicy
 from hooks.component.model.status import Item, Phase
 from tests.support.time import EPOCH

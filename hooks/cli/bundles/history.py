@@ -4,7 +4,7 @@ from argparse import Namespace
 
 from hooks.cli.usage.deploy import DEFAULT_REVISIONS
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.engine.read.component import keeps_history
+from hooks.component.model.component import keeps_history
 from hooks.component.model.names import PREFIX
 from hooks.component.render.fault import BadInput
 

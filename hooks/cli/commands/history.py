@@ -14,7 +14,7 @@ from hooks.cli.objects.views import message_of
 from hooks.cli.output.formatting import MAX_CELL_LENGTH, format_table, print_message, print_stderr
 from hooks.common.text import one_line
 from hooks.common.times import format_time
-from hooks.component.engine.read.gate import waiting_release
+from hooks.component.model.gate import waiting_release
 from hooks.component.model.status import Revision
 
 _GAPS_NOTE = "note: some numbers are missing, because those revisions changed no object or never became ready"

@@ -15,8 +15,8 @@ from hooks.common.advice import Message, Subject
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import format_precise
-from hooks.component.engine.read.component import Component, read_component
-from hooks.component.engine.read.gate import waiting_release
+from hooks.component.model.component import Component, read_component
+from hooks.component.model.gate import waiting_release
 from hooks.component.model.keys import component_key
 from hooks.component.model.kinds import POD, RUN_KINDS
 from hooks.component.model.names import TEST_AT

@@ -10,17 +10,17 @@ from hooks.component.engine.decide.applying.reapply import is_exempt_from_reappl
 from hooks.component.engine.decide.fields.edits import FieldChange, FieldEdit
 from hooks.component.engine.decide.fields.managed_fields import reclaims_from_kubectl
 from hooks.component.engine.decide.volumes.stateful_sets import find_protected_fields
-from hooks.component.engine.read.annotations import AnnotationReader, applied_digest
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.gitops_annotations import is_create_only, is_paused
-from hooks.component.engine.read.ignore_rules import pointers_for
 from hooks.component.engine.read.validation import read_defaults
-from hooks.component.engine.read.workloads import REPLICAS
+from hooks.component.model.annotations import AnnotationReader, applied_digest
+from hooks.component.model.component import Component
 from hooks.component.model.faults import Fault
+from hooks.component.model.gitops_annotations import is_create_only, is_paused
 from hooks.component.model.helm import annotations_of
+from hooks.component.model.ignore_rules import pointers_for
 from hooks.component.model.names import DRIFT, REAPPLY_INTERVAL
 from hooks.component.model.policies import DriftPolicy, ReconcilePolicy, UpdatePolicy
 from hooks.component.model.status import Item, Reason, State
+from hooks.component.model.workloads import REPLICAS
 
 
 class Fate(NamedTuple):

@@ -28,15 +28,14 @@ from hooks.component.engine.decide.fields.autoscaling import scale_targets
 from hooks.component.engine.decide.fields.edits import FieldEdit, describe_edits, find_edits, may_differ
 from hooks.component.engine.decide.rules import Guard, find_rules
 from hooks.component.engine.observe.kinds import read_kinds
-from hooks.component.engine.observe.ownership import owner_of
-from hooks.component.engine.read.component import Component, read_component
-from hooks.component.engine.read.digest import ONCE_DIGEST
-from hooks.component.engine.read.gitops_annotations import is_create_only
-from hooks.component.engine.read.location import LOCAL
+from hooks.component.model.component import Component, read_component
 from hooks.component.model.descriptions import Kinds, default_kinds
+from hooks.component.model.digest import ONCE_DIGEST
+from hooks.component.model.gitops_annotations import is_create_only
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import HPA, JOB, has_ttl, is_custom
-from hooks.component.model.names import DIGEST, MOVED, SAP_OPERATOR_NAME
+from hooks.component.model.names import DIGEST, LOCAL, MOVED, SAP_OPERATOR_NAME
+from hooks.component.model.owners import owner_of
 from hooks.component.model.status import Item, Phase
 from hooks.component.stored import StoredManifests
 from hooks.kube import KubeClient

@@ -8,9 +8,9 @@ from hooks.cli.objects.object_client import CommandError
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.settings import SettingsWatcher
-from hooks.component.engine.decide.rollback.history import find_revision, valid_entries
-from hooks.component.engine.read.component import Component, keeps_history, read_component
+from hooks.component.model.component import Component, keeps_history, read_component
 from hooks.component.model.faults import Fault, refused
+from hooks.component.model.revisions import find_revision, valid_entries
 from hooks.component.model.status import Revision
 from hooks.component.names import KEY_SECRET
 from hooks.component.settings import Settings

@@ -8,10 +8,10 @@ from datetime import timedelta
 from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.release.operation import hook_attempts
-from hooks.component.engine.decide.rollback.history import FAILURE_GRACE, has_nothing_to_undo, has_retry, is_upgrading
-from hooks.component.engine.read.component import Component, read_component
+from hooks.component.model.component import Component, read_component
 from hooks.component.model.health_checks import kinds_that_can_fail
 from hooks.component.model.kinds import JOB
+from hooks.component.model.operations import FAILURE_GRACE, has_nothing_to_undo, has_retry, is_upgrading
 from hooks.component.model.status import OperationStage, Phase, Readiness, Reason, State
 
 DEFAULT_WAIT = timedelta(minutes=5)

@@ -10,12 +10,12 @@ from hooks.cli.remedies import EXPLAIN
 from hooks.common.advice import Message, Subject
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dig, is_deleting
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.engine.observe.ownership import is_deleting, owner_of
-from hooks.component.engine.observe.pods import blocks_workload
 from hooks.component.model.keys import component_key
 from hooks.component.model.kinds import NAMESPACE, POD, SERVICE, SHORT_NAMES
+from hooks.component.model.owners import owner_of
+from hooks.component.model.pods import blocks_workload
 
 
 async def split_arguments(reader: CachedReader, namespace: str, words: list[str]) -> tuple[list[Key], list[str]]:

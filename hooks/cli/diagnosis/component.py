@@ -30,13 +30,13 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import capitalize, list_first
-from hooks.component.engine.decide.other_components.dependencies import unmet_reason
-from hooks.component.engine.decide.other_components.parents import has_rendered, parent_of
-from hooks.component.engine.decide.rollback.history import has_nothing_to_undo, is_upgrading
-from hooks.component.engine.read.component import Component, keeps_history, read_component
+from hooks.component.model.component import Component, keeps_history, read_component
+from hooks.component.model.dependencies import unmet_reason
 from hooks.component.model.health_checks import rules_of
 from hooks.component.model.kinds import JOB
 from hooks.component.model.messages import without_advice
+from hooks.component.model.operations import has_nothing_to_undo, is_upgrading
+from hooks.component.model.parents import has_rendered, parent_of
 from hooks.component.model.remedies import UNDO_ROLLBACK
 from hooks.component.model.status import Phase, Readiness, Reason, State
 from hooks.component.sources.flux import EXTERNAL_ARTIFACT

@@ -11,8 +11,8 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
-from hooks.component.engine.observe.pods import pvcs
 from hooks.component.model.names import FINALIZERS
+from hooks.component.model.pods import pvcs
 
 PVC_PROTECTION = "kubernetes.io/pvc-protection"
 _BUILT_IN_DOMAINS = ("kubernetes.io", "k8s.io")

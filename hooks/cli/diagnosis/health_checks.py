@@ -10,13 +10,12 @@ from hooks.cli.objects.keys import is_component
 from hooks.cli.objects.views import ObjectView
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import capitalize, list_first
 from hooks.component.engine.observe.kstatus import ReadinessResult, in_progress
-from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.observe.readiness import assess_with_check, check_input, check_result
-from hooks.component.engine.read.component import Component, read_component
+from hooks.component.model.component import Component, read_component
 from hooks.component.model.health_checks import Rule, bundled_rules, own_rules
 from hooks.component.model.spec import ComponentSpec
 

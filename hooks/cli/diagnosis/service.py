@@ -8,8 +8,8 @@ from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.engine.observe.pods import blocks_workload
 from hooks.component.model.kinds import DAEMON_SET, DEPLOYMENT, SERVICE, STATEFUL_SET
+from hooks.component.model.pods import blocks_workload
 
 NO_PODS, UNKNOWN_PORT, NO_ADDRESS = "NoPods", "UnknownPort", "NoAddress"
 _NO_READY_PODS = "NoReadyPods"

@@ -9,7 +9,7 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import one_line
 from hooks.common.times import parse_time
-from hooks.component.engine.observe.pods import event_time
+from hooks.component.model.pods import event_time
 
 FIRST_RETRY = timedelta(milliseconds=5)
 """Metacontroller doubles this delay after each failure, up to 1000 seconds."""

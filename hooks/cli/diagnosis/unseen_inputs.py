@@ -10,9 +10,9 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dig
 from hooks.common.text import list_first
 from hooks.common.times import format_duration, parse_time
-from hooks.component.engine.decide.other_components.parents import is_pinned
-from hooks.component.engine.read.component import Component
+from hooks.component.model.component import Component
 from hooks.component.model.names import INPUT_MANAGER
+from hooks.component.model.parents import is_pinned
 from hooks.component.model.source_revisions import short_revision
 from hooks.component.sources.secrets import referenced_objects
 

@@ -10,12 +10,13 @@ from hooks.cli.installation.setup.remedies import READ_LOG
 from hooks.common.advice import Message, Subject
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dig, is_deleting
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import capitalize
 from hooks.component.engine.observe.kstatus import ReadinessResult, in_progress
-from hooks.component.engine.observe.ownership import is_deleting
-from hooks.component.engine.observe.pods import (
+from hooks.component.engine.observe.readiness import assess_status
+from hooks.component.model.names import SAP_OPERATOR_NAME
+from hooks.component.model.pods import (
     NOT_CREATED_REASONS,
     PULL_ERRORS,
     blocks_workload,
@@ -25,8 +26,6 @@ from hooks.component.engine.observe.pods import (
     pvcs,
     required_config,
 )
-from hooks.component.engine.observe.readiness import assess_status
-from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.status import Readiness
 from hooks.component.sources import flux
 

@@ -16,9 +16,8 @@ from hooks.common.advice.subject import Applier
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.tool_keys import CONFIRMATION_REQUIRED, DELETION_CONFIRMED
-from hooks.component.engine.decide.pruning.advance_consent import allows_deletion_of_data
-from hooks.component.engine.read.component import Component, read_component
-from hooks.component.engine.read.confirmation import is_deletion_confirmed
+from hooks.component.model.component import Component, allows_deletion_of_data, read_component
+from hooks.component.model.confirmation import is_deletion_confirmed
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.names import API_VERSION
 from hooks.component.model.policies import PrunePolicy

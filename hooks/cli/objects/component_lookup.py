@@ -12,7 +12,7 @@ from hooks.cli.usage.options import COMPONENT_NAME_FORMS
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Patched
 from hooks.common.text import list_first
-from hooks.component.engine.read.component import Component
+from hooks.component.model.component import Component
 from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.resources import COMPONENT
 from hooks.kube.transport import path_of

@@ -17,8 +17,8 @@ from hooks.cli.objects.views import ObjectView
 from hooks.common.advice import Advice, Message
 from hooks.common.advice.remedies import CONFIRM
 from hooks.common.kube_types.keys import Key
-from hooks.component.engine.read.gate import needs_approval
 from hooks.component.model import names as component_keys
+from hooks.component.model.gate import needs_approval
 from hooks.component.model.remedies import KEEP_DATA
 
 _CONSENT_KEYS = frozenset(

@@ -7,8 +7,8 @@ from hooks.cli.objects.views import ObjectView
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.engine.decide.other_components.dependencies import dependency_names
-from hooks.component.engine.read.location import LOCAL
+from hooks.component.model.dependencies import dependency_names
+from hooks.component.model.names import LOCAL
 from hooks.component.model.status import HookResult, Phase, Readiness
 from hooks.component.sources.registry import SOURCE_TYPES
 

@@ -24,9 +24,9 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
-from hooks.component.engine.decide.other_components.parents import parent_of
-from hooks.component.engine.observe.ownership import has_owner
-from hooks.component.engine.read.component import Component, read_component
+from hooks.component.model.component import Component, read_component
+from hooks.component.model.owners import has_owner
+from hooks.component.model.parents import parent_of
 from hooks.component.planning.cluster_facts import ClusterFacts
 from hooks.component.planning.local_files import LocalFiles
 from hooks.component.render.fault import BadInput

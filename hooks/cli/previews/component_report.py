@@ -16,7 +16,7 @@ from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.pruning.data_loss import DataLoss
-from hooks.component.engine.report.diff import diff_lines
+from hooks.component.model.diff import diff_lines
 from hooks.component.model.kinds import RUN_KINDS
 from hooks.component.model.redaction import Redactor
 from hooks.component.planning.changes import ChangeVerb, ObjectChange

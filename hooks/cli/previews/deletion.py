@@ -19,11 +19,11 @@ from hooks.component.engine.act.deletion_preview import (
     preview_from_records,
     preview_request,
 )
-from hooks.component.engine.observe.ownership import OwnerId
-from hooks.component.engine.read.component import Component
+from hooks.component.model.component import Component
 from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.kinds import is_custom
 from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME
+from hooks.component.model.owners import OwnerId
 from hooks.component.model.remedies import ORPHAN
 from hooks.component.model.status import Item
 from hooks.kube import KubeClient

@@ -15,7 +15,7 @@ from hooks.cli.previews.rendered import RenderedObjects
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
-from hooks.component.engine.observe.ownership import owner_of
+from hooks.component.model.owners import owner_of
 
 
 def warn_of_renames(

@@ -10,7 +10,7 @@ from hooks.cli.connection.cluster import path_name
 from hooks.cli.previews.secrets import is_cloud_secret
 from hooks.cli.previews.warnings import ObjectWarning
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.report.diff import HiddenFields
+from hooks.component.model.diff import HiddenFields
 from hooks.component.model.redaction import REDACTED
 from hooks.component.model.secret_fields import SecretFields
 

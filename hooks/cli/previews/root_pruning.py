@@ -12,19 +12,20 @@ from hooks.cli.previews.checkout import CheckoutRoots
 from hooks.common.advice import Message, Subject, Tool
 from hooks.common.advice.subject import Applier
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.component.engine.act.deletion_preview import PreviewAccess
 from hooks.component.engine.decide.pruning.data_loss import DataLoss, find_loss
 from hooks.component.engine.observe.kinds import read_kinds
 from hooks.component.engine.observe.owned_pvcs import PvcFinder
-from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, OwnerId, is_deleting
-from hooks.component.engine.read.gitops_annotations import FLUX_PRUNE
+from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
 from hooks.component.model.descriptions import Kinds, default_kinds, may_hold_data
 from hooks.component.model.flux import KUSTOMIZATION, FluxObject
+from hooks.component.model.gitops_annotations import FLUX_PRUNE
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.keys import component_key_of
 from hooks.component.model.kinds import COMPONENT_KIND, CRD, PVC
+from hooks.component.model.owners import OwnerId
 from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.sources.flux import FluxSource

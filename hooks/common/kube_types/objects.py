@@ -52,3 +52,7 @@ class FencedObject(NamedTuple):
     name: str
     uid: str
     resource_version: str
+
+
+def is_deleting(live: Raw) -> bool:
+    return bool(live["metadata"].get("deletionTimestamp"))

@@ -13,12 +13,12 @@ from pydantic import ValidationError
 from hooks.common.advice import Message
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, or_failure
 from hooks.component.clusters.remotes import RemoteCluster, RemoteClusterCache, catch_malformed
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.location import LOCAL, ClusterLocation, is_cluster_secret
+from hooks.component.engine.read.location import ClusterLocation, is_cluster_secret
 from hooks.component.model import remedies
+from hooks.component.model.component import Component
 from hooks.component.model.faults import Fault, FaultCause, FaultError, format_value, refused, require
 from hooks.component.model.gojson import checksum
-from hooks.component.model.names import OBJECT_NAME
+from hooks.component.model.names import LOCAL, OBJECT_NAME
 from hooks.component.model.options import Options
 from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.spec import ApiModel, KubeConfig

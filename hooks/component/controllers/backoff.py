@@ -18,7 +18,6 @@ from hooks.common.reconcile.requeue import retry_kubernetes
 from hooks.common.times import format_time
 from hooks.common.webhook_api.replies import RetryLater
 from hooks.common.webhook_api.requests import Parent
-from hooks.component.engine.read.digest import digest
 from hooks.component.engine.report.outcome import (
     RETRY_DELAY,
     NextPass,
@@ -28,6 +27,7 @@ from hooks.component.engine.report.outcome import (
     request_refused,
     retrying,
 )
+from hooks.component.model.digest import digest
 
 REPORT_AFTER = 30.0
 """Seconds after which a temporary failure appears in the status. A longer wait appears at once."""

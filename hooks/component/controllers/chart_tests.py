@@ -12,8 +12,8 @@ from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.release.hook_steps import HookEvent
 from hooks.component.engine.decide.steps import Plan
-from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import AT_ONCE, REQUEUE_NOW, RETRY_DELAY, Outcome, StatusChanges
+from hooks.component.model.component import Component
 from hooks.component.model.helm import TEST
 from hooks.component.model.messages import join_messages
 from hooks.component.model.status import HookResult, RequestedTests, State

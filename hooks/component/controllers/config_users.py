@@ -7,8 +7,8 @@ from collections.abc import Iterable, Mapping
 
 from hooks.common.kube_types.keys import Key
 from hooks.component.controllers.ports import Ports
-from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.component import Component, read_component
 from hooks.component.model.kinds import COMPONENT_KIND, CONFIG_MAP, SECRET
 from hooks.component.model.status import Item, Phase
 from hooks.component.sources.secrets import referenced_objects

@@ -7,9 +7,9 @@ from hooks.common.kube_types.confirmed_data import is_list
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.pruning.keep_or_delete import token_subject
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.confirmation import confirmed_tokens
 from hooks.component.engine.report.outcome import Outcome
+from hooks.component.model.component import Component
+from hooks.component.model.confirmation import confirmed_tokens
 from hooks.component.model.names import CONFIRM
 from hooks.component.model.resources import COMPONENT
 

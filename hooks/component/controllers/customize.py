@@ -16,10 +16,10 @@ from hooks.common.webhook_api.requests import CustomizeCall, SyncCall
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.wake_labels import woken_at
 from hooks.component.engine.decide.fields import drift
-from hooks.component.engine.observe.ownership import owner_id
-from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.report.outcome import Outcome
+from hooks.component.model.component import Component, read_component
 from hooks.component.model.names import OWNER_ID
+from hooks.component.model.owners import owner_id
 from hooks.component.model.resources import WORKLOADS
 from hooks.component.model.status import Item
 from hooks.component.sources.registry import plural_of

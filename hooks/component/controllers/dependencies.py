@@ -14,7 +14,10 @@ from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked,
 from hooks.common.text import MAX_LISTED, list_first
 from hooks.component.controllers.search import ComponentSearch
 from hooks.component.engine.decide.applying.not_waiting import advise_passing_dependency
-from hooks.component.engine.decide.other_components.dependencies import (
+from hooks.component.engine.observe.concurrency import gather_or_fail
+from hooks.component.engine.report.outcome import NextPass, Outcome, Progress, deletion_pending, failed, retrying
+from hooks.component.model.component import Component
+from hooks.component.model.dependencies import (
     MAX_DEPENDENCIES,
     NOT_READY,
     DependencyGraph,
@@ -25,9 +28,6 @@ from hooks.component.engine.decide.other_components.dependencies import (
     is_ready,
     unmet_reason,
 )
-from hooks.component.engine.observe.concurrency import gather_or_fail
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.report.outcome import NextPass, Outcome, Progress, deletion_pending, failed, retrying
 from hooks.component.model.keys import component_key_of, has_valid_name
 from hooks.component.model.messages import join_messages
 from hooks.component.model.names import HAS_DEPENDERS

@@ -20,11 +20,11 @@ from hooks.component.engine.observe.readiness import (
     check_input,
     check_result,
 )
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.digest import digest
 from hooks.component.engine.read.status_hints import HintFault
 from hooks.component.engine.report.outcome import RETRY_DELAY
 from hooks.component.fair_share import NamespaceBusyError
+from hooks.component.model.component import Component
+from hooks.component.model.digest import digest
 from hooks.component.model.faults import Fault, FaultError, refused
 from hooks.component.model.health_checks import Rule, rules_of
 from hooks.component.render.job import health_check_job

@@ -11,13 +11,12 @@ An input that cannot be labelled is still used, because stopping the Component w
 
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw, dig, list_at
+from hooks.common.kube_types.objects import Raw, dig, is_deleting, list_at
 from hooks.common.kube_types.results import KubeFailure, checked, none_if_refused, or_failure
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.wake_labels import labels_of
 from hooks.component.engine.decide.handover.takers import peer_summary
-from hooks.component.engine.observe.ownership import is_deleting
-from hooks.component.engine.read.component import Component
+from hooks.component.model.component import Component
 from hooks.component.model.keys import component_key_of
 from hooks.component.model.names import INPUT_MANAGER, PRIVILEGED_INPUT
 from hooks.component.model.resources import COMPONENT

@@ -32,10 +32,7 @@ from hooks.component.controllers.rollback.roll_back import FetchResult, continue
 from hooks.component.controllers.rollback.summary import describe_origin
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.handover.offers import find_pending_change, without_offers
-from hooks.component.engine.decide.other_components.dependencies import is_held_by_dependency
 from hooks.component.engine.decide.rollback.history import pending_rollback
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.digest import component_digest
 from hooks.component.engine.report.outcome import (
     RESTARTING,
     Attempt,
@@ -46,6 +43,9 @@ from hooks.component.engine.report.outcome import (
     fault_result,
     not_started,
 )
+from hooks.component.model.component import Component
+from hooks.component.model.dependencies import is_held_by_dependency
+from hooks.component.model.digest import component_digest
 from hooks.component.model.faults import Fault, FaultError, or_fault, refused
 from hooks.component.model.names import ROLLBACK
 from hooks.component.model.remedies import MANIFEST_EDITS

@@ -6,17 +6,17 @@ from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.controllers.ports import Ports
-from hooks.component.engine.decide.handover.progress import is_dropped, ready_reason
+from hooks.component.engine.decide.handover.progress import is_dropped
 from hooks.component.engine.decide.other_components.parents import (
     is_held_by_parent,
     is_undecided_at_gate,
     must_wait_for_parent,
-    parent_of,
 )
-from hooks.component.engine.observe.ownership import owner_of
-from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import RETRY_DELAY, NextPass, Outcome, Progress, StatusChanges, retrying
 from hooks.component.model import remedies
+from hooks.component.model.component import Component, ready_reason
+from hooks.component.model.owners import owner_of
+from hooks.component.model.parents import parent_of
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import OperationStage, Reason, State
 

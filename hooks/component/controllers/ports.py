@@ -17,8 +17,8 @@ from hooks.component.controllers.stores.releases import ReleaseStore
 from hooks.component.controllers.stores.revisions import HistoryStore
 from hooks.component.controllers.wake_labels import LabelWriter
 from hooks.component.engine.observe.readiness import ReadinessCheck
-from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import Outcome
+from hooks.component.model.component import Component
 from hooks.component.model.options import Options
 from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.spec import ComponentSpec

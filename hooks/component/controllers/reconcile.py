@@ -33,7 +33,6 @@ from hooks.component.controllers.rollback.history import trim_history
 from hooks.component.controllers.rollback.roll_back import wants_rollback
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.handover.progress import is_dropped
-from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import (
     SUSPENDED,
     Attempt,
@@ -47,6 +46,7 @@ from hooks.component.engine.report.outcome import (
     with_reported_state,
     with_stale_source,
 )
+from hooks.component.model.component import Component
 from hooks.component.model.faults import FaultError, or_fault
 from hooks.component.model.status import State
 from hooks.component.sources.registry import source_objects

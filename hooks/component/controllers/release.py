@@ -31,12 +31,8 @@ from hooks.component.engine.conversion.hook_records import convert_hook_records
 from hooks.component.engine.decide.applying.reapply import mark_for_reapply
 from hooks.component.engine.decide.release.hook_steps import is_settled
 from hooks.component.engine.decide.rules import Guard, Take, find_rules
-from hooks.component.engine.observe.ownership import is_foreign
 from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
-from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.digest import digest
-from hooks.component.engine.read.helm_hooks import DELETE_EVENTS
 from hooks.component.engine.report.outcome import (
     MUST_STORE,
     NextPass,
@@ -46,7 +42,11 @@ from hooks.component.engine.report.outcome import (
     not_started,
     rollout_outcome,
 )
+from hooks.component.model.component import Component
+from hooks.component.model.digest import digest
 from hooks.component.model.faults import FaultError, require
+from hooks.component.model.helm import DELETE_EVENTS
+from hooks.component.model.owners import is_foreign
 from hooks.component.model.status import HOOKS_PENDING, HookResult, Operation, OperationStage, State
 from hooks.component.render.text_warnings import describe_warnings
 from hooks.component.stored.release import digest_of, pack_hooks

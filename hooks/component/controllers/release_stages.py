@@ -11,7 +11,6 @@ from hooks.component.engine.decide.release.hook_steps import HookEvent, is_unfin
 from hooks.component.engine.decide.release.operation import hook_attempts
 from hooks.component.engine.decide.rules import Guard, find_rules
 from hooks.component.engine.decide.steps import Plan
-from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.helm_hooks import HOOK_WAVE
 from hooks.component.engine.report.outcome import (
     NextPass,
@@ -22,6 +21,7 @@ from hooks.component.engine.report.outcome import (
     with_waiting_removals,
 )
 from hooks.component.model import remedies
+from hooks.component.model.component import Component
 from hooks.component.model.helm import TEST, annotations_of
 from hooks.component.model.messages import explain, sentences
 from hooks.component.model.names import MOVED

@@ -16,11 +16,11 @@ from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.handover.progress import is_dropped
 from hooks.component.engine.observe.kinds import read_owner_and_kinds
 from hooks.component.engine.observe.live import read_live_objects
-from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.helm_hooks import SplitManifests, read_objects
 from hooks.component.engine.read.validation import read_defaults
 from hooks.component.engine.report.outcome import Outcome, StatusChanges
+from hooks.component.model.component import Component
 from hooks.component.model.faults import FaultError, require
 from hooks.component.model.kinds import RUN_KINDS
 from hooks.component.model.messages import join_messages

@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.common.kube_types.results import checked, failure_of
 from hooks.common.times import format_time
 from hooks.component.clusters.target import TargetCluster
@@ -17,19 +17,18 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.restored_history import restore_history
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.release.operation import last_operation
-from hooks.component.engine.decide.rollback.history import find_revision
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.kinds import read_owner_and_kinds
 from hooks.component.engine.observe.live import read_live_objects
-from hooks.component.engine.observe.ownership import OwnerId, is_deleting, is_owned_by, owner_id
-from hooks.component.engine.read.annotations import applied_digest
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.report.outcome import RESTARTING, Outcome, StatusChanges
+from hooks.component.model.annotations import applied_digest
+from hooks.component.model.component import Component
 from hooks.component.model.descriptions import may_hold_data
-from hooks.component.model.names import ROLLBACK
+from hooks.component.model.names import LOCAL, ROLLBACK
+from hooks.component.model.owners import OwnerId, is_owned_by, owner_id
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import WORKLOAD_KINDS
+from hooks.component.model.revisions import find_revision
 from hooks.component.model.status import Item, OperationStage, Phase
 from hooks.component.stored.release import ReleaseRecord, read_items
 

@@ -8,10 +8,11 @@ from collections.abc import Mapping
 
 from hooks.common.kube_types.objects import Raw
 from hooks.component.controllers.ports import Ports
-from hooks.component.engine.decide.rollback.history import add_revision, kept_revisions, valid_entries
+from hooks.component.engine.decide.rollback.history import add_revision, kept_revisions
 from hooks.component.engine.observe.concurrency import gather_or_fail
-from hooks.component.engine.read.component import Component
+from hooks.component.model.component import Component
 from hooks.component.model.resources import COMPONENT
+from hooks.component.model.revisions import valid_entries
 from hooks.component.model.status import OperationStage, OperationType, Revision
 from hooks.component.stored.manifests import verified_content
 from hooks.component.stored.release import ReleaseRecord

@@ -24,11 +24,11 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.release import pending_hooks
 from hooks.component.engine.act.forecast import forecast_writes
 from hooks.component.engine.conversion.hook_records import convert_hook_records
-from hooks.component.engine.observe.ownership import owner_id
-from hooks.component.engine.read.component import Component, UnreadableComponent, read_component
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.component import Component, UnreadableComponent, read_component
 from hooks.component.model.faults import FaultError
 from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME
+from hooks.component.model.owners import owner_id
 from hooks.component.model.resources import COMPONENT
 from hooks.component.monitoring.recorder import Recorder
 

@@ -11,15 +11,13 @@ from collections.abc import Callable, Collection
 from typing import NamedTuple
 
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dig, is_deleting
 from hooks.common.kube_types.results import checked
-from hooks.component.engine.decide.other_components.dependencies import DependencyGraph, dependency_names, short_id
 from hooks.component.engine.observe.concurrency import gather_or_fail
-from hooks.component.engine.observe.ownership import is_deleting
-from hooks.component.engine.read.component import Component, read_component
-from hooks.component.engine.read.location import LOCAL
+from hooks.component.model.component import Component, read_component
+from hooks.component.model.dependencies import DependencyGraph, dependency_names, short_id
 from hooks.component.model.keys import component_key_of, has_valid_name
-from hooks.component.model.names import DEPENDS_ON_PREFIX, HAS_DEPENDERS
+from hooks.component.model.names import DEPENDS_ON_PREFIX, HAS_DEPENDERS, LOCAL
 from hooks.component.model.options import Options
 from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.resources import COMPONENT

@@ -15,13 +15,13 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import SEALED_PREFIX, Release
 from hooks.component.engine.decide.applying.reapply import reapply_time
 from hooks.component.engine.decide.applying.records import build_record
-from hooks.component.engine.decide.rollback.history import valid_entries
-from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.digest import digest, short_digest
 from hooks.component.engine.read.helm_hooks import split_hooks
+from hooks.component.model.component import Component
+from hooks.component.model.digest import digest, short_digest
 from hooks.component.model.policies import ReconcilePolicy
 from hooks.component.model.resources import COMPONENT
+from hooks.component.model.revisions import valid_entries
 from hooks.component.model.status import Operation, OperationStage, Phase, StoredRelease
 from hooks.component.stored.manifests import pack_manifests
 from hooks.component.stored.release import (

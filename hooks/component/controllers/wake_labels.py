@@ -11,7 +11,7 @@ from hooks.common.reconcile.ports import PassClock
 from hooks.common.reconcile.requeue import MAX_RETRY_AFTER
 from hooks.common.telemetry.log import Log
 from hooks.component.engine.observe.concurrency import gather_or_fail
-from hooks.component.engine.read.digest import short_digest
+from hooks.component.model.digest import short_digest
 from hooks.component.model.keys import component_key_of
 from hooks.component.model.names import WOKEN
 from hooks.component.model.resources import COMPONENT

@@ -27,9 +27,9 @@ from hooks.component.controllers.wakeups.watch_leases import (
     ensure_watch_leases,
 )
 from hooks.component.engine.decide.pruning.keep_or_delete import has_hooks_to_run
-from hooks.component.engine.read.component import Component, UnreadableComponent, read_component
 from hooks.component.engine.report.outcome import DELETED, REQUEUE_NOW, RETRY_DELAY, Outcome, Result, failed, undeleting
 from hooks.component.engine.report.status import build_reply
+from hooks.component.model.component import Component, UnreadableComponent, read_component
 from hooks.component.model.faults import FaultError
 from hooks.component.model.names import UNDELETE
 from hooks.component.model.resources import COMPONENT

@@ -12,10 +12,10 @@ from pydantic import ValidationError
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.fields.managed_fields import KUBECTL_PREFIX
-from hooks.component.engine.read.ignore_rules import pointer_faults
 from hooks.component.importing.flux_setup import FluxSetup, dependencies_of, source_key
 from hooks.component.importing.result import ImportNote
 from hooks.component.model.flux import HELM_RELEASE, KUSTOMIZATION, FluxObject
+from hooks.component.model.ignore_rules import pointer_faults
 from hooks.component.model.kinds import CRD
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.policies import ComponentDeletePolicy

@@ -14,12 +14,12 @@ from graphlib import CycleError, TopologicalSorter
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.decide.other_components.dependencies import qualified_source
 from hooks.component.importing.conversions import Translated
 from hooks.component.importing.flux_setup import FluxSetup, dependencies_of
 from hooks.component.importing.result import ImportedComponent, ImportNote
 from hooks.component.importing.selectors import note_selectors
 from hooks.component.importing.translation import MALFORMED, translate
+from hooks.component.model.dependencies import qualified_source
 
 
 def import_flux(setup: FluxSetup, selected: Collection[Key]) -> list[ImportedComponent]:

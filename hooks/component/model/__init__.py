@@ -1,4 +1,4 @@
-"""The types of the Component operator: its API, policies and names. It does no I/O.
+"""The types of the Component operator: its API, policies and names, and the readers of what it stores. No I/O.
 
-All other packages of the operator import it. Start with `spec` and `status`.
+The commands and all other packages of the operator import it. Start with `spec`, `status` and `component`.
 """

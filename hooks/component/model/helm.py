@@ -10,6 +10,7 @@ TEST = "test"
 TEST_EVENTS = frozenset({TEST, "test-success"})
 """The second name is that of Helm 2."""
 BEFORE_CREATION, SUCCEEDED, FAILED = "before-hook-creation", "hook-succeeded", "hook-failed"
+DELETE_EVENTS = ("pre-delete", "post-delete")
 
 
 def annotations_of(obj: Raw) -> Raw:

@@ -1,7 +1,8 @@
-"""The keys of Components."""
+"""The keys of Components, and how the status stores a key whose name it must hide."""
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
+from hooks.component.model.digest import short_digest
 from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.resources import COMPONENT
 
@@ -18,3 +19,8 @@ def component_key_of(component: Raw) -> Key:
 def has_valid_name(key: Key) -> bool:
     """Says whether a Component can have this Namespace and this name."""
     return all(map(OBJECT_NAME.fullmatch, (key.namespace, key.name)))
+
+
+def entry_of(key: Key) -> str:
+    """Returns the object's entry in `status.pendingChange`. It hides the name, which may come from a secret value."""
+    return f"{key.kind}/{short_digest(*key)}"

@@ -119,3 +119,6 @@ ROUTINE_EVENT = f"{GROUP}/routine"
 
 Profile = Literal["recommended-v1"]
 """The values of `spec.profile`. `profiles` says what they stand for."""
+
+LOCAL = "local"
+"""The value of `status.cluster` if the objects are in the Component's own cluster."""

@@ -14,8 +14,8 @@ from hooks.common.reconcile.ports import PassClock
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.engine.decide.fields.edits import describe_edits, find_overwritten
 from hooks.component.engine.decide.steps import Step, WriteAction
-from hooks.component.engine.read.annotations import applied_digest
-from hooks.component.engine.read.component import Component
+from hooks.component.model.annotations import applied_digest
+from hooks.component.model.component import Component
 from hooks.component.model.names import DISABLE_EVENTS, SAP_OPERATOR_NAME
 from hooks.component.model.status import Item, Phase
 from hooks.component.monitoring.counters import Counters

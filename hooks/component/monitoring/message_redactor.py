@@ -16,9 +16,9 @@ from cachetools import LRUCache
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import DELETED, Result
 from hooks.component.fair_share import FairShareLimiter
+from hooks.component.model.component import Component
 from hooks.component.model.status import State, Waits
 
 MAX_INLINE_CHARS = 32 * 2**10

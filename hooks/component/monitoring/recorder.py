@@ -4,7 +4,7 @@ import asyncio
 from dataclasses import dataclass
 
 from hooks.component.clusters.target import TargetCluster
-from hooks.component.engine.read.component import Component
+from hooks.component.model.component import Component
 from hooks.component.monitoring.counters import Counters
 from hooks.component.monitoring.dependent_events import DependentEventRecorder, PassListener
 from hooks.component.monitoring.events import ComponentEventRecorder

@@ -13,8 +13,8 @@ from hooks.component.engine.decide.fields.managed_fields import is_managed_by_ot
 from hooks.component.engine.decide.pruning.data_loss import NO_LOSS, DataLoss
 from hooks.component.engine.decide.pruning.keep_or_delete import Deletion
 from hooks.component.engine.read.described import field_values, find_switch
-from hooks.component.engine.report.diff import NOTHING_HIDDEN, HiddenFields, changed_fields, comparable_content
 from hooks.component.model.descriptions import Kinds, default_kinds
+from hooks.component.model.diff import NOTHING_HIDDEN, HiddenFields, changed_fields, comparable_content
 from hooks.component.model.kinds import NAMESPACE, PERMISSION_KINDS, STATEFUL_SET, deletes_pvcs
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.redaction import is_secret

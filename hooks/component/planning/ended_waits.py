@@ -8,10 +8,10 @@ from collections.abc import Collection, Iterator, Mapping
 from typing import NamedTuple
 
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.decide.other_components.dependencies import dependency_names
-from hooks.component.engine.observe.ownership import is_deleting, reported_message
-from hooks.component.engine.read.component import waits_for_readiness
+from hooks.common.kube_types.objects import Raw, is_deleting
+from hooks.component.engine.observe.ownership import reported_message
+from hooks.component.model.component import waits_for_readiness
+from hooks.component.model.dependencies import dependency_names
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.status import Item
 

@@ -8,8 +8,8 @@ from collections.abc import Iterator, Sequence
 
 from hooks.common.kube_types.objects import Raw
 from hooks.component.controllers.stores.releases import Release, ReleaseStore
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.report.diff import HiddenFields
+from hooks.component.model.component import Component
+from hooks.component.model.diff import HiddenFields
 from hooks.component.model.field_paths import differences
 from hooks.component.model.secret_fields import SecretFields, find_unknown_texts, object_id
 from hooks.component.planning.changes import ObjectChange

@@ -16,11 +16,11 @@ from hooks.common.kube_types.merging import merge_applied
 from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import format_time
-from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.manifest import Manifest
-from hooks.component.engine.report.diff import LAST_APPLIED, comparable_content
 from hooks.component.importing.fields import explain_flux_field
 from hooks.component.model.blueprint import BlueprintSpec
+from hooks.component.model.component import Component, read_component
+from hooks.component.model.diff import LAST_APPLIED, comparable_content
 from hooks.component.model.keys import component_key_of
 from hooks.component.model.resources import BLUEPRINT, COMPONENT, NAMESPACES
 from hooks.component.model.spec import ComponentSpec, SourceRef

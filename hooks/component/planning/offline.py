@@ -20,17 +20,8 @@ from hooks.component.controllers.desired.damaged_text import refuse_damaged_text
 from hooks.component.controllers.desired.rendering import build_job, wants_tests
 from hooks.component.engine.decide.order import is_within_waves
 from hooks.component.engine.decide.release.operation import next_operation
-from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.digest import component_digest
-from hooks.component.engine.read.helm_hooks import (
-    DELETE_EVENTS,
-    HOOK_WAVE,
-    HooksByEvent,
-    read_hooks,
-    read_objects,
-    split_hooks,
-)
+from hooks.component.engine.read.helm_hooks import HOOK_WAVE, HooksByEvent, read_hooks, read_objects, split_hooks
 from hooks.component.engine.read.limits import check_status_size
 from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.engine.read.validation import DependentDefaults, check_argo_hooks, read_defaults
@@ -38,10 +29,19 @@ from hooks.component.engine.report.outcome import Attempt
 from hooks.component.engine.report.status import attempt_fields
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.blueprint import BlueprintSpec
+from hooks.component.model.component import Component, read_component
 from hooks.component.model.descriptions import default_kinds
+from hooks.component.model.digest import component_digest
 from hooks.component.model.faults import Fault, FaultCause, invalid, refused
 from hooks.component.model.health_checks import own_rules
-from hooks.component.model.helm import ROLLBACK_EVENTS, SUCCEEDED, TEST, annotation_values, annotations_of
+from hooks.component.model.helm import (
+    DELETE_EVENTS,
+    ROLLBACK_EVENTS,
+    SUCCEEDED,
+    TEST,
+    annotation_values,
+    annotations_of,
+)
 from hooks.component.model.names import HOOK_DELETE_POLICY
 from hooks.component.model.resources import BLUEPRINT, COMPONENT, intended_kind
 from hooks.component.model.spec import ComponentSpec

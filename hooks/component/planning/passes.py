@@ -18,21 +18,20 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.reconcile import apply_component
 from hooks.component.controllers.stores.cascade import Propagation
 from hooks.component.engine.decide.handover.progress import is_dropped
-from hooks.component.engine.decide.other_components.dependencies import dependency_names
 from hooks.component.engine.decide.pruning.consent import annotate_after_deletion
 from hooks.component.engine.decide.pruning.keep_or_delete import delete_policies
 from hooks.component.engine.observe.kinds import read_kinds, read_owner
-from hooks.component.engine.observe.ownership import is_foreign
-from hooks.component.engine.read.annotations import applied_digest
-from hooks.component.engine.read.component import Component, read_component, waits_for_readiness
-from hooks.component.engine.read.confirmation import confirmed_tokens
-from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.report.outcome import DELETED, REQUEUE_NOW, Outcome, failed
 from hooks.component.engine.report.status import build_reply
+from hooks.component.model.annotations import applied_digest
+from hooks.component.model.component import Component, read_component, waits_for_readiness
+from hooks.component.model.confirmation import confirmed_tokens
+from hooks.component.model.dependencies import dependency_names
 from hooks.component.model.descriptions import Kinds, default_kinds
 from hooks.component.model.keys import component_key_of
 from hooks.component.model.kinds import COMPONENT_KIND
-from hooks.component.model.names import CONFIRM
+from hooks.component.model.names import CONFIRM, LOCAL
+from hooks.component.model.owners import is_foreign
 from hooks.component.model.status import Item, Reason, State
 from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave
 from hooks.component.planning.ended_waits import PlannedComponent

@@ -30,13 +30,12 @@ from hooks.component.controllers.stores.random_key import RandomKey
 from hooks.component.controllers.stores.releases import ReleaseStore
 from hooks.component.controllers.wake_labels import LabelWriter
 from hooks.component.engine.observe.kinds import read_kinds
-from hooks.component.engine.read.component import Component, read_component
-from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.read.manifest import Manifest
 from hooks.component.engine.report.outcome import Outcome
+from hooks.component.model.component import Component, read_component
 from hooks.component.model.descriptions import Kinds, default_kinds
 from hooks.component.model.keys import component_key
-from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME, VERSION
+from hooks.component.model.names import GROUP, LOCAL, SAP_OPERATOR_NAME, VERSION
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.resources import COMPONENT, NAMESPACES
 from hooks.component.planning import input_files

@@ -15,15 +15,15 @@ from hooks.component.controllers.dependencies import ListGraph
 from hooks.component.controllers.ports import PrepareStored
 from hooks.component.controllers.stores.random_key import KEY_BYTES, RandomKey
 from hooks.component.controllers.stores.revisions import HistoryStore, next_secret_name
-from hooks.component.engine.decide.other_components.dependencies import DependencyGraph
 from hooks.component.engine.observe.kstatus import ReadinessResult, in_progress
 from hooks.component.engine.observe.readiness import ReadinessCheck
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.read.status_hints import HintFault
+from hooks.component.model.component import Component
+from hooks.component.model.dependencies import DependencyGraph
 from hooks.component.model.faults import Fault, FaultCause, FaultError
 from hooks.component.model.keys import component_key_of
 from hooks.component.model.kinds import COMPONENT_KIND
+from hooks.component.model.names import LOCAL
 from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.redaction import Redactor, is_secret
 from hooks.component.model.resources import BLUEPRINT_VERSION, COMPONENT

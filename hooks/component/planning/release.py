@@ -5,8 +5,8 @@ from collections.abc import Sequence
 from hooks.component.controllers.gate.running import validate_held
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.release import roll_out
-from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import Outcome, fault_result
+from hooks.component.model.component import Component
 from hooks.component.model.faults import FaultError
 from hooks.component.model.status import Gate, Item, State
 from hooks.component.planning.passes import RunContext

@@ -14,9 +14,9 @@ from hooks.component.controllers.desired.inputs import load_secrets
 from hooks.component.controllers.desired.rendering import validate_stored
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.rollback.messages import describe_unusable_source
-from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.report.outcome import Outcome
 from hooks.component.model import remedies
+from hooks.component.model.component import Component, read_component
 from hooks.component.model.faults import Fault, FaultCause, FaultError, missing
 from hooks.component.model.kinds import COMPONENT_KIND, RUN_KINDS
 from hooks.component.model.messages import describe_rolling_back

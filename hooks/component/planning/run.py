@@ -17,9 +17,9 @@ from hooks.component.engine.decide.pruning.inventory_verdicts import find_verdic
 from hooks.component.engine.decide.pruning.keep_or_delete import Deletion, Verdict, consent_token, delete_policies
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.kinds import read_owner
-from hooks.component.engine.read.component import Component, read_component, waits_for_readiness
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.report.outcome import DELETED, Outcome
+from hooks.component.model.component import Component, read_component, waits_for_readiness
 from hooks.component.model.descriptions import Kinds
 from hooks.component.model.messages import describe_end_of_rollback
 from hooks.component.model.status import Item, Reason, State

@@ -11,17 +11,16 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dig, is_deleting
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.handover.progress import is_dropped
-from hooks.component.engine.decide.other_components.dependencies import dependency_names
-from hooks.component.engine.decide.other_components.parents import has_written, parent_of
-from hooks.component.engine.observe.ownership import is_deleting
-from hooks.component.engine.read.component import Component, read_component
+from hooks.component.model.component import Component, read_component
+from hooks.component.model.dependencies import dependency_names
 from hooks.component.model.keys import component_key_of
 from hooks.component.model.kinds import COMPONENT_KIND
+from hooks.component.model.parents import has_written, parent_of
 from hooks.component.model.resources import COMPONENT
 from hooks.component.planning.ended_waits import EndedWaits
 from hooks.component.planning.input_files import INPUT_KINDS, inputs_of

@@ -11,7 +11,7 @@ from hooks.common.parsing.documents import read_map
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.text import list_first
 from hooks.component.archive import CHART_FILE
-from hooks.component.engine.report.diff import changed_fields
+from hooks.component.model.diff import changed_fields
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.planning.local_files import Files, LocalFiles
 from hooks.component.planning.remote_charts import ChartAddress, DownloadChart, find_chart_address, repository_of

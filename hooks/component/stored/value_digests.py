@@ -8,7 +8,7 @@ from contextlib import suppress
 from typing import Any
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.read.digest import digest
+from hooks.component.model.digest import digest
 from hooks.component.stored.manifests import MAX_PACKED_BYTES
 
 VALUE_DIGESTS_KEY = "value-digests"

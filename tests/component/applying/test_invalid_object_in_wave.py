@@ -5,7 +5,7 @@ import json
 import pytest
 import yaml
 
-from hooks.component.engine.read.gitops_annotations import FLUX_SSA
+from hooks.component.model.gitops_annotations import FLUX_SSA
 from tests.support.component.app import WIDGET_GROUP, deployment, manifest
 from tests.support.component.rollbacks import config_map_text
 from tests.support.component.user import config_map, crd_manifest

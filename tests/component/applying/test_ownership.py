@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 import yaml
 
-from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import OWNER_ID
+from hooks.component.model.owners import owner_id
 from tests.support.component.app import job
 from tests.support.component.scenarios_ownership import (
     existing_object,

@@ -10,8 +10,8 @@ import pytest
 
 from hooks.component.controllers.health_checks import TOO_COSTLY, HealthChecker
 from hooks.component.engine.decide.fields.ignored_fields import with_live_values
-from hooks.component.engine.read.component import read_component
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.component import read_component
 from hooks.component.model.faults import or_fault
 from hooks.component.model.names import DRIFT, SAP_OPERATOR_NAME  # the latter is also our field manager
 from hooks.component.model.policies import UpdatePolicy

@@ -14,10 +14,10 @@ import yaml
 from starlette.responses import JSONResponse, RedirectResponse
 
 from hooks.component.controllers.search import depends_on_label
-from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.manifests.rbac import operator_rbac
 from hooks.component.model.keys import component_key
 from hooks.component.model.names import HAS_DEPENDERS, OWNER_ID, WOKEN
+from hooks.component.model.owners import owner_id
 from hooks.component.model.resources import BLUEPRINT_VERSION, LEASES
 from hooks.component.names import ACCOUNT, NAMESPACE, operator_names
 from tests.component.clusters.teams import NO_CROSS_NAMESPACE, two_teams

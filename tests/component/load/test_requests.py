@@ -16,11 +16,11 @@ from starlette.responses import Response
 from hooks.component.controllers import search
 from hooks.component.controllers.dependencies import DELETION_LISTING_TTL  # seconds for which a listing is reused
 from hooks.component.engine.decide.applying.records import mark_unneeded
-from hooks.component.engine.decide.other_components.dependencies import DependencyGraph
 from hooks.component.engine.decide.pruning.late_creates import SETTLE_TIME
 from hooks.component.engine.observe.live import MAX_LISTS_BY_NAME, read_live_objects
-from hooks.component.engine.observe.ownership import OwnerId
+from hooks.component.model.dependencies import DependencyGraph
 from hooks.component.model.names import OWNER_ID
+from hooks.component.model.owners import OwnerId
 from hooks.component.model.status import Item
 from tests.support.component.app import GATE_GROUP, deployment, gate, manifest
 from tests.support.component.cluster import KUBE

@@ -12,8 +12,8 @@ import pytest
 import yaml
 from starlette.responses import JSONResponse
 
-from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import DIGEST, HAS_DEPENDERS, OWNER_ID, STORED_FOR, WATCHES_DELETION, WOKEN
+from hooks.component.model.owners import owner_id
 from tests.support.artifacts import ArtifactServer, FakeSourceController
 from tests.support.component import scenarios_watching as scenarios
 from tests.support.component.app import deployment

@@ -11,8 +11,8 @@ import yaml
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.tool_keys import FLUX_KUSTOMIZATION
-from hooks.component.engine.read.gitops_annotations import FLUX_PRUNE
 from hooks.component.model.flux import KUSTOMIZATION
+from hooks.component.model.gitops_annotations import FLUX_PRUNE
 from hooks.component.planning.run import ComponentRun
 from hooks.kube.transport import MERGE_PATCH
 from tests.component.previews.checkouts import SETTINGS, SHOP, VENDOR, source

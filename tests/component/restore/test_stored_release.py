@@ -12,8 +12,8 @@ import pytest
 import yaml
 
 from hooks.component.controllers import storing
-from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import ROLLBACK
+from hooks.component.model.owners import owner_id
 from hooks.component.model.redaction import Redactor
 from hooks.component.names import KEY_SECRET
 from hooks.component.stored.manifests import StoredManifests, pack_manifests

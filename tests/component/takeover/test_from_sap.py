@@ -15,7 +15,7 @@ from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.output.formatting import print_message
 from hooks.component.controllers.sap_takeover import FORECAST_INTERVAL
 from hooks.component.engine.conversion.sap_digest import sap_digest
-from hooks.component.engine.read.component import read_component
+from hooks.component.model.component import read_component
 from hooks.component.model.gojson import checksum
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.resources import BLUEPRINT_VERSION

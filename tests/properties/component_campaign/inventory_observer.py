@@ -10,8 +10,8 @@ from collections import defaultdict
 
 from hooks.common.kube_types.keys import Key
 from hooks.component.controllers.stores.revisions import SECRET_TYPE
-from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import DELETE_POLICY, OWNER_ID, RESOURCE_POLICY
+from hooks.component.model.owners import owner_id
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Item

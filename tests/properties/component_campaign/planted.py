@@ -73,7 +73,7 @@ FAULTS = {
         finding="-optional, which is still wanted",
     ),
     "a new random key counts as confirmed": PlantedFault(  # for a Component that has lost its release
-        "component.engine.read.confirmation:Confirmation.is_given",
+        "component.model.confirmation:Confirmation.is_given",
         wrong_result(lambda given, confirmation, _: given or confirmation.subject.startswith("new-")),
         seed=26,
         finding="the password .* has changed",
@@ -208,7 +208,7 @@ INCIDENT_FAULTS = {
         "component.engine.decide.applying.not_waiting:can_be_passed", always(False), seed=9, finding="lacks version"
     ),
     "a failed hook is never retried": PlantedFault(
-        "component.engine.decide.rollback.history:has_retry", always(False), seed=11, finding="the hook has run"
+        "component.model.operations:has_retry", always(False), seed=11, finding="the hook has run"
     ),
     "a commit without effect is a release": PlantedFault(
         "component.controllers.desired.state:_Renders._continue_if_same",

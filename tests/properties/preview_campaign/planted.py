@@ -58,15 +58,13 @@ OMISSION_FAULTS = {
 }
 GATE_FAULTS = {
     "an approval covers every release": PlantedFault(
-        "component.engine.read.gate:Approval.covers", always(True), 1, "has not passed the gate"
+        "component.model.gate:Approval.covers", always(True), 1, "has not passed the gate"
     ),
     "a window is always open": PlantedFault(
-        "component.engine.read.windows:next_opening", always(None), 5, "has not passed the gate"
+        "component.model.windows:next_opening", always(None), 5, "has not passed the gate"
     ),
     "each change of a Secret is a rotation": PlantedFault(
         "component.engine.decide.gate.rotation:_classify", always(Difference.SECRET), 2, "got word-"
     ),
-    "an approval is never read": PlantedFault(
-        "component.engine.read.gate:Approval.covers", always(False), 1, "is stuck"
-    ),
+    "an approval is never read": PlantedFault("component.model.gate:Approval.covers", always(False), 1, "is stuck"),
 }

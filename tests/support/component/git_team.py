@@ -14,7 +14,7 @@ from typing import Any
 import yaml
 
 from hooks.common.kube_types.keys import Key
-from hooks.component.engine.report.diff import comparable_content
+from hooks.component.model.diff import comparable_content
 from hooks.component.model.names import DROPPED, OWNER_ID
 from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave
 from hooks.component.settings import Settings

@@ -17,7 +17,7 @@ from hooks.common.advice.details import read_message
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.keys import Key
 from hooks.component.engine.read.manifest import read_manifest
-from hooks.component.engine.report.diff import comparable_content
+from hooks.component.model.diff import comparable_content
 from hooks.component.model.names import OWNER_ID
 from hooks.component.planning.changes import ObjectChange
 from hooks.component.planning.local_files import LocalFiles

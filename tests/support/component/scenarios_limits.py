@@ -6,8 +6,8 @@ import json
 import re
 from collections.abc import Awaitable, Callable
 
-from hooks.component.engine.read.limits import ETCD_MAX_BYTES, RESERVED_BYTES
 from hooks.component.model.names import API_VERSION
+from hooks.component.model.sizes import ETCD_MAX_BYTES, RESERVED_BYTES
 from tests.support.component.app import AppUser
 from tests.support.component.user import blueprint, component, config_map, secret
 from tests.support.rendering import config_map_template

@@ -12,8 +12,8 @@ from collections.abc import Callable
 from pathlib import Path
 
 from hooks.common.times import format_time
-from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import OWNER_ID, SAP_OPERATOR_NAME
+from hooks.component.model.owners import owner_id
 from hooks.kube.transport import MERGE_PATCH
 from tests.support.component.user import User
 from tests.support.types import Object

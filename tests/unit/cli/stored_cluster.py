@@ -17,8 +17,8 @@ from hooks.cli.objects.object_client import ObjectClient
 from hooks.cli.usage import usage_of
 from hooks.common.http import AsyncBaseTransport, AsyncClient, ConnectError, Response
 from hooks.common.kube_types.api_resources import ApiResource
-from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import OWNER_ID
+from hooks.component.model.owners import owner_id
 from hooks.fakes.kubernetes.registry.errors import ApiError
 from hooks.fakes.kubernetes.registry.patch import json_patch, merge_patch
 from hooks.kube.transport import JSON, JSON_PATCH, MERGE_PATCH

@@ -10,8 +10,8 @@ from hooks.cli.commands.finalizers import process_finalizers
 from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.output.formatting import print_message
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
-from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import API_VERSION, OWNER_ID, SAP_OPERATOR_NAME
+from hooks.component.model.owners import owner_id
 from tests.support.time import LoopClock
 from tests.unit.cli.installed import COMPOSITE_CONTROLLERS, CRDS, api_error
 

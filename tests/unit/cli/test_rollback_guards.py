@@ -8,7 +8,7 @@ from hooks.cli.previews.output import PlanReport
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.engine.read.component import Component, read_component
+from hooks.component.model.component import Component, read_component
 from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.keys import component_key
 from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave

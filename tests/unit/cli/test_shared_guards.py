@@ -16,8 +16,8 @@ from hooks.common.http import Response
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.engine.read.component import read_component
 from hooks.component.model import names
+from hooks.component.model.component import read_component
 from tests.unit.cli.stored_cluster import DELETING, NO_RESPONSE, StoredCluster, new_object
 
 VPC = cloud_key("VPC", "default", "net")

@@ -15,10 +15,9 @@ from hooks.cli.commands.undelete.component_status import status_before_deletion
 from hooks.cli.commands.undelete.journal import UndeleteJournal
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from hooks.component.engine.conversion.hooks_secret import hooks_secret_name
-from hooks.component.engine.read.component import read_component
-from hooks.component.engine.read.digest import ONCE_DIGEST
-from hooks.component.engine.read.location import LOCAL
-from hooks.component.model.names import HOOK_RUN, RECONCILE_AT, RESULT_FINALIZER, SAP_OPERATOR_NAME, UNDELETE
+from hooks.component.model.component import read_component
+from hooks.component.model.digest import ONCE_DIGEST
+from hooks.component.model.names import HOOK_RUN, LOCAL, RECONCILE_AT, RESULT_FINALIZER, SAP_OPERATOR_NAME, UNDELETE
 from tests.unit.cli.stored_cluster import CREATED_AT, DELETED_AT, DELETING, PVC, SERVER, owned_by, record
 from tests.unit.cli.undeleting import UndeleteCluster
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.component.engine.observe.pods import blocks_workload, find_problem, required_config
+from hooks.component.model.pods import blocks_workload, find_problem, required_config
 from tests.support.component import pod_states as states
 from tests.support.component.pod_states import container, crashing, scheduled_pod, terminated, waiting
 

@@ -3,7 +3,7 @@
 import pytest
 
 from hooks.cli.objects.object_client import FIELD_MANAGER
-from hooks.component.engine.read.gate import read_approval
+from hooks.component.model.gate import read_approval
 from hooks.component.model.names import APPROVE
 
 

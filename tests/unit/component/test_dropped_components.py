@@ -5,8 +5,8 @@ import pytest
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import RequestFailed
 from hooks.component.controllers.handover.offers import OfferReader, check_handed_over, read_predecessor
-from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import DROPPED
+from hooks.component.model.owners import owner_id
 from hooks.component.model.status import Reason
 from tests.unit.component.engine.deletions import OTHER, OURS, PVC, component, live, record, snapshot
 from tests.unit.component.engine.prepared_cluster import UNAVAILABLE

@@ -12,11 +12,11 @@ from hooks.common.times import format_time
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.deletion.finalize import delete_component
 from hooks.component.controllers.stores.cascade import Propagation
-from hooks.component.engine.read.confirmation import Confirmation
-from hooks.component.engine.read.location import LOCAL, ClusterLocation
+from hooks.component.engine.read.location import ClusterLocation
 from hooks.component.engine.report.outcome import DELETED, deletion_blocked
+from hooks.component.model.confirmation import Confirmation
 from hooks.component.model.faults import refused, require
-from hooks.component.model.names import CONFIRM, DELETE_POLICY, DROPPED, HOOK, HOOK_RUN, RESULT_FINALIZER
+from hooks.component.model.names import CONFIRM, DELETE_POLICY, DROPPED, HOOK, HOOK_RUN, LOCAL, RESULT_FINALIZER
 from hooks.component.model.status import Reason
 from tests.unit.component.engine.deletions import CRD, KEEP, NOW, OTHER, OURS, PROTECTED, PVC, component, live, record
 from tests.unit.component.engine.prepared_cluster import FORBIDDEN, UNAVAILABLE, PreparedCluster

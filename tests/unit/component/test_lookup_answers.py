@@ -5,7 +5,8 @@ import pytest
 from hooks.component.clusters.lookup_reader import LookupReader
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.lookups import QueryResolver
-from hooks.component.engine.read.location import LOCAL, ClusterLocation
+from hooks.component.engine.read.location import ClusterLocation
+from hooks.component.model.names import LOCAL
 from hooks.component.render.job import LOCAL_CLUSTER
 from tests.unit.component.engine.deletions import OURS, component
 from tests.unit.component.engine.prepared_cluster import FORBIDDEN, UNAVAILABLE, PreparedCluster

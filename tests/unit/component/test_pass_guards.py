@@ -13,13 +13,13 @@ from hooks.component.controllers.operations import _announce_change
 from hooks.component.controllers.reconcile import apply_component
 from hooks.component.controllers.release import roll_out
 from hooks.component.controllers.stores.releases import Release
-from hooks.component.engine.decide.handover.progress import entry_of
-from hooks.component.engine.decide.other_components.dependencies import check_dependency_names, dependency_names
-from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.observe.readiness import assess_readiness
 from hooks.component.engine.report.outcome import failed
+from hooks.component.model.dependencies import check_dependency_names, dependency_names
 from hooks.component.model.faults import refused, require
+from hooks.component.model.keys import entry_of
 from hooks.component.model.names import DROPPED, HOOK
+from hooks.component.model.owners import owner_id
 from hooks.component.model.status import Reason
 from hooks.component.stored.manifests import StoredManifests
 from hooks.component.stored.release import OBJECTS_KEY, pack_json, read_by_digest

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.component.engine.report.diff import LAST_APPLIED, diff_lines
+from hooks.component.model.diff import LAST_APPLIED, diff_lines
 from hooks.component.model.redaction import Redactor
 from tests.support.component.user import secret
 

@@ -3,7 +3,7 @@
 import pytest
 from pydantic import ValidationError
 
-from hooks.component.engine.read.component import confirms_pruning, keeps_history, read_component
+from hooks.component.model.component import confirms_pruning, keeps_history, read_component
 from hooks.component.model.names import PRUNE
 from hooks.component.model.profiles import expand_profile
 from hooks.component.model.spec import ComponentSpec

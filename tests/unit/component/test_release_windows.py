@@ -7,8 +7,8 @@ from zoneinfo import ZoneInfo
 import pytest
 
 import hooks
-from hooks.component.engine.read.windows import next_opening, window_faults
 from hooks.component.model.spec import ReleaseRules, Window
+from hooks.component.model.windows import next_opening, window_faults
 
 STEP = timedelta(minutes=15)
 

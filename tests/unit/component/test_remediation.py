@@ -6,8 +6,8 @@ import pytest
 
 from hooks.common.advice import Message
 from hooks.component.controllers.rollback.remediation import remediate
-from hooks.component.engine.decide.rollback.history import combined_digest
 from hooks.component.engine.report.outcome import Outcome, Progress, StatusChanges
+from hooks.component.model.operations import combined_digest
 from hooks.component.model.status import Reason, State
 from tests.unit.component.engine.deletions import EARLIER, NOW, component
 from tests.unit.component.stores.prepared_stores import operation, status

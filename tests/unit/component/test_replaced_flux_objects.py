@@ -8,8 +8,9 @@ from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.results import RequestFailed
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.takeover.replaced import ReplacedReader
-from hooks.component.engine.read.location import LOCAL, ClusterLocation
+from hooks.component.engine.read.location import ClusterLocation
 from hooks.component.model.flux import KUSTOMIZATION
+from hooks.component.model.names import LOCAL
 from tests.unit.component.engine.deletions import OURS, by_key, component, live
 from tests.unit.component.engine.prepared_cluster import FORBIDDEN, UNAVAILABLE, PreparedCluster
 from tests.unit.component.stores.prepared_stores import REMOTE

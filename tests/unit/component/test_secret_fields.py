@@ -5,8 +5,8 @@ from base64 import b64decode, b64encode
 import pytest
 
 from hooks.common.kube_types.keys import Key
-from hooks.component.engine.read.component import read_component
-from hooks.component.engine.report.diff import HiddenFields, diff_lines
+from hooks.component.model.component import read_component
+from hooks.component.model.diff import HiddenFields, diff_lines
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.secret_fields import SecretFields, find_secret_fields, find_unknown_texts
 from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave

@@ -15,8 +15,8 @@ from hooks.component.controllers.takeover.helm_release import find_release, is_i
 from hooks.component.controllers.takeover.replaced import Loss
 from hooks.component.engine.act.rollout import NewDependents
 from hooks.component.engine.decide.fields.managed_fields import RELEASE_NAME
-from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import CONFIRM, HOOK
+from hooks.component.model.owners import owner_id
 from hooks.component.model.status import OperationStage
 from hooks.component.render.process import RenderResult
 from tests.support.rendering import chart, in_folder

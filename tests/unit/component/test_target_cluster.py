@@ -8,8 +8,8 @@ import pytest
 from hooks.common.http import AsyncClient
 from hooks.component.clusters.remotes import RemoteClusterCache
 from hooks.component.clusters.target import ClusterResolver
-from hooks.component.engine.read.location import LOCAL
 from hooks.component.model.faults import FaultCause, FaultError, or_fault
+from hooks.component.model.names import LOCAL
 from hooks.kube.kubeconfig import KubeconfigError
 from tests.support.component.cluster import KUBE, FakeCluster
 from tests.support.faults import inject, respond_with_status

@@ -33,17 +33,12 @@ from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dict_at, dig
-from hooks.component.engine.decide.other_components.dependencies import (
-    check_dependency_names,
-    dependency_names,
-    find_cycle,
-    unmet_reason,
-)
-from hooks.component.engine.read.workloads import config_sources
+from hooks.component.model.dependencies import check_dependency_names, dependency_names, find_cycle, unmet_reason
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.keys import component_key_of
 from hooks.component.model.kinds import CRD, NAMESPACE
 from hooks.component.model.names import APPROVE
+from hooks.component.model.workloads import config_sources
 from hooks.component.render.files import is_inside
 from hooks.component.sources import flux
 

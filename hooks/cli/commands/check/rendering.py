@@ -28,7 +28,7 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.parsing.documents import read_values
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.text import list_first
-from hooks.component.engine.read.annotations import AnnotationReader
+from hooks.component.model.annotations import AnnotationReader
 from hooks.component.model.faults import Fault
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import CRD

@@ -5,7 +5,7 @@ from math import ceil
 from hooks.cli.checkout.discovery import is_component
 from hooks.cli.checkout.findings import CheckedObject, CheckFinding, error
 from hooks.common.kube_types.objects import Raw, dict_at
-from hooks.component.engine.read.limits import ETCD_MAX_BYTES, MAX_COMPONENT_BYTES, json_size
+from hooks.component.model.sizes import ETCD_MAX_BYTES, MAX_COMPONENT_BYTES, json_size
 
 MAX_DATA_BYTES = 2**20
 """The API server's limit for the values of one ConfigMap or Secret."""

@@ -12,19 +12,19 @@ from hooks.cli.previews.deletion import find_obstacles, preview_deletions
 from hooks.common.advice import Message
 from hooks.common.kube_types.confirmed_data import Identity
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.component.engine.act.deletion_preview import DeletedObject, DeletionPreview, DeletionRequest
 from hooks.component.engine.decide.pruning.data_loss import RESOURCE_IS_KEPT, DataLoss
 from hooks.component.engine.decide.pruning.inventory_verdicts import find_mounting
 from hooks.component.engine.decide.pruning.keep_or_delete import Wait, consent_token, delete_policies, token_subject
 from hooks.component.engine.decide.pruning.removal_waits import find_awaited_child
 from hooks.component.engine.decide.rules import find_rules
-from hooks.component.engine.observe.ownership import is_deleting, reported_message
+from hooks.component.engine.observe.ownership import reported_message
 from hooks.component.engine.observe.relations import Relatives
-from hooks.component.engine.read.component import Component, read_component
-from hooks.component.engine.read.confirmation import UNLISTED_PREFIX
 from hooks.component.engine.read.described import copied_keys, find_switch, referenced_keys, resource_id
 from hooks.component.model import remedies
+from hooks.component.model.component import Component, read_component
+from hooks.component.model.confirmation import UNLISTED_PREFIX
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.kinds import SERVING_KINDS
 from hooks.component.model.messages import about

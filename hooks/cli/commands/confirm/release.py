@@ -14,11 +14,11 @@ from hooks.common.kube_types.objects import dig
 from hooks.common.text import list_first
 from hooks.common.times import format_time
 from hooks.component.engine.decide.applying.records import mark_unneeded
-from hooks.component.engine.decide.handover.progress import entry_of
-from hooks.component.engine.read.gate import NOW, waiting_release
-from hooks.component.engine.read.windows import next_opening
+from hooks.component.model.gate import NOW, waiting_release
+from hooks.component.model.keys import entry_of
 from hooks.component.model.names import APPROVE
 from hooks.component.model.status import OperationStage, WaitingRelease
+from hooks.component.model.windows import next_opening
 
 _ASKS_LATER = "The release drops objects with data. The approval does not delete them, and the operator will ask"
 _UNREAD = (

@@ -18,9 +18,9 @@ from hooks.cli.previews.components import find_rendered, open_planner
 from hooks.cli.previews.manifests import CannotPlan
 from hooks.cli.previews.output import PlanReport
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.gate import waiting_release
-from hooks.component.engine.report.diff import HiddenFields, diff_lines
+from hooks.component.model.component import Component
+from hooks.component.model.diff import HiddenFields, diff_lines
+from hooks.component.model.gate import waiting_release
 from hooks.component.model.messages import describe_end_of_rollback
 from hooks.component.model.status import GatedRelease, WaitingRelease
 from hooks.component.stored import StoredManifests, gate_secret_names

@@ -22,7 +22,7 @@ from hooks.cli.previews.deletion import describe_loss
 from hooks.cli.previews.manifests import CannotPlan
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.read.component import Component, confirms_pruning, read_component
+from hooks.component.model.component import Component, confirms_pruning, read_component
 from hooks.component.planning.changes import ChangeVerb
 from hooks.component.planning.offline import read_manifests
 from hooks.component.render.pool import Worker

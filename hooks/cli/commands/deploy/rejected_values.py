@@ -17,7 +17,7 @@ from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.output.formatting import print_stderr, report_failure
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
-from hooks.component.engine.read.component import Component, read_component
+from hooks.component.model.component import Component, read_component
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.stored import digest_value, flatten_values

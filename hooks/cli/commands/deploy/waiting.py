@@ -23,8 +23,8 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import one_line
 from hooks.common.times import format_duration
-from hooks.component.engine.read.gate import waiting_release
 from hooks.component.model.advisor import split_tokens
+from hooks.component.model.gate import waiting_release
 from hooks.component.model.kinds import CRD
 from hooks.component.model.names import CONFIRM
 from hooks.component.model.status import OperationStage, Phase, Reason, State

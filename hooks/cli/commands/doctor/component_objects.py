@@ -15,7 +15,7 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import MAX_LISTED, list_first, one_line
 from hooks.common.times import parse_time
-from hooks.component.engine.conversion.status import is_from_sap
+from hooks.component.model.conversion.status import is_from_sap
 from hooks.component.model.status import Reason, State
 
 STUCK_AFTER = timedelta(minutes=10)

@@ -11,7 +11,7 @@ from hooks.cli.previews.components import open_planner
 from hooks.cli.previews.manifests import CannotPlan
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
-from hooks.component.engine.report.diff import changed_fields
+from hooks.component.model.diff import changed_fields
 from hooks.component.planning.changes import ChangeVerb
 from hooks.component.planning.offline import read_manifests
 from hooks.component.render.job import is_large_number

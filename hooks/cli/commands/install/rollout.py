@@ -10,7 +10,7 @@ from hooks.cli.objects.object_client import CommandError
 from hooks.common.advice import Message
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.engine.observe.pods import PULL_ERRORS, blocks_workload, find_problem
+from hooks.component.model.pods import PULL_ERRORS, blocks_workload, find_problem
 from hooks.kube.transport import path_of
 
 POLL_INTERVAL = 1.0

@@ -10,8 +10,8 @@ from hooks.cli.objects.views import ObjectView
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dig
-from hooks.component.engine.decide.other_components.parents import is_pinned
-from hooks.component.engine.decide.rollback.history import FAILURE_GRACE
+from hooks.component.model.operations import FAILURE_GRACE
+from hooks.component.model.parents import is_pinned
 from hooks.component.model.source_revisions import matches_revision, short_revision
 from hooks.component.model.status import State
 

@@ -19,14 +19,8 @@ from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.engine.decide.other_components.parents import (
-    follows_same_source,
-    has_rendered,
-    has_written,
-    is_pinned,
-    parent_of,
-)
 from hooks.component.model.keys import component_key_of
+from hooks.component.model.parents import follows_same_source, has_rendered, has_written, is_pinned, parent_of
 from hooks.component.model.source_revisions import matches_revision, short_revision
 from hooks.component.model.status import State
 from hooks.component.sources import flux

@@ -29,9 +29,9 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.kube_types.tool_keys import DELETION_CONFIRMED
 from hooks.common.text import list_first, one_line
-from hooks.component.engine.decide.other_components.dependencies import dependency_names
 from hooks.component.engine.decide.pruning.keep_or_delete import has_hooks_to_run
-from hooks.component.engine.read.component import Component, read_component
+from hooks.component.model.component import Component, read_component
+from hooks.component.model.dependencies import dependency_names
 from hooks.component.model.keys import component_key
 from hooks.component.model.remedies import DELETE_OBJECT
 from hooks.component.model.resources import BLUEPRINT, COMPONENT

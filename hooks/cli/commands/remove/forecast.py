@@ -10,7 +10,7 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.act.deletion_preview import DeletedObject, DeletionPreview, DeletionRequest
 from hooks.component.engine.decide.pruning.keep_or_delete import Deletion, delete_policies
-from hooks.component.engine.read.component import Component
+from hooks.component.model.component import Component
 from hooks.component.model.kinds import NAMESPACE, PVC, STATEFUL_SET
 from hooks.component.model.status import Item
 

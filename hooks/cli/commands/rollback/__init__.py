@@ -22,12 +22,12 @@ from hooks.cli.output.formatting import print_message
 from hooks.cli.remedies import EXPLAIN, RECONCILE
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import format_precise
-from hooks.component.engine.decide.rollback.history import find_revision, have_same_objects, valid_entries
-from hooks.component.engine.read.component import Component, read_component
-from hooks.component.engine.read.gate import waiting_release
+from hooks.component.model.component import Component, read_component
+from hooks.component.model.gate import waiting_release
 from hooks.component.model.keys import component_key
 from hooks.component.model.messages import describe_rolling_back
 from hooks.component.model.names import ROLLBACK
+from hooks.component.model.revisions import find_revision, have_same_objects, valid_entries
 from hooks.component.model.status import Reason, Revision, State
 
 POLL_INTERVAL = 0.5

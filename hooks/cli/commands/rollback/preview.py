@@ -13,7 +13,7 @@ from hooks.cli.previews.component_report import build_report
 from hooks.cli.previews.components import find_rendered, open_planner
 from hooks.cli.previews.manifests import CannotPlan
 from hooks.cli.previews.output import PlanReport, render
-from hooks.component.engine.read.component import Component
+from hooks.component.model.component import Component
 from hooks.component.model.status import Revision
 from hooks.component.stored import StoredManifests
 

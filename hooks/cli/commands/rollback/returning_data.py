@@ -8,7 +8,7 @@ from hooks.cli.previews.output import PlanReport
 from hooks.cli.previews.rendered import is_cloud_object
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.engine.read.component import Component
+from hooks.component.model.component import Component
 from hooks.component.model.descriptions import Kinds
 from hooks.component.planning.changes import ChangeVerb, ObjectChange
 from hooks.component.planning.plan import ComponentPlan

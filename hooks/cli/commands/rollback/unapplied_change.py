@@ -4,11 +4,10 @@ A Helm hook that was started counts as a write. It may have begun a migration, w
 in use can undo, and the automatic rollback treats it in the same way.
 """
 
-from hooks.component.engine.decide.handover.progress import ready_reason
 from hooks.component.engine.decide.release.operation import is_unchanged_since_success
-from hooks.component.engine.decide.rollback.history import is_upgrading
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.digest import component_digest
+from hooks.component.model.component import Component, ready_reason
+from hooks.component.model.digest import component_digest
+from hooks.component.model.operations import is_upgrading
 from hooks.component.model.status import Operation, Readiness, Reason, State
 
 

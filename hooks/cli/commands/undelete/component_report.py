@@ -18,10 +18,10 @@ from hooks.common.advice import Tool
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.location import LOCAL
+from hooks.component.model.component import Component
 from hooks.component.model.descriptions import default_kinds, may_hold_data
 from hooks.component.model.kinds import RUN_KINDS, deletes_pvcs
+from hooks.component.model.names import LOCAL
 from hooks.component.model.status import Item, Phase
 
 _GONE = "Deleted already, and created again"

@@ -8,7 +8,7 @@ from hooks.cli.commands.undelete.requests import write
 from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.objects.object_client import require
 from hooks.component.engine.conversion.hooks_secret import find_hooks_secret, hooks_secret_name
-from hooks.component.engine.read.component import Component
+from hooks.component.model.component import Component
 from hooks.kube.transport import path_of
 
 

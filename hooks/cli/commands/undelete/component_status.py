@@ -4,9 +4,9 @@ from hooks.cli.objects.object_client import CommandError
 from hooks.cli.objects.views import ObjectView
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import format_time
-from hooks.component.engine.conversion.deletion import infer_records_before_deletion
-from hooks.component.engine.read.before_deletion import SAVED_FIELDS, unpack_records
-from hooks.component.engine.read.component import Component, read_component
+from hooks.component.model.before_deletion import SAVED_FIELDS, unpack_records
+from hooks.component.model.component import Component, read_component
+from hooks.component.model.conversion.deletion import infer_records_before_deletion
 from hooks.component.model.status import State
 
 _DROPPED_FIELDS = frozenset(

@@ -4,11 +4,10 @@ from hooks.cli.commands.undelete.requests import write
 from hooks.cli.objects.object_client import ObjectClient, require
 from hooks.cli.output.formatting import print_message
 from hooks.common.kube_types.objects import dig
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.helm_hooks import DELETE_EVENTS
-from hooks.component.engine.read.location import LOCAL
+from hooks.component.model.component import Component
+from hooks.component.model.helm import DELETE_EVENTS
 from hooks.component.model.kinds import JOB, RUN_KINDS
-from hooks.component.model.names import HOOK_RUN, RESULT_FINALIZER
+from hooks.component.model.names import HOOK_RUN, LOCAL, RESULT_FINALIZER
 from hooks.component.model.status import Item
 from hooks.kube.transport import path_of
 

@@ -18,9 +18,9 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import Patched
 from hooks.common.text import list_first
 from hooks.common.webhook_api.controller import finalizer_name
-from hooks.component.engine.conversion.status import is_from_sap
-from hooks.component.engine.observe.ownership import is_owned_by, owner_id, owner_of
+from hooks.component.model.conversion.status import is_from_sap
 from hooks.component.model.names import API_VERSION, GROUP, SAP_OPERATOR_NAME
+from hooks.component.model.owners import is_owned_by, owner_id, owner_of
 from hooks.component.names import PLURALS
 from hooks.kube.transport import path_of
 

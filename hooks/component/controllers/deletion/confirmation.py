@@ -11,12 +11,11 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.cascade import Propagation, can_lose_data
 from hooks.component.engine.act.deletion_checks import Consent, find_data, has_tenants
 from hooks.component.engine.act.rollout import Rollout
-from hooks.component.engine.decide.pruning.advance_consent import allows_deletion_of_data
 from hooks.component.engine.decide.pruning.keep_or_delete import has_hooks_to_run
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.confirmation import deletion_confirmation, is_deletion_confirmed
 from hooks.component.engine.report.outcome import Outcome, deletion_blocked
 from hooks.component.model import remedies
+from hooks.component.model.component import Component, allows_deletion_of_data
+from hooks.component.model.confirmation import deletion_confirmation, is_deletion_confirmed
 from hooks.component.model.messages import explain
 from hooks.component.model.policies import DeletePolicy
 

@@ -12,10 +12,10 @@ from hooks.component.engine.conversion.hooks_secret import find_hooks_secret
 from hooks.component.engine.decide.pruning.keep_or_delete import has_hooks_to_run
 from hooks.component.engine.decide.release.hook_steps import HookEvent
 from hooks.component.engine.decide.steps import Plan
-from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.helm_hooks import SplitManifests, read_hooks
 from hooks.component.engine.read.validation import read_defaults
+from hooks.component.model.component import Component
 from hooks.component.model.faults import FaultError, refused, require
 from hooks.component.model.resources import COMPONENT, NAMESPACES
 from hooks.component.model.status import Operation, OperationStage

@@ -24,8 +24,6 @@ from hooks.component.engine.decide.pruning.keep_or_delete import delete_policies
 from hooks.component.engine.decide.release.hook_steps import is_settled
 from hooks.component.engine.decide.release.operation import NO_OPERATION
 from hooks.component.engine.decide.rollback.reverts import is_paused
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.digest import component_digest
 from hooks.component.engine.report.outcome import (
     AT_ONCE,
     DELETED,
@@ -42,6 +40,8 @@ from hooks.component.engine.report.outcome import (
     fault_result,
 )
 from hooks.component.model import remedies
+from hooks.component.model.component import Component
+from hooks.component.model.digest import component_digest
 from hooks.component.model.faults import FaultError
 from hooks.component.model.kinds import covers_kind, is_custom
 from hooks.component.model.messages import explain, sentences

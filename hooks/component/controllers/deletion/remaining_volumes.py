@@ -3,16 +3,15 @@
 import re
 from collections.abc import Iterable, Iterator
 
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dig, is_deleting
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import Release
-from hooks.component.engine.observe.ownership import is_deleting
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.workloads import claim_sizes
+from hooks.component.model.component import Component
 from hooks.component.model.faults import FaultError
 from hooks.component.model.kinds import PVC, deletes_pvcs
 from hooks.component.model.resources import PVCS
+from hooks.component.model.workloads import claim_sizes
 
 
 async def leaves_volumes(component: Component, ports: Ports) -> bool:

@@ -1,13 +1,13 @@
 """Finalizes a Component whose own Namespace is terminating, together with the permissions and Secrets in it."""
 
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.common.kube_types.results import checked, failure_of
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.observe.kinds import read_owner
-from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
-from hooks.component.engine.read.component import Component
+from hooks.component.model.component import Component
 from hooks.component.model.kinds import RUN_KINDS
 from hooks.component.model.names import RESULT_FINALIZER
+from hooks.component.model.owners import is_owned_by
 
 
 async def read_terminating_namespace(component: Component, ports: Ports) -> Raw | None:

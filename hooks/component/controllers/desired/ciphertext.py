@@ -14,10 +14,10 @@ from hooks.common.text import list_first
 from hooks.component.controllers.desired.damaged_text import was_applied
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.engine.decide.fields.ignored_fields import with_live_values
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.confirmation import Confirmation
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import remedies
+from hooks.component.model.component import Component
+from hooks.component.model.confirmation import Confirmation
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.messages import explain
 from hooks.component.model.status import OperationStage

@@ -6,10 +6,10 @@ from collections.abc import Container, Mapping, Sequence
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.text import list_first
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.confirmation import Confirmation
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import remedies
+from hooks.component.model.component import Component
+from hooks.component.model.confirmation import Confirmation
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.kinds import CRD
 from hooks.component.model.messages import explain

@@ -18,11 +18,11 @@ from hooks.component.engine.decide.release.hook_steps import is_run_of
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.kinds import read_owner_and_kinds
 from hooks.component.engine.observe.live import read_live_objects
-from hooks.component.engine.read.annotations import applied_digest
-from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.digest import digest
 from hooks.component.engine.read.helm_hooks import events_of, split_hooks
+from hooks.component.model.annotations import applied_digest
+from hooks.component.model.component import Component
+from hooks.component.model.digest import digest
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.helm import ROLLBACK_EVENTS
 from hooks.component.model.messages import sentences

@@ -16,11 +16,11 @@ from hooks.component.engine.decide.fields.ignored_fields import with_live_values
 from hooks.component.engine.decide.fields.managed_fields import HELM_MANAGERS
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.kinds import read_owner
-from hooks.component.engine.observe.ownership import is_foreign, is_of_other_cluster
-from hooks.component.engine.read.annotations import applied_digest
-from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.annotations import applied_digest
+from hooks.component.model.component import Component
 from hooks.component.model.names import SAP_OPERATOR_NAME
+from hooks.component.model.owners import is_foreign, is_of_other_cluster
 from hooks.component.model.status import Item, OperationType, Phase
 from hooks.component.render.generated.calls import CallTable, Field
 from hooks.component.render.generated.check import Holder, Texts

@@ -5,7 +5,7 @@ from typing import NamedTuple
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.conversion.digests import effective_digest, is_only_resumed, keep_sap_source_digest
-from hooks.component.engine.read.component import Component
+from hooks.component.model.component import Component
 from hooks.component.model.faults import FaultError, invalid, missing, require
 from hooks.component.sources.registry import source_objects
 from hooks.component.sources.secrets import ReferencedData, read_secrets

@@ -15,10 +15,9 @@ from hooks.component.clusters.remotes import catch_malformed, no_slot_failure
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.own_writes import OwnView
 from hooks.component.controllers.ports import Ports
-from hooks.component.engine.observe.ownership import OwnerId, is_owned_by
-from hooks.component.engine.read.location import LOCAL
 from hooks.component.model.helm import annotations_of
-from hooks.component.model.names import HOOK, PRIVILEGED_INPUT, WAKE_LABELS
+from hooks.component.model.names import HOOK, LOCAL, PRIVILEGED_INPUT, WAKE_LABELS
+from hooks.component.model.owners import OwnerId, is_owned_by
 from hooks.component.model.redaction import Redactor
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import select_files, select_path

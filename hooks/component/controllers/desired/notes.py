@@ -2,7 +2,7 @@
 
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.desired.secret_inputs import has_foreign_secrets
-from hooks.component.engine.read.component import Component
+from hooks.component.model.component import Component
 
 
 def may_store_notes(component: Component, desired: Desired) -> bool:

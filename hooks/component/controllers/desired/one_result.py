@@ -12,8 +12,8 @@ from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.component.controllers.desired.own_objects import can_find, lookups_of, possible_keys
 from hooks.component.controllers.desired.own_writes import HIDDEN_KINDS, OwnView
 from hooks.component.engine.decide.release.operation import current_operation, last_operation
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.gitops_annotations import CREATE_ONLY
+from hooks.component.model.component import Component
+from hooks.component.model.gitops_annotations import CREATE_ONLY
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.names import HOOK
 from hooks.component.model.resources import WORKLOAD_KINDS

@@ -13,16 +13,16 @@ from hooks.common.text import list_first
 from hooks.common.times import parse_time
 from hooks.component.controllers.desired.lookups import IsHidden
 from hooks.component.engine.decide.release.operation import current_operation
-from hooks.component.engine.observe.ownership import OwnerId, is_owned_by
-from hooks.component.engine.read.component import Component, creation_time
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.gitops_annotations import CREATE_ONLY
-from hooks.component.engine.read.workloads import claim_sizes
+from hooks.component.model.component import Component, creation_time
 from hooks.component.model.descriptions import may_hold_data
+from hooks.component.model.gitops_annotations import CREATE_ONLY
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.names import HOOK
+from hooks.component.model.owners import OwnerId, is_owned_by
 from hooks.component.model.resources import PVCS
 from hooks.component.model.status import ComponentStatus, OperationType
+from hooks.component.model.workloads import claim_sizes
 from hooks.component.render.process import RenderResult
 
 MAX_GUARDS = 5

@@ -12,10 +12,10 @@ from hooks.common.text import list_first
 from hooks.component.controllers.desired.existing_values import ExistingValues, find_dependents, proposed_texts
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.engine.conversion.tokens import equivalent_password_confirmations
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.confirmation import Confirmation
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import remedies
+from hooks.component.model.component import Component
+from hooks.component.model.confirmation import Confirmation
 from hooks.component.model.faults import Fault, FaultError, refused
 from hooks.component.model.messages import explain, sentences
 from hooks.component.render.generated.calls import Place

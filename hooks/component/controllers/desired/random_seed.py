@@ -10,9 +10,9 @@ import hmac
 from hooks.common.advice import Message
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.random_key import KEY_BYTES
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.confirmation import Confirmation, confirmed_tokens
 from hooks.component.model import remedies
+from hooks.component.model.component import Component
+from hooks.component.model.confirmation import Confirmation, confirmed_tokens
 from hooks.component.model.names import RESTORED_PREFIX
 from hooks.component.render.fault import BadInput
 

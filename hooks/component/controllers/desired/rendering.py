@@ -30,7 +30,6 @@ from hooks.component.controllers.ports import Ports, PrepareStored
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.conversion.digests import inherit_digests
 from hooks.component.engine.conversion.hook_records import without_hook_records
-from hooks.component.engine.conversion.operation import has_used_older_helm, has_used_only_floats
 from hooks.component.engine.decide.applying.jobs import PURGE_PHASES
 from hooks.component.engine.decide.release.operation import (
     current_operation,
@@ -40,11 +39,8 @@ from hooks.component.engine.decide.release.operation import (
     next_operation,
 )
 from hooks.component.engine.observe.kinds import read_kinds, read_owner
-from hooks.component.engine.observe.ownership import OwnerId
-from hooks.component.engine.read.component import Component, creation_time
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.helm_hooks import (
-    DELETE_EVENTS,
     HooksByEvent,
     SplitManifests,
     events_of,
@@ -56,9 +52,12 @@ from hooks.component.engine.read.limits import check_status_size
 from hooks.component.engine.read.validation import DependentDefaults, check_argo_hooks, check_pruning, read_defaults
 from hooks.component.engine.report.outcome import RETRY_DELAY
 from hooks.component.fair_share import NamespaceBusyError
+from hooks.component.model.component import Component, creation_time
+from hooks.component.model.conversion.operation import has_used_older_helm, has_used_only_floats
 from hooks.component.model.faults import FaultError, invalid, missing, require
-from hooks.component.model.helm import TEST, annotations_of
+from hooks.component.model.helm import DELETE_EVENTS, TEST, annotations_of
 from hooks.component.model.names import INTEGER_VALUES, TEST_AT
+from hooks.component.model.owners import OwnerId
 from hooks.component.model.spec import ComponentSpec, PostBuild, SourceRef
 from hooks.component.model.status import ComponentStatus, Operation, OperationStage, Phase, Takeover
 from hooks.component.render.fault import BadInput

@@ -12,7 +12,7 @@ from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.own_objects import lookups_of
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.rollback.passwords import select_passwords
-from hooks.component.engine.read.component import Component
+from hooks.component.model.component import Component
 from hooks.component.model.field_paths import differences
 from hooks.component.model.secret_fields import FieldsByObject, find_secret_fields
 from hooks.component.render.job import SecretInputs

@@ -26,10 +26,10 @@ from hooks.component.controllers.takeover.replaced import ReplacedReader
 from hooks.component.engine.decide.release.operation import continue_release, last_operation
 from hooks.component.engine.decide.rollback.history import digest_manifests
 from hooks.component.engine.observe.kinds import read_owner
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.digest import short_digest
 from hooks.component.engine.report.outcome import Attempt
 from hooks.component.engine.report.status import attempt_fields
+from hooks.component.model.component import Component
+from hooks.component.model.digest import short_digest
 from hooks.component.model.faults import Fault, FaultError, require
 from hooks.component.model.status import Operation, OperationResult
 from hooks.component.render.files import files_below, resolve_path

@@ -5,10 +5,10 @@ from typing import NamedTuple
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.text import list_first, one_line
-from hooks.component.engine.decide.handover.progress import entry_of
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.helm_hooks import split_hooks
-from hooks.component.engine.report.diff import HiddenFields, changed_fields, mask_path
+from hooks.component.model.diff import HiddenFields, changed_fields, mask_path
+from hooks.component.model.keys import entry_of
 from hooks.component.model.kinds import COMPONENT_KIND, SECRET
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.secret_fields import EVERYTHING

@@ -36,12 +36,12 @@ from hooks.component.engine.decide.gate.passing import (
 )
 from hooks.component.engine.decide.gate.rotation import Difference, find_differences, is_rotation
 from hooks.component.engine.decide.handover.offers import find_pending_change, without_offers
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.gate import read_approval
 from hooks.component.engine.read.helm_hooks import events_of
 from hooks.component.engine.report.gate import describe_secrets, describe_wait, with_gate_status
 from hooks.component.engine.report.outcome import MUST_STORE, NextPass, Outcome, StatusChanges, fault_result
+from hooks.component.model.component import Component
 from hooks.component.model.faults import Fault, FaultError, or_fault
+from hooks.component.model.gate import read_approval
 from hooks.component.model.helm import TEST
 from hooks.component.model.status import Gate, GatedRelease, Operation, PendingChange, Reason, State, WaitingRelease
 from hooks.component.stored.manifests import StoredManifests

@@ -5,9 +5,9 @@ from collections.abc import Mapping
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.engine.conversion.tokens import equivalent_gate_inputs
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.digest import short_digest
-from hooks.component.engine.report.diff import LAST_APPLIED
+from hooks.component.model.component import Component
+from hooks.component.model.diff import LAST_APPLIED
+from hooks.component.model.digest import short_digest
 from hooks.component.model.kinds import SECRET
 from hooks.component.model.names import PREFIX
 from hooks.component.render.process import RenderResult

@@ -11,13 +11,14 @@ from hooks.component.controllers.rollback.roll_back import apply_rollback
 from hooks.component.controllers.rollback.summary import Origin
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.gate.passing import running_operation
-from hooks.component.engine.decide.rollback.history import digest_manifests, find_revision, with_recovery_noted
-from hooks.component.engine.read.component import Component
+from hooks.component.engine.decide.rollback.history import digest_manifests, with_recovery_noted
 from hooks.component.engine.read.helm_hooks import split_hooks
 from hooks.component.engine.report.outcome import Outcome, StatusChanges, not_started
 from hooks.component.model import remedies
+from hooks.component.model.component import Component
 from hooks.component.model.faults import FaultError, missing
 from hooks.component.model.names import ROLLBACK
+from hooks.component.model.revisions import find_revision
 from hooks.component.model.status import Operation, OperationResult, OperationStage
 from hooks.component.sources.source import FetchedSource
 from hooks.component.stored.manifests import StoredManifests

@@ -19,18 +19,18 @@ from hooks.component.engine.decide.handover.offers import (
     other_owner,
 )
 from hooks.component.engine.decide.handover.takers import can_hand_over
-from hooks.component.engine.decide.other_components.parents import parent_of
 from hooks.component.engine.decide.pruning.inventory_verdicts import Deletions
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.kinds import read_owner_and_kinds
 from hooks.component.engine.observe.live import read_live_objects
-from hooks.component.engine.observe.ownership import OwnerId, is_owned_by
-from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.report.outcome import Outcome, StatusChanges
+from hooks.component.model.component import Component, read_component
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.names import DROPPED
+from hooks.component.model.owners import OwnerId, is_owned_by
+from hooks.component.model.parents import parent_of
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Phase, Reason, State

@@ -10,8 +10,8 @@ from hooks.component.controllers.handover.offers import allows_other_namespaces
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.handover.progress import needed_objects, recorded_objects, unwritten_entries
 from hooks.component.engine.decide.handover.takers import Takers, find_claims, find_peers, has_unwritten_child
-from hooks.component.engine.decide.other_components.dependencies import qualified_source
-from hooks.component.engine.read.component import Component
+from hooks.component.model.component import Component
+from hooks.component.model.dependencies import qualified_source
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.keys import component_key_of
 from hooks.component.model.kinds import COMPONENT_KIND, SECRET

@@ -8,16 +8,12 @@ from hooks.common.text import one_line
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.rollback.summary import MAX_TEXT_LENGTH, Origin, describe_changes
-from hooks.component.engine.decide.rollback.history import (
-    add_revision,
-    combined_digest,
-    digest_manifests,
-    find_revision,
-    surplus_revisions,
-)
-from hooks.component.engine.read.component import Component
+from hooks.component.engine.decide.rollback.history import add_revision, digest_manifests, surplus_revisions
 from hooks.component.engine.report.outcome import AT_ONCE, Outcome, StatusChanges, retry_soon
+from hooks.component.model.component import Component
 from hooks.component.model.faults import FaultError
+from hooks.component.model.operations import combined_digest
+from hooks.component.model.revisions import find_revision
 from hooks.component.model.status import Operation, OperationStage, Revision, State
 from hooks.component.stored.manifests import StoredManifests
 

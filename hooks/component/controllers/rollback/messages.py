@@ -3,9 +3,9 @@
 from hooks.common.advice import Message
 from hooks.common.text import list_first
 from hooks.component.engine.decide.rollback.history import UNREADY, existing_removed
-from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import NextPass, Outcome
 from hooks.component.model import remedies
+from hooks.component.model.component import Component
 from hooks.component.model.helm import ROLLBACK_EVENTS
 from hooks.component.model.messages import describe_rolling_back, explain, sentences
 from hooks.component.model.status import HookResult, Operation, OperationStage, Phase, Reason, Rollback, State

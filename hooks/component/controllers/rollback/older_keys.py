@@ -14,8 +14,8 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.rollback.passwords import keep_passwords
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.handover.takers import without_hash
-from hooks.component.engine.read.component import Component
 from hooks.component.model import kinds
+from hooks.component.model.component import Component
 from hooks.component.model.status import Operation, OperationStage
 from hooks.component.sources.secrets import SECRET
 from hooks.component.stored.manifests import StoredManifests

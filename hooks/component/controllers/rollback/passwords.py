@@ -9,8 +9,8 @@ from hooks.component.controllers.desired.secret_inputs import read_secret_values
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.rollback.passwords import Passwords, select_passwords, with_current_passwords
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.digest import digest
+from hooks.component.model.component import Component
+from hooks.component.model.digest import digest
 from hooks.component.model.faults import FaultError
 from hooks.component.stored.manifests import StoredManifests
 

@@ -9,19 +9,16 @@ from hooks.component.engine.decide.applying.failed_objects import rolls_back_onl
 from hooks.component.engine.decide.rollback.history import (
     end_of_grace,
     find_dropped_policies,
-    has_nothing_to_undo,
-    has_retry,
-    is_upgrading,
-    retry_limit,
     rollback_operation,
     were_unready_before,
 )
-from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.gate import without_gate_status
 from hooks.component.engine.report.outcome import AT_ONCE, NextPass, Outcome, Progress, StatusChanges
 from hooks.component.engine.report.status import stored_message
+from hooks.component.model.component import Component
 from hooks.component.model.faults import FaultError
 from hooks.component.model.messages import describe_rolling_back, sentences
+from hooks.component.model.operations import has_nothing_to_undo, has_retry, is_upgrading, retry_limit
 from hooks.component.model.status import Item, Operation, OperationType, Phase, Reason, State
 
 _MAX_FAILURE_LENGTH = 1000

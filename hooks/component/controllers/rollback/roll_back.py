@@ -24,12 +24,10 @@ from hooks.component.controllers.rollback.passwords import (
 )
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.gate.passing import without_waiting
-from hooks.component.engine.decide.handover.progress import ready_reason
 from hooks.component.engine.decide.rollback.history import (
     ManifestDigests,
     comparison_operation,
     digest_manifests,
-    find_revision,
     is_superseded,
     pending_rollback,
     requested_revision,
@@ -40,11 +38,12 @@ from hooks.component.engine.decide.rollback.history import (
     with_skipped_hooks,
     without_rejected,
 )
-from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import AT_ONCE, Outcome, StatusChanges, failed, fault_result, retry_soon
 from hooks.component.model import remedies
+from hooks.component.model.component import Component, ready_reason
 from hooks.component.model.faults import Fault, FaultError, or_fault, refused, require
 from hooks.component.model.messages import describe_rolling_back, explain, sentences
+from hooks.component.model.revisions import find_revision
 from hooks.component.model.status import Operation, OperationStage, Reason, State
 from hooks.component.stored.manifests import StoredManifests
 

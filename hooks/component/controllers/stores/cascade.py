@@ -16,7 +16,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import parse_time
 from hooks.component.controllers.stores.leases import LeaseStore, describe_refusal
-from hooks.component.engine.read.component import Component
+from hooks.component.model.component import Component
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.names import PREFIX
 from hooks.component.model.resources import COMPONENT, LEASES

@@ -6,10 +6,9 @@ All have the label `stored-for`. So the one request with which a pass checks its
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.component.engine.observe.concurrency import run_concurrently
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.digest import short_digest
-from hooks.component.engine.read.location import LOCAL
-from hooks.component.model.names import STORED_FOR
+from hooks.component.model.component import Component
+from hooks.component.model.digest import short_digest
+from hooks.component.model.names import LOCAL, STORED_FOR
 from hooks.component.model.resources import LEASES, WORKLOAD_KINDS
 from hooks.kube.interface import ClusterClient
 

@@ -27,7 +27,7 @@ from hooks.common.kube_types.results import (
 from hooks.component.controllers.stores.random_key import RandomKey
 from hooks.component.engine.conversion.hooks_secret import HooksSecret, find_hooks_secret
 from hooks.component.engine.decide.release.operation import NO_OPERATION
-from hooks.component.engine.read.component import Component
+from hooks.component.model.component import Component
 from hooks.component.model.status import OperationStage
 from hooks.component.sources.secrets import SECRET
 from hooks.component.stored.manifests import StoredManifests, unpack_manifests

@@ -24,7 +24,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import RequestFailed, checked, failure_of, none_if_refused, or_failure
 from hooks.component.controllers.stores.random_key import KEY_BYTES, RandomKey
 from hooks.component.engine.observe.concurrency import gather_or_fail
-from hooks.component.engine.read.component import Component
+from hooks.component.model.component import Component
 from hooks.component.model.faults import FaultError, refused, require
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.status import Revision

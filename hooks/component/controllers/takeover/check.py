@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked
 from hooks.common.kube_types.tool_keys import APP_INSTANCE, ARGO_INSTALLATION, MANAGED_BY, TOOL_KEYS
 from hooks.common.text import list_first, one_line
@@ -23,15 +23,15 @@ from hooks.component.engine.decide.fields.ignored_fields import with_live_values
 from hooks.component.engine.decide.fields.managed_fields import is_managed_by_argo, is_managed_by_other_tool
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.kinds import find_kinds
-from hooks.component.engine.observe.ownership import is_deleting, refuses_adoption
+from hooks.component.engine.observe.ownership import refuses_adoption
 from hooks.component.engine.read.argo_order import find_ignored_order
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.confirmation import Confirmation
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.gitops_annotations import is_paused
-from hooks.component.engine.report.diff import changed_fields, comparable_content
 from hooks.component.engine.report.outcome import MUST_STORE, Outcome, StatusChanges
 from hooks.component.model import remedies
+from hooks.component.model.component import Component
+from hooks.component.model.confirmation import Confirmation
+from hooks.component.model.diff import changed_fields, comparable_content
+from hooks.component.model.gitops_annotations import is_paused
 from hooks.component.model.messages import explain, join_messages
 from hooks.component.model.names import OWNER_ID, PREFIX
 from hooks.component.model.status import Operation, OperationStage, Phase, Reason, State, Takeover

@@ -18,21 +18,21 @@ from datetime import datetime
 from typing import NamedTuple
 
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.common.kube_types.results import checked, none_if_refused, or_failure
 from hooks.common.parsing.documents import find_objects
 from hooks.common.times import parse_time
 from hooks.component.controllers.takeover.chart_comparison import is_same_chart, version_with_digest
-from hooks.component.engine.conversion.operation import convert_helm_release
 from hooks.component.engine.decide.fields.managed_fields import RELEASE_NAME
 from hooks.component.engine.observe.concurrency import gather_or_fail
-from hooks.component.engine.observe.ownership import OwnerId, is_deleting, owner_of
-from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.manifest import Manifest, read_manifest
+from hooks.component.model.annotations import own_delete_policy
+from hooks.component.model.conversion.operation import convert_helm_release
 from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.names import HOOK
+from hooks.component.model.owners import OwnerId, owner_of
 from hooks.component.model.resources import WORKLOADS
 from hooks.component.model.status import Operation, OperationStage, OperationType, Takeover
 from hooks.component.render.job import values_digest

@@ -17,7 +17,7 @@ from hooks.common.text import list_first, one_line
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.takeover.helm_release import HelmRelease, find_release, read_release_objects
-from hooks.component.engine.read.component import Component
+from hooks.component.model.component import Component
 from hooks.component.model.flux import APPLIED_KINDS, HELM_RELEASE, KUSTOMIZATION, AppliedKind, FluxObject
 from hooks.component.model.policies import ComponentDeletePolicy
 from hooks.component.model.spec import ComponentSpec, PostBuild

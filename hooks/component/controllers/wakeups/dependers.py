@@ -11,22 +11,16 @@ deletion also polls.
 
 from collections.abc import Collection
 
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dig, is_deleting
 from hooks.common.kube_types.results import KubeFailure, checked, or_failure
 from hooks.component.controllers.dependencies import LiveDependencies
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.search import depends_on_label
 from hooks.component.controllers.wake_labels import labels_of
-from hooks.component.engine.decide.other_components.dependencies import (
-    has_applied_version,
-    has_failed,
-    is_ready,
-    short_id,
-)
 from hooks.component.engine.observe.concurrency import run_concurrently
-from hooks.component.engine.observe.ownership import is_deleting
-from hooks.component.engine.read.component import Component, waits_for_readiness
-from hooks.component.engine.read.digest import short_digest
+from hooks.component.model.component import Component, waits_for_readiness
+from hooks.component.model.dependencies import has_applied_version, has_failed, is_ready, short_id
+from hooks.component.model.digest import short_digest
 from hooks.component.model.keys import component_key_of
 from hooks.component.model.names import DEPENDS_ON_PREFIX, HAS_DEPENDERS
 

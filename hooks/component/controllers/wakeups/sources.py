@@ -12,14 +12,13 @@ from collections.abc import Iterable, Iterator
 from math import inf
 
 from hooks.common.kube_types.conditions import ready_condition
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dig, is_deleting
 from hooks.common.kube_types.results import checked
 from hooks.common.times import parse_time
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.search import SourceName
-from hooks.component.engine.observe.ownership import is_deleting
-from hooks.component.engine.read.workloads import values_at
 from hooks.component.model.status import SourceStatus, State
+from hooks.component.model.workloads import values_at
 from hooks.component.sources import flux
 
 FETCH_TIME = 3.0

@@ -19,12 +19,11 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.leases import LeaseStore, describe_refusal
 from hooks.component.engine.observe.concurrency import run_concurrently
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.digest import short_digest
-from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.report.outcome import Outcome
+from hooks.component.model.component import Component
+from hooks.component.model.digest import short_digest
 from hooks.component.model.keys import component_key, component_key_of
-from hooks.component.model.names import WATCHES_DELETION
+from hooks.component.model.names import LOCAL, WATCHES_DELETION
 from hooks.component.model.resources import COMPONENT, LEASES, NAMESPACES, WORKLOADS
 from hooks.component.model.status import Item, State
 

@@ -11,9 +11,9 @@ from hooks.common.kube_types.results import checked, none_if_refused
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.wakeups.watch_leases import has_both_owners, read_watched
 from hooks.component.engine.decide.wakeups import Reaction, react_to_workload
-from hooks.component.engine.observe.ownership import is_owned_by, owner_id, owner_of
 from hooks.component.engine.report.status import MAX_POLL_DELAY
 from hooks.component.model.keys import component_key
+from hooks.component.model.owners import is_owned_by, owner_id, owner_of
 from hooks.component.model.resources import LEASES
 
 

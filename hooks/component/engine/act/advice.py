@@ -18,17 +18,17 @@ from hooks.component.engine.act.replacement_advice import explain_replacement
 from hooks.component.engine.act.resizing import VolumeResizer
 from hooks.component.engine.act.stored_versions import is_refused_for_stored_version
 from hooks.component.engine.decide.steps import Step, WriteAction
-from hooks.component.engine.observe.ownership import OwnerId, is_owned_by
-from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.workloads import value_at
 from hooks.component.model import remedies
 from hooks.component.model.advisor import Advisor
+from hooks.component.model.annotations import own_delete_policy
 from hooks.component.model.descriptions import Kinds
 from hooks.component.model.kinds import RUN_KINDS, SECRET, SERVICE, STATEFUL_SET
 from hooks.component.model.messages import explain, sentences
 from hooks.component.model.names import UPDATE_POLICY
+from hooks.component.model.owners import OwnerId, is_owned_by
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
+from hooks.component.model.workloads import value_at
 from hooks.kube.interface import ClusterClient, WriteResult
 
 IMMUTABLE_ERRORS = ("immutable", "updates to", "may not change", "may not be changed", "cannot change")

@@ -22,7 +22,6 @@ from hooks.component.engine.decide.fields.exclusive_fields import without_displa
 from hooks.component.engine.decide.fields.managed_fields import prepare_managed_fields
 from hooks.component.engine.decide.steps import Step, WriteAction
 from hooks.component.engine.observe.concurrency import run_concurrently
-from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import remedies
 from hooks.component.model.advisor import Advisor
@@ -31,6 +30,7 @@ from hooks.component.model.flux import APPLIED_KINDS, FluxObject
 from hooks.component.model.kinds import NAMESPACE
 from hooks.component.model.messages import about, explain
 from hooks.component.model.names import DIGEST, FINALIZERS, OWNER_ID, RESULT_FINALIZER, SAP_OPERATOR_NAME, UPDATE_POLICY
+from hooks.component.model.owners import OwnerId
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
 from hooks.component.model.resources import NAMESPACES
 from hooks.component.model.status import Item

@@ -14,14 +14,14 @@ from hooks.component.engine.act.forecast import observe_deletion
 from hooks.component.engine.decide.pruning.keep_or_delete import DeleteReason, Verdict, decide_deletion, delete_policies
 from hooks.component.engine.observe.kinds import read_owner_and_kinds
 from hooks.component.engine.observe.live import find_instance, read_live_objects
-from hooks.component.engine.observe.ownership import OwnerId, is_owned_by
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.confirmation import deletion_confirmation
 from hooks.component.model import remedies
+from hooks.component.model.component import Component
+from hooks.component.model.confirmation import deletion_confirmation
 from hooks.component.model.kinds import COMPONENT_KIND, CRD, NAMESPACE, PROJECT
 from hooks.component.model.messages import about, explain
 from hooks.component.model.names import GROUP, OWNER_ID
 from hooks.component.model.own_cluster import OwnCluster
+from hooks.component.model.owners import OwnerId, is_owned_by
 from hooks.component.model.status import Item
 from hooks.kube.interface import ClusterClient
 

@@ -12,15 +12,16 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, checked, or_failure
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.live import find_instance
-from hooks.component.engine.observe.ownership import OwnerId, describe_owner, has_owner, owner_of
-from hooks.component.engine.read.annotations import own_delete_policy
+from hooks.component.engine.observe.ownership import describe_owner
 from hooks.component.engine.read.described import find_switch
 from hooks.component.model import remedies
 from hooks.component.model.advisor import Advisor
+from hooks.component.model.annotations import own_delete_policy
 from hooks.component.model.descriptions import Kinds
 from hooks.component.model.flux import FluxObject
 from hooks.component.model.kinds import CRD, STATEFUL_SET
 from hooks.component.model.names import HOOK_RUN, OWNER_ID
+from hooks.component.model.owners import OwnerId, has_owner, owner_of
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Item

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dig, is_deleting
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.component.engine.act.forecast import RemovalForecast, forecast_removal, forecast_without_reading, read_pvcs
@@ -26,11 +26,12 @@ from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.kinds import read_kinds
 from hooks.component.engine.observe.owned_pvcs import may_own_pvcs
-from hooks.component.engine.observe.ownership import OwnedPvcs, OwnerId, is_deleting, owner_id, owner_of
+from hooks.component.engine.observe.ownership import OwnedPvcs
 from hooks.component.engine.observe.relations import Relatives
-from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.component import Component, read_component
 from hooks.component.model.kinds import COMPONENT_KIND
+from hooks.component.model.owners import OwnerId, owner_id, owner_of
 from hooks.component.model.status import Item, State
 from hooks.kube.interface import ClusterClient
 

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.common.kube_types.results import RequestFailed, checked, or_failure
 from hooks.component.engine.decide.applying.jobs import PURGE_PHASES
 from hooks.component.engine.decide.applying.object_steps import may_recreate
@@ -26,17 +26,18 @@ from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.kinds import find_kinds, read_owner_and_kinds
 from hooks.component.engine.observe.live import read_live_objects
 from hooks.component.engine.observe.owned_pvcs import PvcFinder, needs_pvc_check
-from hooks.component.engine.observe.ownership import OwnedPvcs, OwnerId, is_deleting, is_owned_by, refuses_adoption
+from hooks.component.engine.observe.ownership import OwnedPvcs, refuses_adoption
 from hooks.component.engine.observe.relations import Relatives
 from hooks.component.engine.observe.relatives import read_relatives
-from hooks.component.engine.read.annotations import applied_digest
-from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.digest import ONCE_DIGEST
-from hooks.component.engine.read.gitops_annotations import is_paused
+from hooks.component.model.annotations import applied_digest
+from hooks.component.model.component import Component
 from hooks.component.model.descriptions import may_hold_data
+from hooks.component.model.digest import ONCE_DIGEST
+from hooks.component.model.gitops_annotations import is_paused
 from hooks.component.model.kinds import NAMESPACE, RUN_KINDS
 from hooks.component.model.own_cluster import OwnCluster
+from hooks.component.model.owners import OwnerId, is_owned_by
 from hooks.component.model.status import Item, Phase
 from hooks.kube.interface import ClusterClient
 

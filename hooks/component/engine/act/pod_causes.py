@@ -8,8 +8,8 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import one_line
-from hooks.component.engine.observe.pods import blocks_workload, event_time, find_problem, without_output
 from hooks.component.model.kinds import DEPLOYMENT, JOB
+from hooks.component.model.pods import blocks_workload, event_time, find_problem, without_output
 from hooks.kube.interface import ClusterClient
 
 MAX_CAUSE_LENGTH = 300

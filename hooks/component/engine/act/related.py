@@ -6,7 +6,7 @@ from datetime import timedelta
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.confirmed_data import ConfirmedData
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dig, is_deleting
 from hooks.common.kube_types.results import KubeFailure, checked, none_if_refused
 from hooks.common.text import MAX_LISTED
 from hooks.component.engine.act.contents import find_cleared
@@ -23,17 +23,17 @@ from hooks.component.engine.decide.steps import Plan, RelatedState, Snapshot, Wr
 from hooks.component.engine.decide.volumes.volume_growth import VolumeGrowth, needs_growth_check
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.leaving_parents import find_leaving_with_parent
-from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
 from hooks.component.engine.observe.relations import Relatives
 from hooks.component.engine.observe.relatives import add_peers, list_kinds, read_relatives
 from hooks.component.engine.observe.remains import Remains, find_remains
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.workloads import claim_names, config_sources, values_at
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import COMPONENT_KIND, HPA, POD, PVC, SECRET, STATEFUL_SET, STORAGE_CLASS, deletes_pvcs
 from hooks.component.model.names import RESTART_POLICY
+from hooks.component.model.owners import is_owned_by
 from hooks.component.model.resources import WORKLOAD_KINDS
 from hooks.component.model.status import Item, Readiness
+from hooks.component.model.workloads import claim_names, config_sources, values_at
 from hooks.kube.interface import ClusterClient
 
 POD_GRACE = timedelta(seconds=15)

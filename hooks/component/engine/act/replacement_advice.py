@@ -11,12 +11,12 @@ from hooks.common.text import list_first
 from hooks.component.engine.act.resizing import VolumeResizer, size_patch
 from hooks.component.engine.decide.volumes.immutable_fields import find_immutable_changes
 from hooks.component.engine.decide.volumes.volume_growth import VolumeGrowth, size_changes
-from hooks.component.engine.observe.ownership import has_owner
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.workloads import ordinals_of
 from hooks.component.model import remedies
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.messages import explain
+from hooks.component.model.owners import has_owner
+from hooks.component.model.workloads import ordinals_of
 
 
 async def explain_replacement(

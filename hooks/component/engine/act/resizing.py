@@ -5,7 +5,7 @@ from typing import Any
 
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dig, is_deleting
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked
 from hooks.component.engine.act.deletion_guards import Blocked
 from hooks.component.engine.act.dry_run import try_update
@@ -18,11 +18,11 @@ from hooks.component.engine.decide.volumes.volume_growth import (
     holds_back_pods,
     size_changes,
 )
-from hooks.component.engine.observe.ownership import OwnerId, is_deleting, is_foreign
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.workloads import CLAIM_SIZES, POD_ANNOTATIONS, REPLICAS, requested_size
 from hooks.component.model.kinds import deletes_pvcs
+from hooks.component.model.owners import OwnerId, is_foreign
 from hooks.component.model.resources import PVCS
+from hooks.component.model.workloads import CLAIM_SIZES, POD_ANNOTATIONS, REPLICAS, requested_size
 from hooks.kube.interface import ClusterClient, WriteResult
 
 _NO_EXPANSION_ERROR = "must support resize"

@@ -11,7 +11,7 @@ from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.component.engine.act.apply import ApplyListener, ApplyResult, DependentWriter
 from hooks.component.engine.act.related import RelatedReader, prepare_rollback
 from hooks.component.engine.act.wave_check import WaveChecker
@@ -31,11 +31,10 @@ from hooks.component.engine.decide.steps import Plan, Snapshot, WriteAction
 from hooks.component.engine.observe.kinds import find_kinds, read_owner_and_kinds
 from hooks.component.engine.observe.live import read_live_objects
 from hooks.component.engine.observe.owned_pvcs import PvcFinder, needs_pvc_check
-from hooks.component.engine.observe.ownership import OwnerId, is_deleting, is_foreign, owner_of
 from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
-from hooks.component.engine.read.component import Component, waits_for_readiness
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import remedies
+from hooks.component.model.component import Component, waits_for_readiness
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.faults import FaultError
 from hooks.component.model.health_checks import rules_of
@@ -43,6 +42,7 @@ from hooks.component.model.kinds import CRD, NAMESPACE
 from hooks.component.model.messages import about, join_messages, sentences, without_advice
 from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.own_cluster import OwnCluster
+from hooks.component.model.owners import OwnerId, is_foreign, owner_of
 from hooks.component.model.policies import MissingNamespacesPolicy
 from hooks.component.model.resources import COMPONENT, WORKLOAD_KINDS
 from hooks.component.model.status import Item, OperationType

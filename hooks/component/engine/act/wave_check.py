@@ -20,7 +20,7 @@ from hooks.component.engine.decide.applying.new_schemas import find_ready_crds, 
 from hooks.component.engine.decide.pruning.admission_rules import find_corrections
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step
 from hooks.component.engine.observe.concurrency import run_concurrently
-from hooks.component.engine.read.gitops_annotations import FLUX_SSA
+from hooks.component.model.gitops_annotations import FLUX_SSA
 from hooks.kube.interface import HELD_BY_PREDECESSOR
 
 _SCHEMA_ERROR = "failed to create typed patch"

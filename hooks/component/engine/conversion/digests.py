@@ -12,7 +12,7 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.conversion.sap_digest import sap_digests
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.digest import component_digest
+from hooks.component.model.digest import component_digest
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.status import ComponentStatus, Item, SourceStatus
 

@@ -8,9 +8,9 @@ from collections.abc import Collection, Container, Iterable
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.digest import ONCE_DIGEST
+from hooks.component.model.component import Component
 from hooks.component.model.descriptions import may_hold_data
+from hooks.component.model.digest import ONCE_DIGEST
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.names import HOOK
 from hooks.component.model.policies import ReconcilePolicy

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import checked, failure_of
-from hooks.component.engine.read.component import Component
+from hooks.component.model.component import Component
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.kube.interface import ClusterClient
 

@@ -6,9 +6,9 @@ They are digests, so they cannot be converted. The current one is computed again
 from collections.abc import Iterable, Sequence
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.read.annotations import applied_digest
-from hooks.component.engine.read.confirmation import Confirmation
-from hooks.component.engine.read.digest import short_digest
+from hooks.component.model.annotations import applied_digest
+from hooks.component.model.confirmation import Confirmation
+from hooks.component.model.digest import short_digest
 from hooks.component.model.status import Artifact, Operation
 
 

@@ -17,7 +17,7 @@ from hooks.component.engine.decide.pruning.data_loss import counts_as_data
 from hooks.component.engine.decide.pruning.keep_or_delete import DeletePolicies
 from hooks.component.engine.decide.rules import DELETION, Rules
 from hooks.component.engine.decide.volumes.volume_growth import VolumeGrowth
-from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, OwnerId
+from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
 from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
 from hooks.component.engine.observe.relations import Relatives
 from hooks.component.engine.observe.remains import Remains
@@ -25,6 +25,7 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.described import find_successors
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.descriptions import default_kinds
+from hooks.component.model.owners import OwnerId
 from hooks.component.model.status import ExistingObjects, Item, LeftResource, ManagedType
 
 DEFAULT_POLICIES = DeletePolicies(default_kinds())

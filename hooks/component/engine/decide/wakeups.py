@@ -7,8 +7,8 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.release.hook_steps import is_settled
 from hooks.component.engine.observe.readiness import assess_readiness
-from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.status_hints import HintFault
+from hooks.component.model.component import Component
 from hooks.component.model.names import DIGEST, DRIFT
 from hooks.component.model.status import Phase, State
 

@@ -10,15 +10,15 @@ from collections.abc import Mapping
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.common.kube_types.results import checked, none_if_refused
-from hooks.component.engine.observe.ownership import OwnerId, is_deleting, owner_id
-from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.component import Component
 from hooks.component.model.descriptions import Kinds, default_kinds
 from hooks.component.model.kinds import COMPONENT_KIND, is_custom
 from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME
 from hooks.component.model.own_cluster import OwnCluster
+from hooks.component.model.owners import OwnerId, owner_id
 from hooks.kube.interface import ClusterClient
 
 _COMMON_DOMAINS = (SAP_OPERATOR_NAME, "kubernetes.io", "k8s.io", "helm.sh")

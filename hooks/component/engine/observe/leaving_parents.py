@@ -8,13 +8,13 @@ from collections.abc import Awaitable, Callable, Collection, Mapping
 
 from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.kube_types.tool_keys import CONFIRMATION_REQUIRED
-from hooks.component.engine.observe.ownership import is_deleting, owner_of
 from hooks.component.engine.read.described import find_switch, referenced_keys
 from hooks.component.model.descriptions import Kinds
 from hooks.component.model.kinds import COMPONENT_KIND
+from hooks.component.model.owners import owner_of
 
 Get = Callable[[Key], Awaitable[Raw | KubeFailure | None]]
 

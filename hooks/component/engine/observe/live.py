@@ -14,11 +14,11 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, none_if_refused
 from hooks.component.engine.observe.concurrency import gather_or_fail
-from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.descriptions import GroupKind
 from hooks.component.model.kinds import BINDING_KINDS, COMPONENT_KIND, CRD, RBAC_GROUP, covers_kind
 from hooks.component.model.names import OWNER_ID
+from hooks.component.model.owners import OwnerId
 from hooks.component.model.status import Item, ManagedType, Phase
 from hooks.kube.interface import ClusterClient
 

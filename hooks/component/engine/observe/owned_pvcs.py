@@ -5,12 +5,13 @@ from dataclasses import dataclass, field
 
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.common.kube_types.results import KubeFailure, checked, none_if_refused, or_failure
 from hooks.component.engine.observe.concurrency import run_concurrently
-from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, OwnerId, has_owner, is_deleting, is_foreign
+from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
 from hooks.component.model.descriptions import Kinds, default_kinds, may_hold_data
 from hooks.component.model.kinds import COMPONENT_KIND, NAMESPACE, POD, PVC, RUN_KINDS
+from hooks.component.model.owners import OwnerId, has_owner, is_foreign
 from hooks.kube.interface import ClusterClient
 
 

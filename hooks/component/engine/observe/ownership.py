@@ -1,51 +1,32 @@
-"""Determines which Component owns an object, and whether another Component may adopt it."""
+"""Determines whether a Component may adopt an object, and describes conflicts and unfinished deletions."""
 
-from base64 import b32encode
 from collections.abc import Iterable, Mapping
-from hashlib import sha256
 from types import MappingProxyType
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from hooks.common.advice import Message
 from hooks.common.advice.details import read_message
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.text import list_first, one_line
+from hooks.common.kube_types.objects import Raw
+from hooks.common.text import list_first
 from hooks.component.engine.observe.kstatus import quote_message
 from hooks.component.model import remedies
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.kinds import CONFIG_MAP, SECRET, is_custom
 from hooks.component.model.messages import ObjectWait, explain, object_wait
-from hooks.component.model.names import ADOPTION_POLICY, FINALIZERS, OWNER_ID, ROOT
+from hooks.component.model.names import ADOPTION_POLICY, FINALIZERS
+from hooks.component.model.owners import (
+    OwnerId,
+    has_former_label,
+    has_owner,
+    is_of_other_cluster,
+    is_owned_by,
+    owner_of,
+)
 from hooks.component.model.policies import AdoptionPolicy
 
 _MAX_CAUSE_LENGTH = 300
-
-
-class OwnerId(NamedTuple):
-    """Identifies a Component among those of all clusters."""
-
-    text: str
-    """The readable form for the annotation: `<uid of kube-system>/<namespace>/<name>`."""
-    label: str
-    """The hashed form, because a label value has at most 63 characters."""
-    former_label: str = ""
-    """That of the same Component in the cluster from which it was restored."""
-
-    @property
-    def cluster(self) -> str:
-        return self.text.split("/")[0]
-
-    @property
-    def namespace(self) -> str:
-        """The Component's own Namespace."""
-        return self.text.split("/")[1]
-
-    @property
-    def metadata(self) -> Raw:
-        """The label and the annotation that an object of this Component has."""
-        return {"labels": {OWNER_ID: self.label}, "annotations": {OWNER_ID: self.text}}
 
 
 class OwnedPvcs(NamedTuple):
@@ -69,51 +50,6 @@ class OwnedPvcs(NamedTuple):
 NO_PVCS = OwnedPvcs()
 
 
-def owner_id(cluster_id: str, namespace: str, name: str) -> OwnerId:
-    """Returns the ID of a Component. `cluster_id` is the UID of the Namespace kube-system where the Component is."""
-    text = f"{cluster_id}/{namespace}/{name}"
-    return OwnerId(text, b32encode(sha256(text.encode()).digest()).decode().rstrip("=").lower())
-
-
-def is_root(live: Raw) -> bool:
-    """Says whether the manifest of this Component is applied from below."""
-    return dig(live, "metadata", "labels", ROOT) is not None
-
-
-def is_owned_by(live: Raw, owner: OwnerId) -> bool:
-    """Says whether the live object has the owner's label."""
-    return bool(_owner_value(live, "labels") == owner.label)
-
-
-def has_owner(live: Raw) -> bool:
-    """Says whether the live object has the label of any owner."""
-    return bool(_owner_value(live, "labels"))
-
-
-def have_same_owner(live: Raw, other: Raw) -> bool:
-    return bool(_owner_value(live, "labels") == _owner_value(other, "labels"))
-
-
-def is_foreign(live: Raw, owner: OwnerId) -> bool:
-    """Says whether the live object has the label of another owner."""
-    return has_owner(live) and not is_owned_by(live, owner)
-
-
-def is_released_by_other(live: Raw, owner: OwnerId) -> bool:
-    """Says whether another Component has given the object up. That removes the label, and leaves the annotation."""
-    return not has_owner(live) and _owner_value(live, "annotations") not in (None, owner.text)
-
-
-def is_of_other_cluster(live: Raw, owner: OwnerId) -> bool:
-    """Says whether the object belongs to the Component of the same name in another cluster, as after a restore."""
-    return is_foreign(live, owner) and owner_of(live).partition("/")[2] == owner.text.partition("/")[2]
-
-
-def owner_of(live: Raw) -> str:
-    """Returns the readable ID of the object's owner, or else the hashed one."""
-    return one_line(str(_owner_value(live, "annotations") or _owner_value(live, "labels")))
-
-
 def describe_owner(live: Raw, viewer: OwnerId) -> str:
     """Names the object's owner in a message. Its cluster is named only if it is another one."""
     match owner_of(live).split("/"):
@@ -129,11 +65,6 @@ def refuses_adoption(live: Raw, owner: OwnerId, policy: AdoptionPolicy) -> bool:
     if is_owned_by(live, owner) or policy is AdoptionPolicy.ALWAYS:
         return False
     return not has_former_label(live, owner) and (has_owner(live) or policy is AdoptionPolicy.NEVER)
-
-
-def has_former_label(live: Raw, owner: OwnerId) -> bool:
-    """Says whether the object was the Component's own in the cluster from which it was restored."""
-    return bool(owner.former_label) and _owner_value(live, "labels") == owner.former_label
 
 
 def describe_conflicts(
@@ -172,10 +103,6 @@ def _conflict_message(
     return explain(f"{subject} without an owner, and {its} adoption policy is never", rename, adopt)
 
 
-def is_deleting(live: Raw) -> bool:
-    return bool(live["metadata"].get("deletionTimestamp"))
-
-
 def has_own_finalizer(live: Raw) -> bool:
     return any(name in FINALIZERS for name in live["metadata"].get("finalizers") or ())
 
@@ -205,7 +132,3 @@ def reported_message(live: Raw) -> Message:
     if ready.get("status") == "True" or ready.get("observedGeneration", status.get("observedGeneration")) != generation:
         return Message()
     return read_message(status, str(ready.get("message") or ""))
-
-
-def _owner_value(live: Raw, part: str) -> Any:
-    return (live["metadata"].get(part) or {}).get(OWNER_ID)

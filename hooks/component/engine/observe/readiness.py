@@ -19,11 +19,11 @@ from hooks.component.engine.observe.kstatus import (
     in_progress,
 )
 from hooks.component.engine.read.status_hints import HintFault, StatusHints, read_hints
-from hooks.component.engine.read.workloads import value_at, values_at
 from hooks.component.model.health_checks import Rule
 from hooks.component.model.kinds import API_SERVICE, CRD, DAEMON_SET, DEPLOYMENT, JOB, POD, is_custom
 from hooks.component.model.names import HOOK_RUN, SAP_OPERATOR_NAME, STATUS_HINT
 from hooks.component.model.status import Readiness
+from hooks.component.model.workloads import value_at, values_at
 
 REQUIRED_CONDITIONS: dict[tuple[str, str], tuple[str, ...]] = {
     CRD: ("Established", "NamesAccepted"),

@@ -7,8 +7,7 @@ from typing import NamedTuple
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.kind_description import Reference
-from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.observe.ownership import is_deleting
+from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.component.engine.read.described import (
     field_values,
     find_successors,

@@ -11,15 +11,15 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, none_if_refused
 from hooks.component.engine.observe.concurrency import gather_or_fail
-from hooks.component.engine.observe.ownership import OwnerId, has_owner, is_foreign, owner_of
 from hooks.component.engine.observe.relations import Relations, Relatives
 from hooks.component.engine.read.described import content_parents
-from hooks.component.engine.read.workloads import values_at
 from hooks.component.model.descriptions import GroupKind, Kinds, target_kind
 from hooks.component.model.kinds import COMPONENT_KIND
+from hooks.component.model.owners import OwnerId, has_owner, is_foreign, owner_of
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT, NAMESPACES
 from hooks.component.model.status import State
+from hooks.component.model.workloads import values_at
 from hooks.kube.interface import ClusterClient
 
 T = TypeVar("T")

@@ -5,10 +5,9 @@ from collections.abc import Iterable, Iterator, Mapping
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
-from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.engine.observe.ownership import is_deleting
-from hooks.component.engine.read.workloads import claim_sizes, quantity_or_zero, requested_size
+from hooks.common.kube_types.objects import Raw, dig, is_deleting
 from hooks.component.model.kinds import POD, STATEFUL_SET
+from hooks.component.model.workloads import claim_sizes, quantity_or_zero, requested_size
 
 
 class Remains(NamedTuple):

@@ -1,4 +1,4 @@
-"""Step 1 of a pass: parses the Component, and validates its rendered manifests as dependents. It does no I/O.
+"""Step 1 of a pass: validates the rendered manifests of a Component as dependents. It does no I/O.
 
-Called by the controllers. Start with `component`, then `validation`.
+Called by the controllers. Start with `validation`.
 """

@@ -8,8 +8,8 @@ from collections.abc import Iterable, Sequence
 
 from hooks.common.kube_types.keys import Key
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.digest import digest
 from hooks.component.engine.read.validation import MemberIndex
+from hooks.component.model.digest import digest
 from hooks.component.model.helm import annotation_values, annotations_of
 from hooks.component.model.kinds import RUN_KINDS
 from hooks.component.model.names import APPLY_ORDER, ARGO_HOOK, ARGO_WAVE, DELETE_ORDER, RECONCILE_POLICY

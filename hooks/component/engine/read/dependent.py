@@ -8,7 +8,7 @@ from typing import NamedTuple
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.read.ignore_rules import Pointer
+from hooks.component.model.ignore_rules import Pointer
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy
 from hooks.component.model.status import Item, ManagedType
 

@@ -6,9 +6,9 @@ from typing import Any
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.kind_description import ObjectSwitch, Reference
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.engine.read.workloads import values_at
 from hooks.component.model.descriptions import Kinds, target_kind
 from hooks.component.model.helm import annotations_of
+from hooks.component.model.workloads import values_at
 
 
 def field_values(obj: Raw, path: str) -> Iterator[Any]:

@@ -7,21 +7,20 @@ from typing import NamedTuple
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.read.annotations import AnnotationReader
 from hooks.component.engine.read.argo_order import with_argo_order
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.digest import digest
 from hooks.component.engine.read.validation import DependentDefaults, read_dependents
-from hooks.component.engine.read.workloads import values_at
 from hooks.component.model import names
+from hooks.component.model.annotations import AnnotationReader
+from hooks.component.model.digest import digest
 from hooks.component.model.faults import Fault
-from hooks.component.model.helm import TEST, TEST_EVENTS, annotation_values, annotations_of
+from hooks.component.model.helm import DELETE_EVENTS, TEST, TEST_EVENTS, annotation_values, annotations_of
 from hooks.component.model.kinds import CRD, RUN_KINDS
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
+from hooks.component.model.workloads import values_at
 
 HOOK_WAVE = 101
 """Hooks without a weight come after the waves below -101, and before those above 101, as in SAP's operator."""
-DELETE_EVENTS = ("pre-delete", "post-delete")
 _HELM_KIND_ORDER = """PriorityClass Namespace NetworkPolicy ResourceQuota LimitRange PodDisruptionBudget ServiceAccount
 Secret ConfigMap StorageClass PersistentVolume PersistentVolumeClaim CustomResourceDefinition ClusterRole
 ClusterRoleBinding Role RoleBinding Service DaemonSet Pod ReplicationController ReplicaSet Deployment

@@ -7,12 +7,10 @@ again in another cluster, and a deletion would find nothing there and succeed.
 from typing import NamedTuple
 
 from hooks.common.advice import Message
-from hooks.component.engine.read.component import Component
 from hooks.component.model import remedies
+from hooks.component.model.component import Component
 from hooks.component.model.messages import explain
-from hooks.component.model.names import CLUSTER
-
-LOCAL = "local"
+from hooks.component.model.names import CLUSTER, LOCAL
 
 
 class ClusterLocation(NamedTuple):

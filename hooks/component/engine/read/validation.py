@@ -11,19 +11,19 @@ from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
-from hooks.component.engine.read.annotations import AnnotationReader, own_delete_policy, read_interval
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.digest import object_digest
-from hooks.component.engine.read.gitops_annotations import is_create_only
-from hooks.component.engine.read.ignore_rules import fields_left_to_cluster, pointers_for
 from hooks.component.engine.read.known_kinds import KindDefinition, KnownKinds, Scope, UnknownKind, read_kind_definition
 from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.engine.read.status_hints import check_hints
 from hooks.component.model import names, remedies
 from hooks.component.model.advisor import Advisor
+from hooks.component.model.annotations import AnnotationReader, own_delete_policy, read_interval
 from hooks.component.model.descriptions import Kinds, default_kinds
+from hooks.component.model.digest import object_digest
 from hooks.component.model.faults import Fault, format_value, invalid
+from hooks.component.model.gitops_annotations import is_create_only
 from hooks.component.model.helm import annotation_values, annotations_of
+from hooks.component.model.ignore_rules import fields_left_to_cluster, pointers_for
 from hooks.component.model.kinds import API_SERVICE, CRD, JOB, NAMESPACE, RUN_KINDS, SERVING_KINDS, covers_kind, has_ttl
 from hooks.component.model.limits import MAX_OBJECTS
 from hooks.component.model.messages import explain

@@ -11,8 +11,8 @@ from typing import NamedTuple
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import MAX_LISTED, list_first
-from hooks.component.engine.read.digest import short_digest
 from hooks.component.engine.report.outcome import DELETED, Outcome
+from hooks.component.model.digest import short_digest
 from hooks.component.model.helm import TEST
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.source_revisions import attempted_commit, short_revision

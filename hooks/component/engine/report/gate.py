@@ -6,10 +6,10 @@ from datetime import datetime
 
 from hooks.common.text import list_first
 from hooks.component.engine.decide.gate.passing import Obstacles
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.gate import Approval
 from hooks.component.engine.report.outcome import Outcome, StatusChanges
 from hooks.component.model import remedies
+from hooks.component.model.component import Component
+from hooks.component.model.gate import Approval
 from hooks.component.model.messages import explain, sentences
 from hooks.component.model.names import APPROVE
 from hooks.component.model.source_revisions import short_revision

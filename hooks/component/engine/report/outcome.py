@@ -14,9 +14,9 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first, one_line
 from hooks.component.engine.decide.release.operation import NO_OPERATION
 from hooks.component.engine.decide.steps import Plan
-from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.location import ClusterLocation, check_move, has_moved
 from hooks.component.model import remedies
+from hooks.component.model.component import Component
 from hooks.component.model.faults import Fault, FaultCause
 from hooks.component.model.messages import ObjectWait, first_listed, join_messages, sentences, without_advice
 from hooks.component.model.remedies import ALLOW_NAMESPACE

@@ -25,10 +25,10 @@ from hooks.common.text import one_line
 from hooks.common.times import format_duration, format_precise, format_time, parse_time
 from hooks.common.webhook_api.replies import SyncReply
 from hooks.component.engine.decide.applying.reapply import mark_for_reapply
-from hooks.component.engine.read.before_deletion import pack_records
-from hooks.component.engine.read.component import MAX_REQUEST_LENGTH, Component, UnreadableComponent
 from hooks.component.engine.report.announcements import since_ready
 from hooks.component.engine.report.outcome import REQUEUE_NOW, Attempt, Outcome, StatusChanges
+from hooks.component.model.before_deletion import pack_records
+from hooks.component.model.component import MAX_REQUEST_LENGTH, Component, UnreadableComponent
 from hooks.component.model.health_checks import HEALTH_CHECK_INTERVAL, kinds_that_can_fail
 from hooks.component.model.names import RECONCILE_AT
 from hooks.component.model.source_revisions import source_revisions

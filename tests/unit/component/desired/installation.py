@@ -10,7 +10,7 @@ from hooks.component.controllers.desired.passwords import Question
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.desired.state import render_or_ask
 from hooks.component.controllers.storing import ReleaseWriter
-from hooks.component.engine.read.digest import digest
+from hooks.component.model.digest import digest
 from hooks.component.model.faults import or_fault
 from hooks.component.model.names import CONFIRM
 from hooks.component.model.status import OperationStage, SourceStatus

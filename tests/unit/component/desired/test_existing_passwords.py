@@ -8,10 +8,10 @@ from hooks.common.times import format_time
 from hooks.component.controllers.desired.existing_values import read_existing_values
 from hooks.component.controllers.desired.random_seed import NEW_KEY
 from hooks.component.controllers.desired.state import render_desired
-from hooks.component.engine.observe.ownership import owner_id
-from hooks.component.engine.read.confirmation import Confirmation
+from hooks.component.model.confirmation import Confirmation
 from hooks.component.model.faults import Fault
 from hooks.component.model.names import DROPPED, HOOK
+from hooks.component.model.owners import owner_id
 from hooks.component.model.status import OperationType
 from hooks.component.names import KEY_SECRET
 from hooks.component.render.pool import SlowRenderError

@@ -12,10 +12,10 @@ from hooks.common.times import format_time
 from hooks.component.engine.decide.pruning.keep_or_delete import DeletePolicies
 from hooks.component.engine.decide.rules import CONVERTED, UPGRADE
 from hooks.component.engine.decide.steps import Snapshot, WriteAction
-from hooks.component.engine.observe.ownership import owner_id
-from hooks.component.engine.read.component import read_component
+from hooks.component.model.component import read_component
 from hooks.component.model.descriptions import Kinds
 from hooks.component.model.names import API_VERSION, DELETE_POLICY, OWNER_ID, SHARED_WITH_PREFIX
+from hooks.component.model.owners import owner_id
 from hooks.component.model.status import Item
 from tests.support.time import EPOCH
 from tests.unit.component.engine.manifests import config_map, valid_dependents

@@ -6,11 +6,11 @@ from typing import Any
 
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.validation import DependentDefaults, read_defaults, read_dependents
 from hooks.component.model.faults import Fault
 from hooks.component.model.names import DIGEST, OWNER_ID, PREFIX
+from hooks.component.model.owners import OwnerId
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Item
 

@@ -16,9 +16,9 @@ from hooks.component.engine.act.deletion_checks import find_foreign_instance
 from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.pruning.late_creates import SETTLE_TIME  # how long an earlier write may still arrive
 from hooks.component.engine.decide.steps import Plan
-from hooks.component.engine.observe.ownership import OwnerId, owner_id
-from hooks.component.engine.read.component import Component, read_component
+from hooks.component.model.component import Component, read_component
 from hooks.component.model.names import API_VERSION, GROUP, SAP_OPERATOR_NAME, VERSION
+from hooks.component.model.owners import OwnerId, owner_id
 from hooks.component.model.status import Item
 from hooks.kube import KubeClient
 from hooks.kube.own_kinds import OwnKinds

@@ -3,7 +3,7 @@
 import pytest
 
 from hooks.component.engine.decide.release import operation as operations
-from hooks.component.engine.read.component import read_component
+from hooks.component.model.component import read_component
 from tests.unit.component.engine.deletions import component, live, record
 
 SINCE_VERSION_1 = {"ignoresArgoHooks", "defersRelease", "gated"}

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from hooks.component.engine.read.digest import component_digest, digest, object_digest
+from hooks.component.model.digest import component_digest, digest, object_digest
 from hooks.component.model.policies import ReconcilePolicy
 
 BODY = {"kind": "ConfigMap", "data": {"a": "ü", "b": "1.0"}, "n": [1, 2.5, True, None]}

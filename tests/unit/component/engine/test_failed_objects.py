@@ -10,12 +10,13 @@ from hooks.common.kube_types.keys import Key
 from hooks.component.controllers.health_checks import HealthChecker
 from hooks.component.controllers.rollback.remediation import remediate
 from hooks.component.engine.decide.release.operation import RULES_VERSION
-from hooks.component.engine.decide.rollback.history import FAILURE_GRACE, _intent_digest
+from hooks.component.engine.decide.rollback.history import _intent_digest
 from hooks.component.engine.observe.kstatus import ReadinessResult
 from hooks.component.engine.observe.readiness import assess_readiness
-from hooks.component.engine.read.component import read_component
 from hooks.component.engine.report.outcome import StatusChanges, rollout_outcome
+from hooks.component.model.component import read_component
 from hooks.component.model.kinds import DEPLOYMENT, JOB
+from hooks.component.model.operations import FAILURE_GRACE
 from hooks.component.model.status import Operation, OperationType, Readiness, Reason, State
 from tests.unit.component.engine.rollouts import Rollouts, obj, web
 

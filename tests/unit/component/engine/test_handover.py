@@ -26,8 +26,8 @@ from hooks.component.engine.decide.pruning.keep_or_delete import (
     keeping_token,
 )
 from hooks.component.engine.decide.rollback.reverts import plan_paused_deletion, with_reverted_renames
-from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import DROPPED, PRUNE
+from hooks.component.model.owners import owner_id
 from hooks.component.model.policies import AdoptionPolicy
 from tests.unit.component.engine.deletions import (
     CRD,

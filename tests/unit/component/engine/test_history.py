@@ -14,18 +14,17 @@ from hooks.component.engine.decide.rollback.history import (
     comparison_operation,
     digest_manifests,
     existing_removed,
-    find_revision,
     is_superseded,
     requested_revision,
     rollback_operation,
     surplus_revisions,
-    valid_entries,
     with_rejected,
     with_removed,
     without_rejected,
 )
 from hooks.component.model.names import HOOK, ROLLBACK
 from hooks.component.model.policies import DeletePolicy
+from hooks.component.model.revisions import find_revision, valid_entries
 from hooks.component.model.status import ConvertedOperation, Revision, Rollback
 from tests.unit.component.engine.deletions import EARLIER, component, live, record
 from tests.unit.component.stores.prepared_stores import operation, status

@@ -16,7 +16,7 @@ from hooks.component.engine.decide.rules import UPGRADE
 from hooks.component.engine.decide.steps import RelatedState
 from hooks.component.engine.observe.ownership import OwnedPvcs
 from hooks.component.engine.observe.relations import Relatives
-from hooks.component.engine.read.confirmation import deletion_confirmation, find_deletion_limit
+from hooks.component.model.confirmation import deletion_confirmation, find_deletion_limit
 from hooks.component.model.names import CONFIRM
 from tests.unit.component.engine.deletions import (
     CONFIRM_PRUNING,

@@ -4,7 +4,7 @@ import pytest
 
 from hooks.component.engine.decide.applying.not_waiting import advise_passing_dependency
 from hooks.component.engine.decide.handover.offers import OFFER_TIME
-from hooks.component.engine.decide.other_components.dependencies import unmet_reason
+from hooks.component.model.dependencies import unmet_reason
 from tests.unit.component.engine.deletions import PVC, component
 from tests.unit.component.engine.manifests import crd
 from tests.unit.component.engine.rollouts import TIMEOUT, Rollouts, obj, web

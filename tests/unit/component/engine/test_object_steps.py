@@ -11,9 +11,8 @@ from hooks.component.engine.decide.applying.waves import plan_waves
 from hooks.component.engine.decide.fields.managed_fields import RELEASE_NAME
 from hooks.component.engine.decide.pruning.keep_or_delete import DeleteReason, Verdict, consent_token, decide_deletion
 from hooks.component.engine.decide.steps import RelatedState, WriteAction
-from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.observe.relations import Relatives
-from hooks.component.engine.read.gitops_annotations import FLUX_RECONCILE
+from hooks.component.model.gitops_annotations import FLUX_RECONCILE
 from hooks.component.model.names import (
     DIGEST,
     PRUNE,
@@ -22,6 +21,7 @@ from hooks.component.model.names import (
     SAP_OPERATOR_NAME,
     SHARED_WITH_PREFIX,
 )
+from hooks.component.model.owners import owner_id
 from hooks.component.model.policies import AdoptionPolicy, ReconcilePolicy, UpdatePolicy
 from tests.unit.component.engine.deletions import (
     CRD,

@@ -6,9 +6,10 @@ import re
 
 import pytest
 
-from hooks.component.engine.observe.ownership import describe_conflicts, is_owned_by, owner_id, refuses_adoption
+from hooks.component.engine.observe.ownership import describe_conflicts, refuses_adoption
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.names import OWNER_ID
+from hooks.component.model.owners import is_owned_by, owner_id
 from hooks.component.model.policies import AdoptionPolicy
 
 OURS = owner_id("c1", "team", "shop")  # the cluster's UID, and the Component's Namespace and name

@@ -10,8 +10,9 @@ from hooks.component.engine.decide.pruning.keep_or_delete import consent_token
 from hooks.component.engine.decide.pruning.late_creates import SETTLE_TIME
 from hooks.component.engine.decide.pruning.planner import PrunePlanner
 from hooks.component.engine.decide.steps import WriteAction
-from hooks.component.engine.observe.ownership import OwnedPvcs, is_of_other_cluster, owner_id
+from hooks.component.engine.observe.ownership import OwnedPvcs
 from hooks.component.model.names import DIGEST, OWNER_ID, RESULT_FINALIZER, SAP_OPERATOR_NAME, SHARED_WITH_PREFIX
+from hooks.component.model.owners import is_of_other_cluster, owner_id
 from tests.unit.component.engine.deletions import (
     CONFIRM_PRUNING,
     CRD,

@@ -5,8 +5,8 @@ import pytest
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import RequestFailed
-from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.observe.relatives import read_relatives
+from hooks.component.model.owners import owner_id
 from tests.unit.component.engine.deletions import KINDS, by_key, component, live, record
 from tests.unit.component.engine.prepared_cluster import BUILT_IN, FORBIDDEN, SERVED, UNAVAILABLE, PreparedCluster
 from tests.unit.component.stores.prepared_stores import REMOTE

@@ -6,7 +6,6 @@ import pytest
 
 from hooks.common.kube_types.keys import Key
 from hooks.component.engine.decide.handover.offers import OFFER_TIME, PATIENCE
-from hooks.component.engine.decide.handover.progress import entry_of
 from hooks.component.engine.decide.handover.takers import (
     Takers,
     find_claims,
@@ -15,9 +14,9 @@ from hooks.component.engine.decide.handover.takers import (
     without_replaced,
 )
 from hooks.component.engine.decide.steps import DEFAULT_POLICIES
-from hooks.component.engine.observe.ownership import owner_id
-from hooks.component.model.keys import component_key
+from hooks.component.model.keys import component_key, entry_of
 from hooks.component.model.names import DROPPED
+from hooks.component.model.owners import owner_id
 from hooks.component.render.manifest_search import find_manifests, read_documents
 from tests.unit.component.engine.deletions import NOW, PVC, deleted_names, live, record
 from tests.unit.component.engine.pruning_plans import prune

@@ -15,8 +15,8 @@ import pytest
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.component.engine.conversion.sap_digest import sap_digest
-from hooks.component.engine.read.annotations import read_interval
 from hooks.component.engine.read.validation import check_pruning, read_defaults
+from hooks.component.model.annotations import read_interval
 from hooks.component.model.faults import invalid
 from hooks.component.model.limits import MAX_OBJECTS
 from hooks.component.model.names import DIGEST, OWNER_ID, PREFIX

@@ -14,7 +14,7 @@ import pytest
 from hooks.common.clock import SystemClock
 from hooks.common.kube_types.keys import Key
 from hooks.component.controllers.health_checks import TOO_COSTLY, HealthChecker
-from hooks.component.engine.read.component import read_component
+from hooks.component.model.component import read_component
 from hooks.component.model.faults import or_fault
 from hooks.component.monitoring.collectors import sandbox_warning
 from hooks.component.render.pool import WorkerPool

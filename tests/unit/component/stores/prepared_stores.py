@@ -11,7 +11,8 @@ from hooks.component.controllers.stores.releases import ReleaseStore
 from hooks.component.controllers.stores.revisions import HistoryStore
 from hooks.component.controllers.storing import ReleaseWriter
 from hooks.component.engine.decide.release.operation import RULES_VERSION
-from hooks.component.engine.read.location import LOCAL, ClusterLocation
+from hooks.component.engine.read.location import ClusterLocation
+from hooks.component.model.names import LOCAL
 from hooks.component.model.status import Operation
 from hooks.component.names import KEY_SECRET
 from hooks.component.render.generated.calls import Call

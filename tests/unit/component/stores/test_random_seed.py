@@ -3,7 +3,7 @@
 import pytest
 
 from hooks.component.controllers.desired.random_seed import NEW_KEY, RandomSeed
-from hooks.component.engine.read.confirmation import Confirmation
+from hooks.component.model.confirmation import Confirmation
 from hooks.component.model.names import CONFIRM
 from hooks.component.render.fault import BadInput
 from tests.unit.component.engine.deletions import component

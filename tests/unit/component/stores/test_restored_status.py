@@ -8,9 +8,10 @@ from hooks.component.controllers.restore import needs_restore, restore_status, w
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.pruning.keep_or_delete import DeleteReason, Verdict, decide_deletion
 from hooks.component.engine.observe.kinds import read_owner
-from hooks.component.engine.observe.ownership import owner_id, refuses_adoption
-from hooks.component.engine.read.location import LOCAL, ClusterLocation
-from hooks.component.model.names import DIGEST, ROLLBACK
+from hooks.component.engine.observe.ownership import refuses_adoption
+from hooks.component.engine.read.location import ClusterLocation
+from hooks.component.model.names import DIGEST, LOCAL, ROLLBACK
+from hooks.component.model.owners import owner_id
 from hooks.component.model.policies import AdoptionPolicy
 from hooks.component.stored.release import OBJECTS_KEY, pack_json
 from tests.unit.component.engine.deletions import EARLIER, NOW, OTHER, OURS, PVC, component, live, policies, record

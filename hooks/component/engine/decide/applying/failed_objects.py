@@ -14,12 +14,12 @@ from collections.abc import Iterable
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.decide.rollback.history import FAILURE_GRACE
 from hooks.component.engine.decide.rules import Guard, find_rules
 from hooks.component.engine.decide.steps import Plan, ReportedFailure, Snapshot
 from hooks.component.engine.observe.kstatus import ReadinessResult
 from hooks.component.model.kinds import JOB
 from hooks.component.model.messages import object_wait
+from hooks.component.model.operations import FAILURE_GRACE
 from hooks.component.model.status import Item, Operation, Phase, Readiness
 
 

@@ -10,12 +10,11 @@ from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.applying.jobs import PURGE_PHASES
 from hooks.component.engine.decide.applying.past_readiness import has_been_ready
-from hooks.component.engine.decide.handover.progress import ready_reason
-from hooks.component.engine.decide.other_components.dependencies import has_applied_version
 from hooks.component.engine.decide.steps import Snapshot
-from hooks.component.engine.read.component import Component, waits_for_readiness
 from hooks.component.model import remedies
 from hooks.component.model.advisor import Advisor
+from hooks.component.model.component import Component, ready_reason, waits_for_readiness
+from hooks.component.model.dependencies import has_applied_version
 from hooks.component.model.kinds import COMPONENT_KIND, CRD, JOB
 from hooks.component.model.status import Item, Phase, Reason
 

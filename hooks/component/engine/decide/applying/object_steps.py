@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.common.text import list_first
 from hooks.component.engine.decide.applying.failed_objects import (
     describe_earlier_failure,
@@ -54,31 +54,32 @@ from hooks.component.engine.observe.kstatus import CURRENT, in_progress, quote_m
 from hooks.component.engine.observe.ownership import (
     NO_PVCS,
     OwnedPvcs,
-    OwnerId,
     describe_deletion,
     has_own_finalizer,
-    has_owner,
-    is_deleting,
-    is_foreign,
-    is_of_other_cluster,
-    is_owned_by,
-    is_released_by_other,
     refuses_adoption,
     reported_message,
 )
 from hooks.component.engine.observe.readiness import without_deletion
-from hooks.component.engine.read.annotations import applied_digest, own_delete_policy
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.gitops_annotations import ignores_drift, is_paused
 from hooks.component.engine.read.status_hints import HintFault
-from hooks.component.engine.read.workloads import config_sources
 from hooks.component.model import remedies
+from hooks.component.model.annotations import applied_digest, own_delete_policy
+from hooks.component.model.gitops_annotations import ignores_drift, is_paused
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import JOB, RUN_KINDS, STATEFUL_SET, has_ttl
 from hooks.component.model.messages import about, explain, object_wait
 from hooks.component.model.names import PURGE_ORDER
+from hooks.component.model.owners import (
+    OwnerId,
+    has_owner,
+    is_foreign,
+    is_of_other_cluster,
+    is_owned_by,
+    is_released_by_other,
+)
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
 from hooks.component.model.status import Item, Phase, Readiness
+from hooks.component.model.workloads import config_sources
 
 
 class ObjectPlanner(PlanBuilder):

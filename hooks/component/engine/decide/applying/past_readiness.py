@@ -11,8 +11,8 @@ a bad image would lose its old Pods.
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.applying.restarts import has_new_config, with_restart_marks
 from hooks.component.engine.decide.steps import Snapshot
-from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.status_hints import HintFault
+from hooks.component.model.annotations import applied_digest
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.status import Item, Phase, Readiness
 

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from datetime import datetime, timedelta
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.read.gitops_annotations import ignores_drift
+from hooks.component.model.gitops_annotations import ignores_drift
 from hooks.component.model.policies import ReconcilePolicy
 from hooks.component.model.status import Item, Phase
 

@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.component.engine.decide.applying.past_readiness import (
     as_after_success,
     last_ready_digest,
@@ -17,11 +17,11 @@ from hooks.component.engine.decide.applying.past_readiness import (
 from hooks.component.engine.decide.rules import Guard, Rules
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.decide.volumes.stateful_sets import record_stateful_set
-from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.described import former_key
 from hooks.component.model.descriptions import Kinds
 from hooks.component.model.kinds import COMPONENT_KIND, NAMESPACE
+from hooks.component.model.owners import is_owned_by
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.status import Item, Phase
 

@@ -9,10 +9,10 @@ from collections.abc import Mapping
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.digest import digest
-from hooks.component.engine.read.workloads import config_sources, pod_annotations, with_pod_annotations
+from hooks.component.model.digest import digest
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.names import CONFIG_DIGESTS, RESTARTED_FOR
+from hooks.component.model.workloads import config_sources, pod_annotations, with_pod_annotations
 
 _ABSENT = "absent"
 

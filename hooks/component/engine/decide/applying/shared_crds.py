@@ -8,10 +8,10 @@ then does not delete the CRD, but hands it over to one of these users.
 
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.fields.managed_fields import HELM_MANAGERS
-from hooks.component.engine.observe.ownership import OwnerId, has_former_label, has_owner, is_foreign, owner_of
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.names import DIGEST, OWNER_ID, SAP_OPERATOR_NAME, SHARED_WITH_PREFIX
+from hooks.component.model.owners import OwnerId, has_former_label, has_owner, is_foreign, owner_of
 from hooks.component.model.policies import AdoptionPolicy
 
 

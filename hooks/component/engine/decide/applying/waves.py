@@ -32,9 +32,9 @@ from hooks.component.engine.decide.rollback.reverts import pause_reverted_deleti
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
 from hooks.component.engine.observe.ownership import describe_conflicts, describe_owner, refuses_adoption
 from hooks.component.engine.observe.readiness import without_deletion
-from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.status_hints import HintFault
+from hooks.component.model.annotations import applied_digest
 from hooks.component.model.messages import about, explain
 from hooks.component.model.status import Item, Phase, Readiness
 

@@ -9,8 +9,8 @@ from typing import Any
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.applying.restarts import has_new_config
 from hooks.component.engine.decide.fields.drift import is_subset, item_keys, merged_fields
-from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.annotations import applied_digest
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.policies import UpdatePolicy
 

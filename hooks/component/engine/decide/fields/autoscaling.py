@@ -5,8 +5,8 @@ from collections.abc import Iterable
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.workloads import REPLICAS
 from hooks.component.model.kinds import HPA
+from hooks.component.model.workloads import REPLICAS
 
 _SCALED_OBJECT = ("keda.sh", "ScaledObject")
 

@@ -25,9 +25,9 @@ from hooks.component.engine.decide.fields.managed_fields import (
     reclaim_fields,
 )
 from hooks.component.engine.decide.steps import Snapshot
-from hooks.component.engine.observe.ownership import is_owned_by
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.names import SAP_OPERATOR_NAME, WANTED_REPLICAS
+from hooks.component.model.owners import is_owned_by
 from hooks.component.model.policies import UpdatePolicy
 from hooks.component.model.status import Item
 

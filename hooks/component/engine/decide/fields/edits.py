@@ -24,11 +24,11 @@ from hooks.component.engine.decide.fields.managed_fields import (
     foreign_metadata,
     is_controller,
 )
-from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.ignore_rules import Pointer
-from hooks.component.engine.read.workloads import POD_ANNOTATIONS
+from hooks.component.model.annotations import applied_digest
+from hooks.component.model.ignore_rules import Pointer
 from hooks.component.model.names import CONFIG_DIGESTS, DIGEST, RESTARTED_FOR, SAP_OPERATOR_NAME
+from hooks.component.model.workloads import POD_ANNOTATIONS
 
 _EXEMPT_MANAGERS = frozenset(
     (SAP_OPERATOR_NAME, PROTECTION_MANAGER, PRE_TAKEOVER_MANAGER, ROLLOUT_MANAGER, "aruba-hooks", "kubectl-aruba")

@@ -12,10 +12,10 @@ from typing import Any
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.fields.managed_fields import is_own_entry, merge_fields, reclaim_fields
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.ignore_rules import Pointer
-from hooks.component.engine.read.workloads import values_at
+from hooks.component.model.ignore_rules import Pointer
 from hooks.component.model.kinds import CRD
 from hooks.component.model.policies import UpdatePolicy
+from hooks.component.model.workloads import values_at
 
 _OMITTED = object()
 

@@ -19,16 +19,16 @@ from hooks.component.engine.decide.volumes.stateful_sets import (
 )
 from hooks.component.engine.decide.volumes.volume_growth import SizeChange, size_changes
 from hooks.component.engine.observe.remains import UNKNOWN_REMAINS
-from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.ignore_rules import Pointer
-from hooks.component.engine.read.workloads import FIRST_ORDINAL, REPLICAS, ordinals_of, with_pod_annotations
 from hooks.component.model import remedies
 from hooks.component.model.advisor import Advisor
+from hooks.component.model.annotations import applied_digest
+from hooks.component.model.ignore_rules import Pointer
 from hooks.component.model.kinds import STATEFUL_SET
 from hooks.component.model.messages import explain
 from hooks.component.model.names import WANTED_REPLICAS
 from hooks.component.model.status import Item
+from hooks.component.model.workloads import FIRST_ORDINAL, REPLICAS, ordinals_of, with_pod_annotations
 
 
 class KeptManifest(NamedTuple):

@@ -21,12 +21,12 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.tool_keys import ARGO_MANAGERS, FLUX_KUSTOMIZATION, HELM_RELEASE, KEPT_MANAGER
 from hooks.component.engine.decide.fields.exclusive_fields import FieldPath, find_displaced
-from hooks.component.engine.observe.ownership import has_owner
-from hooks.component.engine.read.annotations import applied_digest, own_delete_policy
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.gitops_annotations import PROTECTING_KEYS, requires_confirmation
+from hooks.component.model.annotations import applied_digest, own_delete_policy
+from hooks.component.model.gitops_annotations import PROTECTING_KEYS, requires_confirmation
 from hooks.component.model.kinds import SECRET
 from hooks.component.model.names import DELETE_POLICY, SAP_OPERATOR_NAME
+from hooks.component.model.owners import has_owner
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
 
 _CONTROLLER_MANAGERS = re.compile(r"controller|operator|manager|scaler|injector")

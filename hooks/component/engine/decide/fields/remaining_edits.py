@@ -8,9 +8,9 @@ from hooks.component.engine.decide.applying.reapply import is_exempt_from_reappl
 from hooks.component.engine.decide.fields.edits import FieldChange, FieldEdit, find_edits
 from hooks.component.engine.decide.fields.kept_fields import with_kept_fields
 from hooks.component.engine.decide.steps import Snapshot
-from hooks.component.engine.observe.ownership import is_owned_by
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.gitops_annotations import is_paused
+from hooks.component.model.gitops_annotations import is_paused
+from hooks.component.model.owners import is_owned_by
 from hooks.component.model.policies import UpdatePolicy
 from hooks.component.model.status import Item, Phase
 

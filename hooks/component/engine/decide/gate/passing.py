@@ -8,12 +8,12 @@ from typing import NamedTuple
 
 from hooks.common.kube_types.keys import Key
 from hooks.component.engine.decide.release.operation import last_operation
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.digest import short_digest
-from hooks.component.engine.read.gate import Approval
-from hooks.component.engine.read.windows import next_opening
+from hooks.component.model.component import Component
+from hooks.component.model.digest import short_digest
+from hooks.component.model.gate import Approval
 from hooks.component.model.spec import ReleaseRules
 from hooks.component.model.status import Gate, GatedRelease, Operation
+from hooks.component.model.windows import next_opening
 
 MAX_EARLIER = 20
 

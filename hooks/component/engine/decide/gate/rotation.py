@@ -17,7 +17,7 @@ from typing import Any
 
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.secrets import unwrap_base64
-from hooks.component.engine.read.digest import digest
+from hooks.component.model.digest import digest
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import POD_METADATA
 from hooks.component.model.names import HOOK

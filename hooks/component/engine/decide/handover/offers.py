@@ -18,17 +18,18 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.component.engine.decide.applying.shared_crds import uses_shared_crd
-from hooks.component.engine.decide.handover.progress import entry_of, guards_data, is_dropped, pending_change
-from hooks.component.engine.decide.other_components.dependencies import qualified_source
-from hooks.component.engine.decide.other_components.parents import are_related, has_read, has_rendered
+from hooks.component.engine.decide.handover.progress import guards_data, is_dropped, pending_change
+from hooks.component.engine.decide.other_components.parents import are_related, has_read
 from hooks.component.engine.decide.rules import find_rules
-from hooks.component.engine.observe.ownership import OwnerId, has_owner, is_deleting, is_foreign, owner_of
-from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.model.keys import component_key, has_valid_name
+from hooks.component.model.component import Component
+from hooks.component.model.dependencies import qualified_source
+from hooks.component.model.keys import component_key, entry_of, has_valid_name
 from hooks.component.model.kinds import COMPONENT_KIND
+from hooks.component.model.owners import OwnerId, has_owner, is_foreign, owner_of
+from hooks.component.model.parents import has_rendered
 from hooks.component.model.policies import AdoptionPolicy
 from hooks.component.model.status import Item, PendingChange
 

@@ -1,15 +1,14 @@
 """Reads from a live Component how far it is with handing its objects over."""
 
-from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.engine.read.component import confirms_pruning
-from hooks.component.engine.read.digest import short_digest
-from hooks.component.engine.read.workloads import values_at
+from hooks.component.model.component import confirms_pruning, ready_reason
 from hooks.component.model.descriptions import may_hold_data
+from hooks.component.model.keys import entry_of
 from hooks.component.model.kinds import SECRET
 from hooks.component.model.names import DROPPED
 from hooks.component.model.status import PendingChange, Phase, Reason
+from hooks.component.model.workloads import values_at
 
 
 def is_dropped(component: Raw) -> bool:
@@ -27,22 +26,12 @@ def has_handed_over_data(component: Raw) -> bool:
     return is_dropped(component) and ready_reason(component) == Reason.HANDED_OVER
 
 
-def ready_reason(component: Raw) -> str:
-    conditions = conditions_by_type(dig(component, "status", "conditions"))
-    return str(conditions.get("Ready", {}).get("reason") or "")
-
-
 def pending_change(component: Raw) -> PendingChange | None:
     """Returns `status.pendingChange` if it is about the current version of the Component."""
     change = dig(component, "status", "pendingChange")
     if not change or change.get("processingDigest") != dig(component, "status", "processingDigest"):
         return None
     return PendingChange.model_validate(change)
-
-
-def entry_of(key: Key) -> str:
-    """Returns the object's entry in `status.pendingChange`. It hides the name, which may come from a secret value."""
-    return f"{key.kind}/{short_digest(*key)}"
 
 
 def unwritten_entries(component: Raw) -> set[str]:

@@ -23,22 +23,16 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.engine.decide.handover.progress import entry_of, is_dropped, pending_change, unwritten_entries
-from hooks.component.engine.decide.other_components.dependencies import dependency_summary, qualified_source
-from hooks.component.engine.decide.other_components.parents import (
-    are_related,
-    has_read,
-    has_rendered,
-    is_pinned,
-    parent_of,
-)
-from hooks.component.engine.observe.ownership import is_deleting
-from hooks.component.engine.read.workloads import values_at
-from hooks.component.model.keys import component_key, component_key_of
+from hooks.common.kube_types.objects import Raw, dig, is_deleting
+from hooks.component.engine.decide.handover.progress import is_dropped, pending_change, unwritten_entries
+from hooks.component.engine.decide.other_components.parents import are_related, has_read
+from hooks.component.model.dependencies import dependency_summary, qualified_source
+from hooks.component.model.keys import component_key, component_key_of, entry_of
 from hooks.component.model.kinds import COMPONENT_KIND, CONFIG_MAP, SECRET
 from hooks.component.model.names import DROPPED, OWNER_ID, ROOT
+from hooks.component.model.parents import has_rendered, is_pinned, parent_of
 from hooks.component.model.status import Phase, State
+from hooks.component.model.workloads import values_at
 
 _GENERATED_NAME = re.compile(r"(.+)-[2456789bcdfghkmt]{10}")
 """The name of a ConfigMap or Secret with the hash that kustomize appends."""

@@ -10,15 +10,15 @@ change in its status before it applies that change, so the pass that applies it 
 
 from collections.abc import Iterable, Iterator
 
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.component.engine.decide.handover.progress import is_dropped
 from hooks.component.engine.decide.pruning.keep_or_delete import DeleteReason, Verdict, decide_deletion
 from hooks.component.engine.decide.rules import Guard
 from hooks.component.engine.decide.steps import Snapshot, Step, WriteAction
-from hooks.component.engine.observe.ownership import is_deleting, is_owned_by, is_root
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.names import APPROVE, DROPPED, PARENT_ROLLBACK, ROOT
+from hooks.component.model.owners import is_owned_by, is_root
 from hooks.component.model.status import Item
 
 

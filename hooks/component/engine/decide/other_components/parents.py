@@ -6,27 +6,16 @@ that commit at the same time, so the child would otherwise apply the new files w
 
 from datetime import timedelta
 
-from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.engine.decide.handover.progress import entry_of, ready_reason
-from hooks.component.engine.decide.other_components.dependencies import qualified_source
-from hooks.component.engine.observe.ownership import is_deleting, is_root, owner_of
-from hooks.component.engine.read.annotations import applied_digest
-from hooks.component.engine.read.gate import waiting_release
-from hooks.component.model.keys import component_key, component_key_of, has_valid_name
+from hooks.component.model.annotations import applied_digest
+from hooks.component.model.component import ready_reason
+from hooks.component.model.gate import waiting_release
+from hooks.component.model.keys import component_key_of, entry_of
+from hooks.component.model.parents import follows_same_source, has_rendered, parent_of, record_of
 from hooks.component.model.status import Phase, Reason, State
 
 MAX_PARENT_WAIT = timedelta(seconds=30)
 """A parent that has not rendered the revision after this time must not hold up its children any longer."""
-
-
-def parent_of(component: Raw) -> Key | None:
-    """Returns the Component that applies this one, unless that is this one or a Component below it."""
-    if is_root(component):
-        return None
-    parts = owner_of(component).split("/")
-    parent = component_key(*parts[1:]) if len(parts) == 3 else None
-    return parent if parent and has_valid_name(parent) and parent != component_key_of(component) else None
 
 
 def are_related(component: Raw, other: Raw) -> bool:
@@ -36,35 +25,11 @@ def are_related(component: Raw, other: Raw) -> bool:
     return are_siblings or parent == component_key_of(other) or other_parent == component_key_of(component)
 
 
-def is_pinned(component: Raw) -> bool:
-    """Says whether the Component stays at one version, whatever its source has."""
-    return bool(dig(component, "spec", "revision") or dig(component, "spec", "digest"))
-
-
-def follows_same_source(parent: Raw, child: Raw) -> bool:
-    """Says whether the parent applies each revision that the child gets."""
-    is_active = not (is_deleting(parent) or is_pinned(parent) or dig(parent, "spec", "suspend"))
-    return is_active and qualified_source(parent) == qualified_source(child)
-
-
 def has_read(component: Raw, digest: str | None) -> bool:
     """Says whether the status is about the Component's current spec, and about the files with this digest."""
     is_current = dig(component, "status", "observedGeneration") == component["metadata"].get("generation")
     is_restarting = ready_reason(component) == Reason.RESTARTING
     return is_current and not is_restarting and dig(component, "status", "lastAttemptedDigest") == digest
-
-
-def has_rendered(component: Raw) -> bool:
-    """Says whether the inventory is that of the inputs which the Component has read last."""
-    is_current = dig(component, "status", "operation", "processingDigest") == dig(
-        component, "status", "processingDigest"
-    )
-    return is_current and ready_reason(component) != Reason.RESTARTING
-
-
-def has_written(parent: Raw, child: Key) -> bool:
-    """Says whether a child has the spec of its parent's current revision."""
-    return has_rendered(parent) and _record_of(child, parent).get("phase") != Phase.SCHEDULED_FOR_APPLICATION
 
 
 def must_wait_for_parent(child: Raw, parent: Raw, digest: str | None, waited: timedelta, timeout: timedelta) -> bool:
@@ -75,7 +40,7 @@ def must_wait_for_parent(child: Raw, parent: Raw, digest: str | None, waited: ti
         has_attempted = dig(parent, "status", "lastAttemptedDigest") == digest
         has_failed = has_attempted and dig(parent, "status", "state") == State.ERROR
         return not has_failed and waited < MAX_PARENT_WAIT
-    record = _record_of(component_key_of(child), parent)
+    record = record_of(component_key_of(child), parent)
     if not record or record.get("digest") == applied_digest(child):
         return False
     # The parent has dropped the child, holds its new spec back in a wave, or has written it since the child was read.
@@ -94,7 +59,7 @@ def is_held_by_parent(child: Raw, parent: Raw, digest: str | None) -> bool:
         return False
     if not _has_decided(parent, digest):
         return True
-    record = _record_of(name, parent)
+    record = record_of(name, parent)
     return bool(record) and record.get("digest") != applied_digest(child)
 
 
@@ -108,11 +73,3 @@ def _has_decided(parent: Raw, digest: str | None) -> bool:
     """Says whether the status shows what the parent does with the files that have this digest."""
     has_attempted = dig(parent, "status", "lastAttemptedDigest") == digest
     return has_attempted and (has_rendered(parent) or waiting_release(parent) is not None)
-
-
-def _record_of(child: Key, parent: Raw) -> Raw:
-    """Returns the child's entry in the inventory, or an empty one."""
-    for item in dig(parent, "status", "inventory") or ():
-        if tuple(item.get(part) for part in ("group", "kind", "namespace", "name")) == child:
-            return dict(item)
-    return {}

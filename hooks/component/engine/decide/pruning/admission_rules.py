@@ -15,10 +15,10 @@ from hooks.component.engine.decide.pruning.inventory_verdicts import find_droppe
 from hooks.component.engine.decide.pruning.planner import PrunePlanner
 from hooks.component.engine.decide.rules import Prune
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step
-from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.workloads import values_at
+from hooks.component.model.annotations import applied_digest
 from hooks.component.model.status import Item, Phase
+from hooks.component.model.workloads import values_at
 
 _GROUP = "admissionregistration.k8s.io"
 _POLICY = (_GROUP, "ValidatingAdmissionPolicy")

@@ -8,7 +8,6 @@ from collections.abc import Collection, Iterator, Mapping
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.engine.read.workloads import values_at
 from hooks.component.model.kinds import (
     BINDING_KINDS,
     BLUEPRINT_KIND,
@@ -19,6 +18,7 @@ from hooks.component.model.kinds import (
     SECRET,
     SERVICE_ACCOUNT,
 )
+from hooks.component.model.workloads import values_at
 
 _SOURCE_FIELDS = (("sourceRef",), ("include", "*", "repository"))
 """Where a Flux source refers to another one. A Component has its reference one level deeper."""

@@ -14,7 +14,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.tool_keys import CONFIRMED_DATA, DELETION_CONFIRMED
 from hooks.common.text import list_first
 from hooks.component.engine.decide.pruning.keep_or_delete import DeletePolicies, consent_token, find_limit
-from hooks.component.engine.read.confirmation import UNLISTED_PREFIX
+from hooks.component.model.confirmation import UNLISTED_PREFIX
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import COMPONENT_KIND, is_custom
 

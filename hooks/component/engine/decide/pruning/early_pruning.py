@@ -22,11 +22,11 @@ from hooks.component.engine.decide.rules import Prune
 from hooks.component.engine.decide.steps import Plan, Snapshot
 from hooks.component.engine.observe.relations import Relations
 from hooks.component.engine.read.described import find_switch, resource_id
-from hooks.component.engine.read.workloads import claim_names, pod_spec, values_at
 from hooks.component.model import remedies
 from hooks.component.model.kinds import DEPLOYMENT, HPA, SERVING_KINDS, is_custom
 from hooks.component.model.messages import about, sentences
 from hooks.component.model.status import Item, Readiness
+from hooks.component.model.workloads import claim_names, pod_spec, values_at
 
 _CLOCK_SKEW = timedelta(minutes=1)
 

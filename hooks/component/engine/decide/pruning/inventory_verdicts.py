@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from hooks.common.kube_types.confirmed_data import ConfirmedData, Identity
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dig, is_deleting
 from hooks.component.engine.decide.handover.offers import OFFER_TIME, PATIENCE
 from hooks.component.engine.decide.pruning.child_needs import find_needs
 from hooks.component.engine.decide.pruning.data_loss import RESOURCE_IS_KEPT, find_loss, identify_lost
@@ -31,9 +31,7 @@ from hooks.component.engine.decide.pruning.keep_or_delete import (
 from hooks.component.engine.decide.pruning.related_objects import Removal, plan_removal
 from hooks.component.engine.decide.rules import Ask, Take
 from hooks.component.engine.decide.steps import Snapshot
-from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
 from hooks.component.engine.read.described import lacks_resource
-from hooks.component.engine.read.workloads import claim_names
 from hooks.component.model.kinds import (
     COMPONENT_KIND,
     CONFIG_MAP,
@@ -46,7 +44,9 @@ from hooks.component.model.kinds import (
     SERVING_KINDS,
     covers_kind,
 )
+from hooks.component.model.owners import is_owned_by
 from hooks.component.model.status import Item
+from hooks.component.model.workloads import claim_names
 
 _STAYING = (Verdict.AFTER_CONSENT, Verdict.LATER)
 _REPLACED_IN_EACH_RELEASE = (CONFIG_MAP, JOB)

@@ -25,8 +25,8 @@ from hooks.common.times import parse_time
 from hooks.component.engine.conversion.hook_records import is_unconverted_hook
 from hooks.component.engine.decide.applying.shared_crds import is_replaced_by_other_installer, user_annotations
 from hooks.component.engine.decide.fields.managed_fields import has_manual_instructions
-from hooks.component.engine.decide.handover.progress import has_handed_over_data, has_received_data, ready_reason
-from hooks.component.engine.decide.pruning.advance_consent import allows_deletion_of_data, has_advance_consent
+from hooks.component.engine.decide.handover.progress import has_handed_over_data, has_received_data
+from hooks.component.engine.decide.pruning.advance_consent import has_advance_consent
 from hooks.component.engine.decide.pruning.data_loss import (
     NO_LOSS,
     RESOURCE_IS_RENAMED,
@@ -37,16 +37,17 @@ from hooks.component.engine.decide.pruning.data_loss import (
     takes_pvcs_along,
 )
 from hooks.component.engine.decide.rules import DELETION, UPGRADE, Ask, Guard, Prune, Rules, find_rules
-from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, is_root
-from hooks.component.engine.read.annotations import own_delete_policy
-from hooks.component.engine.read.component import Component, confirms_pruning
-from hooks.component.engine.read.confirmation import find_consents, find_deletion_limit, is_deletion_confirmed
+from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
 from hooks.component.engine.read.described import lacks_resource
-from hooks.component.engine.read.gitops_annotations import requires_confirmation
+from hooks.component.model.annotations import own_delete_policy
+from hooks.component.model.component import Component, allows_deletion_of_data, confirms_pruning, ready_reason
+from hooks.component.model.confirmation import find_consents, find_deletion_limit, is_deletion_confirmed
 from hooks.component.model.descriptions import Kinds, default_kinds
+from hooks.component.model.gitops_annotations import requires_confirmation
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import COMPONENT_KIND, CRD, NAMESPACE, RUN_KINDS, STATEFUL_SET
 from hooks.component.model.names import HOOK_RUN, UPDATE_POLICY
+from hooks.component.model.owners import is_root
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy, read_policy
 from hooks.component.model.status import Item, LeftResource, OperationStage, OperationType, Reason
 

@@ -18,8 +18,8 @@ from datetime import datetime, timedelta
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.observe.ownership import OwnerId, is_owned_by
-from hooks.component.engine.read.digest import digest
+from hooks.component.model.digest import digest
+from hooks.component.model.owners import OwnerId, is_owned_by
 from hooks.component.model.status import ExistingObjects, Item
 
 SETTLE_TIME = timedelta(seconds=3)

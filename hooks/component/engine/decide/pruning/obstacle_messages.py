@@ -8,11 +8,12 @@ from hooks.common.text import list_first
 from hooks.component.engine.decide.pruning.related_objects import Obstacle, Problem, Removal
 from hooks.component.engine.decide.rules import Prune
 from hooks.component.engine.decide.steps import Snapshot
-from hooks.component.engine.observe.ownership import describe_owner, has_owner
+from hooks.component.engine.observe.ownership import describe_owner
 from hooks.component.engine.read.described import find_switch
 from hooks.component.model import remedies
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.messages import about, explain, first_listed, join_messages
+from hooks.component.model.owners import has_owner
 
 _NEEDS_PERMISSION = "the operator or this Component needs permission to list"
 

@@ -6,7 +6,7 @@ from itertools import accumulate, groupby, starmap
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.common.text import list_first
 from hooks.component.engine.decide.applying.shared_crds import handover_patch, is_shared_with, leave_patch
 from hooks.component.engine.decide.handover.offers import MIN_POLL_DELAY, OFFER_TIME, POLL_DELAY
@@ -43,18 +43,13 @@ from hooks.component.engine.decide.pruning.similar_objects import describe_simil
 from hooks.component.engine.decide.rollback.left_resources import record_left_resources
 from hooks.component.engine.decide.rules import Prune
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
-from hooks.component.engine.observe.ownership import (
-    describe_deletion,
-    has_own_finalizer,
-    is_deleting,
-    is_foreign,
-    is_owned_by,
-)
+from hooks.component.engine.observe.ownership import describe_deletion, has_own_finalizer
 from hooks.component.model import remedies
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import COMPONENT_KIND, CRD, NAMESPACE, PVC, SECRET
 from hooks.component.model.messages import about, explain
 from hooks.component.model.names import DELETE_POLICY, OWNER_ID
+from hooks.component.model.owners import is_foreign, is_owned_by
 from hooks.component.model.policies import DeletePolicy, to_kebab
 from hooks.component.model.status import Item, Phase, Readiness
 

@@ -15,19 +15,19 @@ from typing import NamedTuple
 from hooks.common.kube_types.confirmed_data import resource_entry
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.kind_description import ObjectSwitch
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.component.engine.decide.pruning.keep_or_delete import Verdict, consent_token
 from hooks.component.engine.decide.rules import Prune
 from hooks.component.engine.decide.steps import Snapshot
-from hooks.component.engine.observe.ownership import has_owner, have_same_owner, is_deleting, is_foreign, owner_of
 from hooks.component.engine.observe.relations import Relations
-from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.described import content_parents, copied_keys, find_switch, is_released, resource_id
-from hooks.component.engine.read.digest import digest
+from hooks.component.model.annotations import own_delete_policy
 from hooks.component.model.descriptions import GroupKind
+from hooks.component.model.digest import digest
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import NAMESPACE
 from hooks.component.model.names import OWNER_ID
+from hooks.component.model.owners import has_owner, have_same_owner, is_foreign, owner_of
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Item

@@ -17,14 +17,14 @@ from collections.abc import Sequence
 from math import inf
 
 from hooks.common.kube_types.keys import Key
+from hooks.common.kube_types.objects import is_deleting
 from hooks.component.engine.decide.applying.past_readiness import has_been_ready, is_unready
 from hooks.component.engine.decide.pruning.early_pruning import find_in_the_way
 from hooks.component.engine.decide.pruning.inventory_verdicts import find_dropped
 from hooks.component.engine.decide.steps import Plan, Snapshot
-from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.observe.relations import Relations
-from hooks.component.engine.read.component import Component, waits_for_readiness
 from hooks.component.engine.read.described import has_handed_over, lacks_resource
+from hooks.component.model.component import Component, waits_for_readiness
 from hooks.component.model.health_checks import rules_of
 from hooks.component.model.kinds import COMPONENT_KIND, FIREWALL_RULE, SERVING_KINDS
 from hooks.component.model.status import Item, Phase, Readiness, State

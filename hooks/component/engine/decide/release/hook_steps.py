@@ -16,7 +16,7 @@ from datetime import timedelta
 from typing import NamedTuple
 
 from hooks.common.advice import Message
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.common.text import one_line
 from hooks.common.times import format_time
 from hooks.component.engine.decide.applying.records import build_record
@@ -29,20 +29,18 @@ from hooks.component.engine.observe.ownership import (
     describe_deletion,
     describe_owner,
     has_own_finalizer,
-    is_deleting,
-    is_foreign,
-    is_owned_by,
     refuses_adoption,
 )
 from hooks.component.engine.observe.readiness import without_deletion
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.digest import ONCE_DIGEST, digest
 from hooks.component.engine.read.helm_hooks import HOOK_WAVE, weight_of
 from hooks.component.engine.read.status_hints import HintFault
 from hooks.component.model import helm, names, remedies
+from hooks.component.model.digest import ONCE_DIGEST, digest
 from hooks.component.model.helm import annotation_values, annotations_of
 from hooks.component.model.kinds import CRD, POD, RUN_KINDS, has_ttl
 from hooks.component.model.messages import about, explain
+from hooks.component.model.owners import is_foreign, is_owned_by
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy
 from hooks.component.model.status import HookResult, HookRun, Item, Phase, Readiness
 

@@ -6,7 +6,7 @@ result as before (`desired.state`). `status.revision` counts more changes, becau
 
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.conversion.tokens import equivalent_attempts
-from hooks.component.engine.read.digest import component_digest, short_digest
+from hooks.component.model.digest import component_digest, short_digest
 from hooks.component.model.status import ComponentStatus, Operation, OperationStage, OperationType
 
 RULES_VERSION = 7

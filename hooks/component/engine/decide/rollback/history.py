@@ -7,11 +7,13 @@ from typing import NamedTuple
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.release.operation import RULES_VERSION, is_unchanged_since_success
-from hooks.component.engine.read.component import Component, waits_for_readiness
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.digest import digest, short_digest
 from hooks.component.engine.read.helm_hooks import split_hooks
+from hooks.component.model.component import Component, waits_for_readiness
+from hooks.component.model.digest import digest, short_digest
 from hooks.component.model.names import APPROVE, CONFIRM, DIGEST, ROLLBACK, TEST_AT
+from hooks.component.model.operations import FAILURE_GRACE
+from hooks.component.model.revisions import have_same_objects, valid_entries
 from hooks.component.model.status import (
     Item,
     Operation,
@@ -23,8 +25,6 @@ from hooks.component.model.status import (
     Rollback,
 )
 
-FAILURE_GRACE = timedelta(seconds=30)
-"""How long an upgrade must have been failing. An admission webhook that it restarts refuses objects only briefly."""
 MAX_SHARED_REVISIONS = 50
 MAX_REMOVED_NAMES = 20
 _IGNORED_ANNOTATIONS = frozenset(
@@ -48,12 +48,6 @@ def digest_manifests(manifests: Sequence[Raw], crds: Sequence[str] | None, names
     objects = short_digest(sorted(map(digest, parts.objects)), namespace)
     hooks = short_digest(sorted(map(digest, parts.hooks)))
     return ManifestDigests(objects, hooks)
-
-
-def have_same_objects(first: Revision, second: Revision) -> bool:
-    if first.content and second.content:
-        return first.content == second.content
-    return bool(first.manifests) and first.manifests == second.manifests  # `content` is optional
 
 
 def add_revision(history: Sequence[Revision], entry: Revision) -> tuple[Revision, ...]:
@@ -90,13 +84,6 @@ def _merge(previous: Revision, current: Revision) -> Revision:
     return current.model_copy(update={"sameAs": numbers, "readyAt": previous.readyAt, "changes": previous.changes})
 
 
-def valid_entries(history: Sequence[Revision]) -> list[Revision]:
-    """Returns the entries that no other entry replaces, in the order of their use."""
-    shared = {number for entry in history for number in entry.sameAs}
-    latest = {entry.revision: entry for entry in history}
-    return [entry for entry in history if latest[entry.revision] is entry and entry.revision not in shared]
-
-
 def kept_revisions(history: Sequence[Revision], limit: int) -> list[Revision]:
     return valid_entries(history)[-limit:] if limit else []
 
@@ -108,11 +95,6 @@ def surplus_revisions(component: Component) -> list[Revision]:
     limit = policy.history if policy else int(bool(operation and operation.rollback))
     kept = kept_revisions(history, limit)
     return [entry for entry in history if not any(entry is other for other in kept)]
-
-
-def find_revision(history: Sequence[Revision], revision: int) -> Revision | None:
-    """Returns the entry with this number, or the entry that this revision shares with a later revision."""
-    return next((entry for entry in valid_entries(history) if revision in (entry.revision, *entry.sameAs)), None)
 
 
 def pending_rollback(component: Component) -> str:
@@ -133,47 +115,12 @@ def requested_revision(request: str, history: Sequence[Revision]) -> Revision | 
     return found or f"the annotation {ROLLBACK} does not match a revision in status.history: {advice}"
 
 
-def is_upgrading(operation: Operation) -> bool:
-    return operation.type is OperationType.UPGRADE and operation.stage is not OperationStage.DONE
-
-
-def combined_digest(digests: Iterable[str]) -> str:
-    return digest(sorted(digests))[:16]
-
-
-def has_nothing_to_undo(component: Component, operation: Operation) -> bool:
-    """Says whether the upgrade has stopped before its first write, or only returns to the last ready revision."""
-    status = component.status
-    current_digest = combined_digest(item.digest for item in status.inventory if item.is_needed)
-    has_run = any(item.hook and item.hook.operation == operation.revision for item in component.hooks)
-    if not status.history or has_run:
-        return False
-    return operation.nothingWritten or status.history[-1].manifests == current_digest
-
-
 def end_of_grace(component: Component, now: datetime, is_retry: bool = False) -> datetime:
     """Returns when the stored status will have shown an error for long enough."""
     since = next((entry.lastTransitionTime for entry in component.status.conditions if entry.status == "False"), None)
     if is_retry and component.spec and component.spec.retries and component.spec.retryInterval:
         return (since or now) + timedelta(seconds=component.retry_after)
     return (since or now) + min(FAILURE_GRACE, component.timeout)
-
-
-def has_retry(component: Component, operation: Operation) -> bool:
-    limit = retry_limit(component, operation)
-    return limit < 0 or operation.retries < limit
-
-
-def retry_limit(component: Component, operation: Operation) -> int:
-    """Returns how often the operation is retried after a failure; -1 if there is no limit."""
-    spec = component.spec
-    if spec is None or operation.stage is OperationStage.DONE or operation.rollback:
-        return 0
-    if operation.type is OperationType.INSTALL:
-        return spec.retries.install if spec.retries else 0
-    if spec.retries and spec.retries.upgrade is not None:
-        return spec.retries.upgrade
-    return spec.rollback.retries if spec.rollback and spec.rollback.automatic else 0
 
 
 def rollback_operation(

@@ -11,16 +11,14 @@ from typing import Any, NamedTuple
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.kind_description import RESTORE, IrreversibleField, KindDescription
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
 from hooks.component.engine.decide.fields.managed_fields import is_protection, own_metadata
 from hooks.component.engine.decide.rollback.left_resources import find_holder
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.kstatus import ReadinessResult
-from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.observe.readiness import assess_readiness
-from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.described import (
     external_key,
@@ -31,13 +29,14 @@ from hooks.component.engine.read.described import (
     key_with_name,
     referenced_key,
 )
-from hooks.component.engine.read.ignore_rules import Pointer
-from hooks.component.engine.read.workloads import value_at
+from hooks.component.model.annotations import applied_digest
 from hooks.component.model.descriptions import Kinds
 from hooks.component.model.helm import annotations_of
+from hooks.component.model.ignore_rules import Pointer
 from hooks.component.model.kinds import CRD, SECRET, is_custom
 from hooks.component.model.messages import about
 from hooks.component.model.status import Item, Readiness
+from hooks.component.model.workloads import value_at
 
 _AT_ONCE = timedelta(seconds=1)
 READ_WHOLE = (CRD, SECRET)

@@ -3,9 +3,8 @@
 from collections.abc import Collection, Mapping
 
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.component.engine.decide.steps import Snapshot
-from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.read.described import (
     external_key,
     former_key,

@@ -13,19 +13,20 @@ from dataclasses import replace
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from hooks.common.text import list_first
 from hooks.component.engine.decide.pruning.data_loss import counts_as_data
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
-from hooks.component.engine.observe.ownership import describe_deletion, is_deleting, is_owned_by, reported_message
+from hooks.component.engine.observe.ownership import describe_deletion, reported_message
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.described import former_key, has_handed_over, resource_id
-from hooks.component.engine.read.digest import digest
 from hooks.component.model import remedies
+from hooks.component.model.digest import digest
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import is_custom
 from hooks.component.model.messages import explain
+from hooks.component.model.owners import is_owned_by
 from hooks.component.model.status import Item
 
 

@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.component.engine.decide.volumes.volume_growth import size_changes
-from hooks.component.engine.read.workloads import values_at
+from hooks.component.model.workloads import values_at
 
 _TEMPLATES = "spec.volumeClaimTemplates"
 _DEFAULTS = (("serviceName", ""), ("podManagementPolicy", "OrderedReady"))

@@ -11,10 +11,12 @@ from typing import Any
 
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.observe.remains import Remains
-from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.ignore_rules import Pointer
-from hooks.component.engine.read.workloads import (
+from hooks.component.model.annotations import applied_digest
+from hooks.component.model.ignore_rules import Pointer
+from hooks.component.model.kinds import STATEFUL_SET, deletes_pvcs
+from hooks.component.model.status import Item, StatefulSetRecord
+from hooks.component.model.workloads import (
     CLAIM_SIZES,
     FIRST_ORDINAL,
     REPLICAS,
@@ -24,8 +26,6 @@ from hooks.component.engine.read.workloads import (
     requested_size,
     values_at,
 )
-from hooks.component.model.kinds import STATEFUL_SET, deletes_pvcs
-from hooks.component.model.status import Item, StatefulSetRecord
 
 WHEN_SCALED = ("spec", "persistentVolumeClaimRetentionPolicy", "whenScaled")
 MAX_GAP = 10

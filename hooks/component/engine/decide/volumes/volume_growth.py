@@ -10,15 +10,17 @@ from functools import reduce
 from typing import Any, NamedTuple
 
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dig, is_deleting
 from hooks.component.engine.decide.fields.ignored_fields import with_live_values
 from hooks.component.engine.decide.fields.managed_fields import merge_fields, without_path
-from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.observe.remains import numbered
-from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.gitops_annotations import is_paused
-from hooks.component.engine.read.workloads import (
+from hooks.component.model.annotations import applied_digest
+from hooks.component.model.gitops_annotations import is_paused
+from hooks.component.model.names import RESTARTED_FOR, SAP_OPERATOR_NAME
+from hooks.component.model.policies import UpdatePolicy
+from hooks.component.model.status import CarriedFields
+from hooks.component.model.workloads import (
     POD_ANNOTATIONS,
     REPLICAS,
     claim_sizes,
@@ -27,9 +29,6 @@ from hooks.component.engine.read.workloads import (
     quantity_or_zero,
     requested_size,
 )
-from hooks.component.model.names import RESTARTED_FOR, SAP_OPERATOR_NAME
-from hooks.component.model.policies import UpdatePolicy
-from hooks.component.model.status import CarriedFields
 
 CARRYING_MANAGER = "before-replacement"
 """The manager of the carried fields. If only the operator had them, its next update would remove them."""

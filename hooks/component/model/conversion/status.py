@@ -7,8 +7,8 @@ from contextlib import suppress
 
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.times import parse_time
-from hooks.component.engine.conversion.operation import convert_operation
-from hooks.component.engine.read.digest import ONCE_DIGEST
+from hooks.component.model.conversion.operation import convert_operation
+from hooks.component.model.digest import ONCE_DIGEST
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy, read_policy
 from hooks.component.model.status import HOOKS_PENDING, OperationStage, OperationType, Phase, State

@@ -8,8 +8,8 @@ from functools import lru_cache
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.engine.read.component import waits_for_readiness
-from hooks.component.engine.read.digest import short_digest
+from hooks.component.model.component import waits_for_readiness
+from hooks.component.model.digest import short_digest
 from hooks.component.model.keys import component_key, component_key_of, has_valid_name
 from hooks.component.model.status import Artifact, OperationStage, State
 

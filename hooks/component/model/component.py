@@ -7,20 +7,20 @@ from typing import NamedTuple
 
 from pydantic import ValidationError
 
+from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.common.times import parse_duration, parse_time
 from hooks.common.webhook_api.controller import finalizer_name
-from hooks.component.engine.conversion.status import convert_status
-from hooks.component.engine.read.limits import check_spec_limits
-from hooks.component.engine.read.windows import window_faults
 from hooks.component.model.advisor import Advisor
+from hooks.component.model.conversion.status import convert_status
 from hooks.component.model.names import PARENT_ROLLBACK, SAP_OPERATOR_NAME, TEST_AT
-from hooks.component.model.policies import PrunePolicy, read_policy, to_kebab
+from hooks.component.model.policies import DeletePolicy, PrunePolicy, read_policy, to_kebab
 from hooks.component.model.profiles import expand_profile, prune_policy
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.spec import ComponentSpec
+from hooks.component.model.spec_limits import check_spec_limits
 from hooks.component.model.status import (
     ComponentStatus,
     Item,
@@ -30,6 +30,7 @@ from hooks.component.model.status import (
     State,
     selected_types,
 )
+from hooks.component.model.windows import window_faults
 
 MAX_REQUEST_LENGTH = 256
 """This much of an annotation that requests something is repeated in the status."""
@@ -231,3 +232,15 @@ def _parse_interval(text: str | None, default: timedelta) -> timedelta:
         return max(parse_duration(text) or default, MIN_INTERVAL) if text else default
     except ValueError:  # stored before the CRD had the pattern
         return default
+
+
+def ready_reason(component: Raw) -> str:
+    conditions = conditions_by_type(dig(component, "status", "conditions"))
+    return str(conditions.get("Ready", {}).get("reason") or "")
+
+
+def allows_deletion_of_data(component: Raw, default_prune: str = "") -> bool:
+    """Says whether a Component has a consent for all its objects: `prune: automatic` or `spec.deletePolicy: Delete`."""
+    policy = effective_prune_policy(component, default_prune)
+    says_delete = dig(component, "spec", "deletePolicy") == DeletePolicy.DELETE
+    return policy is PrunePolicy.AUTOMATIC or (policy is None and says_delete)

@@ -2,9 +2,9 @@
 
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import parse_time
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.digest import ONCE_DIGEST
-from hooks.component.engine.read.helm_hooks import DELETE_EVENTS
+from hooks.component.model.component import Component
+from hooks.component.model.digest import ONCE_DIGEST
+from hooks.component.model.helm import DELETE_EVENTS
 from hooks.component.model.policies import ReconcilePolicy
 from hooks.component.model.status import OperationStage, OperationType, Phase
 

@@ -8,8 +8,8 @@ import zlib
 from base64 import b64decode, b64encode
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.limits import has_room_for
+from hooks.component.model.component import Component
+from hooks.component.model.sizes import has_room_for
 from hooks.component.model.status import OperationType
 
 SAVED_FIELDS = ("inventory", "operation")

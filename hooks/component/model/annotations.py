@@ -8,8 +8,8 @@ from typing import TypeVar
 
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import parse_duration
-from hooks.component.engine.read.gitops_annotations import forbids_deletion, is_skipped, update_policy
 from hooks.component.model.faults import format_value
+from hooks.component.model.gitops_annotations import forbids_deletion, is_skipped, update_policy
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.names import DELETE_POLICY, DIGEST, MOVED, UPDATE_POLICY
 from hooks.component.model.policies import DeletePolicy, P, UpdatePolicy, read_policy

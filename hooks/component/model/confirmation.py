@@ -5,9 +5,9 @@ from typing import NamedTuple
 from hooks.common.advice import Message, Remedy
 from hooks.common.kube_types.confirmed_data import ConfirmedData, Identity
 from hooks.common.kube_types.tool_keys import DELETION_CONFIRMED
-from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.digest import digest
 from hooks.component.model.advisor import split_tokens
+from hooks.component.model.component import Component
+from hooks.component.model.digest import digest
 from hooks.component.model.names import CONFIRM
 
 UNLISTED_PREFIX = "data:"

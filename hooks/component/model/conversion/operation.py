@@ -8,8 +8,8 @@ The stored `rulesVersion` is never raised, because a release that does not know 
 
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.read.workloads import values_at
 from hooks.component.model.status import ConvertedOperation, Operation, OperationStage, Reason, State
+from hooks.component.model.workloads import values_at
 
 _FACTS_BELOW_VERSION = {
     "keepsRandomTriggers": 1,
