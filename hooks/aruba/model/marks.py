@@ -281,5 +281,7 @@ class SeedMinimum(NamedTuple):
 
 CONNECTION = "arubacloud.com/connection"
 """The type of the Secrets that the operator writes."""
+VARIABLE_TYPES = (CONNECTION, PASSWORD, USER_DATA)
+"""The types of the Secrets that a variable may use."""
 SECRETS_ROLE = "aruba-cloud-operator-secrets"
 """The ClusterRole that a Namespace binds to let the operator read passwords and write connection Secrets."""

@@ -387,6 +387,8 @@ CONFIRM_SECRET = Remedy(
     "To give the resource the value of the Secret, after which the old password or key stops working",
     f"kubectl annotate {{object}} --overwrite {CONFIRMED}={{value}}",
 )
+USERS_ADVICE = "Remove the references from their specs, or delete them if you no longer need them"
+ONE_USER_ADVICE = "Remove the reference from its spec, or delete it if you no longer need it"
 
 
 def advise_step(sentence: str) -> Advice:

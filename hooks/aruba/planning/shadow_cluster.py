@@ -7,12 +7,12 @@ from copy import deepcopy
 from typing import NamedTuple
 
 from hooks.aruba.engine.customize import related_rules
-from hooks.aruba.engine.decide.failures import WRITE_RULES
 from hooks.aruba.engine.read.fingerprint import Fingerprint
 from hooks.aruba.engine.read.resize import RESIZING_REASON, WAITING_FOR_TURN
 from hooks.aruba.model.annotations import ADOPTION_POLICY, RESOURCE_ID, RESOURCE_NAME, SCHEDULED_FOR
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Cause
+from hooks.aruba.model.failure_rules import WRITE_RULES
 from hooks.aruba.model.keys import cloud_key
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.phases import API_VERSION

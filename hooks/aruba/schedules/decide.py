@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from hooks.aruba.engine.observe.differences.values import actual_values
 from hooks.aruba.engine.read.policies import keeps_resource
-from hooks.aruba.engine.read.status import ADOPTED, Origin
+from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model.annotations import (
     ADOPTION_POLICY,
     DELETE_POLICY,
@@ -19,6 +19,7 @@ from hooks.aruba.model.annotations import (
 from hooks.aruba.model.copy_record import has_copy_name, namespace_digest, record_tags, scheduled_name, unscheduled_name
 from hooks.aruba.model.naming import MAX_NAME_LENGTH
 from hooks.aruba.model.phases import API_VERSION
+from hooks.aruba.model.resource_status import ADOPTED
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.aruba.schedules.observe import CopyState, ScheduledCopy, ScheduleFacts, awaited_id
 from hooks.aruba.schedules.schedule import Schedule

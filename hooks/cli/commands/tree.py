@@ -5,8 +5,8 @@ from argparse import Namespace
 from collections import Counter
 from collections.abc import Iterator
 
-from hooks.aruba.engine.decide.failures import WRITE_RULES
 from hooks.aruba.model.failure import Cause
+from hooks.aruba.model.failure_rules import WRITE_RULES
 from hooks.aruba.model.phases import GROUP
 from hooks.cli import remedies
 from hooks.cli.components.live_edits import LiveEditFinder, LiveEdits

@@ -2,11 +2,10 @@
 
 import re
 
-from hooks.aruba.engine.act.resize import RESIZE_BLOCKED
-from hooks.aruba.engine.decide.reverted_prunes import PAUSED
 from hooks.aruba.model.annotations import DELETE_POLICY, UNDELETE
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import Phase
+from hooks.aruba.model.reasons import PAUSED, RESIZE_BLOCKED
 from hooks.aruba.model.remedies import KEEP_RESOURCE, OVERRIDE_MEMBER, UNDELETE_APPLIED
 from hooks.aruba.model.remedies import UNDELETE as UNDELETE_OBJECT
 from hooks.aruba.schedules.report import LAST_RUN_FAILED

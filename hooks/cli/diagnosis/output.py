@@ -3,10 +3,10 @@
 from collections.abc import Callable, Hashable, Iterator, Sequence
 from typing import NamedTuple
 
-from hooks.aruba.engine.decide.failures import DELETE_RULES, WRITE_RULES
-from hooks.aruba.engine.report.messages import failure_digest, without_times
 from hooks.aruba.model.failure import Cause
+from hooks.aruba.model.failure_rules import DELETE_RULES, WRITE_RULES
 from hooks.aruba.model.phases import GROUP
+from hooks.aruba.model.volatile_text import failure_digest, without_times
 from hooks.cli.components.live_edits import LiveEdits
 from hooks.cli.diagnosis.diagnosis import NOT_FOUND, NOT_READY, UNREADABLE, Diagnosis
 from hooks.cli.objects.consents import with_confirm_command

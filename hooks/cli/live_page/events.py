@@ -6,8 +6,8 @@ from collections.abc import Callable, Iterable, Mapping
 from operator import attrgetter
 from typing import NamedTuple
 
-from hooks.aruba.engine.report.events import ROUTINE_REASONS
 from hooks.aruba.model.phases import API_VERSION
+from hooks.aruba.model.reasons import ROUTINE_REASONS
 from hooks.cli.connection.cluster import meta
 from hooks.cli.live_page.rows import BoardRow
 from hooks.cli.objects.keys import AnyKey

@@ -8,9 +8,8 @@ from collections.abc import Container, Iterable, Iterator
 from dataclasses import replace
 from typing import NamedTuple
 
-from hooks.aruba.engine.observe.deletion.dependents import WAITING_FOR_OWNER
-from hooks.aruba.engine.read.remembered import WAITING_FOR_SOURCE
 from hooks.aruba.model import annotations as cloud_keys
+from hooks.aruba.model.reasons import WAITING_FOR_OWNER, WAITING_FOR_SOURCE
 from hooks.aruba.model.remedies import KEEP_RESOURCE, REVOKE_ACCESS
 from hooks.cli.objects.keys import advise_command, is_component
 from hooks.cli.objects.views import ObjectView

@@ -6,6 +6,7 @@ from typing import Self, TypeVar
 from hooks.aruba.model.annotations import RECONCILE_AT
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Cause
+from hooks.aruba.model.failure_rules import WRITE_RULES
 from hooks.aruba.model.phases import GROUP
 from hooks.aruba.schedules.model import SCHEDULE, has_schedules
 from hooks.cli import remedies
@@ -165,8 +166,6 @@ def _reconcile_annotation_key(key: Key) -> str:
 
 def _lacks_access(obj: ObjectView) -> bool:
     """Whether the operator cannot confirm a request, because it does so only after it has read the cloud."""
-    from hooks.aruba.engine.decide.failures import WRITE_RULES  # noqa: PLC0415 - it imports a part of the engine
-
     reasons = {WRITE_RULES[cause].reason for cause in _ACCESS_FAILURES}
     cannot_read = obj.reason in reasons and bool(dig(obj.raw, "status", "readFailure"))
     return cannot_read and not obj.is_outdated and not is_request_handled(obj)

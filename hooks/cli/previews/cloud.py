@@ -9,11 +9,11 @@ from functools import partial
 from typing import NamedTuple, Protocol, Self
 
 from hooks.aruba.derived_settings import engine_settings
-from hooks.aruba.engine.decide.failures import KEY_CHANGED
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.failure_rules import KEY_CHANGED
 from hooks.aruba.model.groups import missing_group_hint
 from hooks.aruba.model.likely_mistakes import find_likely_mistakes
 from hooks.aruba.model.long_form import named_references

@@ -3,7 +3,7 @@
 from base64 import b64decode, b64encode
 from collections.abc import Iterable, Iterator, Sequence
 
-from hooks.aruba.engine.read.user_data import VARIABLE_TYPES
+from hooks.aruba.model.marks import VARIABLE_TYPES
 from hooks.aruba.planning import PlannedAction
 from hooks.aruba.planning.shadow_cluster import SecretName, ShadowObjects, applied_secret
 from hooks.aruba.planning.simulation import PlanVerb

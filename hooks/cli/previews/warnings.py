@@ -6,7 +6,6 @@ A Ready object has a message only if a person should know something, so every su
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from hooks.aruba.engine.read.status import strings_in
 from hooks.aruba.kinds import discover
 from hooks.aruba.planning import FinalStatus, PlannedAction, ShadowObjects
 from hooks.aruba.planning.simulation import PlanVerb
@@ -14,7 +13,7 @@ from hooks.cli.connection.cluster import path_name
 from hooks.cli.objects.views import parse_cloud_object
 from hooks.cli.previews.output import prefixed, remedies_of
 from hooks.common.advice import Message
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dig, strings_in
 from hooks.common.text import list_first
 
 

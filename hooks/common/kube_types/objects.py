@@ -56,3 +56,8 @@ class FencedObject(NamedTuple):
 
 def is_deleting(live: Raw) -> bool:
     return bool(live["metadata"].get("deletionTimestamp"))
+
+
+def strings_in(value: Any) -> tuple[str, ...]:
+    """Returns the strings in a list, and nothing for a value of another type."""
+    return tuple(item for item in value if isinstance(item, str)) if isinstance(value, list) else ()

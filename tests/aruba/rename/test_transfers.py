@@ -8,8 +8,8 @@ from contextlib import asynccontextmanager
 
 import pytest
 
-from hooks.aruba.engine.read.resource_status import resource_fields, resource_status
 from hooks.aruba.manifests.crd import status_schema
+from hooks.aruba.model.resource_status import resource_fields, resource_status
 from tests.aruba.adopt.lost_cluster import lose_cluster
 from tests.aruba.kinds.data import CONSOLE_TAGS, kind_data
 from tests.support import kinds

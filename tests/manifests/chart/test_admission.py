@@ -8,8 +8,9 @@ import cel
 import pytest
 
 from hooks.aruba.engine.read.policies import keeps_resource, read_policies
-from hooks.aruba.engine.read.status import ADOPTED, CREATED, Origin
+from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model.annotations import DELETE_POLICY, PROTECTION, USED_BY
+from hooks.aruba.model.resource_status import ADOPTED, CREATED
 from hooks.common.kube_types.object_meta import ObjectMeta
 from tests.manifests.chart.rendering import HOOKS_NAME, INSTALLATIONS, merged, of_kind, only, render
 from tools.charts import NAMESPACE

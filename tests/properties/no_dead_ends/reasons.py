@@ -12,12 +12,11 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import hooks.aruba.engine
-from hooks.aruba.engine.decide.failures import FailureRule
 from hooks.aruba.engine.decide.objections import Objection
-from hooks.aruba.engine.observe.deletion.dependents import WAITING_FOR_OWNER
-from hooks.aruba.engine.read.remembered import BLOCKED
 from hooks.aruba.engine.report.progress import PassReport
+from hooks.aruba.model.failure_rules import FailureRule
 from hooks.aruba.model.phases import Phase
+from hooks.aruba.model.reasons import BLOCKED, WAITING_FOR_OWNER
 
 Pair = tuple[str, str]
 """A phase and a reason."""

@@ -4,8 +4,8 @@ import os
 
 import pytest
 
-from hooks.aruba.engine.read.status import CREATED
 from hooks.aruba.model import annotations as cloud_names
+from hooks.aruba.model.resource_status import CREATED
 from hooks.cli.commands.undelete.journal import UndeleteJournal
 from hooks.cli.commands.undelete.recreate import RESUME_TIMEOUT
 from hooks.cli.objects.object_client import CommandError

@@ -25,7 +25,6 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.relative_search import RelativeSearch
-from hooks.aruba.engine.read.status import ADOPTED
 from hooks.aruba.model.annotations import (
     ADOPTING,
     ATTACHMENTS,
@@ -58,6 +57,7 @@ from hooks.aruba.model.moves import MOVE_LABEL, MOVED
 from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.replaced import mark_all_replaced
+from hooks.aruba.model.resource_status import ADOPTED
 from hooks.common.deadline import time_left
 from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale

@@ -29,12 +29,11 @@ from hooks.aruba.model.failure import Cause, Failure, incomplete_list
 from hooks.aruba.model.live import Live, users
 from hooks.aruba.model.naming import unused_name
 from hooks.aruba.model.ports import Ports
+from hooks.aruba.model.reasons import RESIZE_BLOCKED
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.aruba.model.wire import Listing
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.common.text import one_line
-
-RESIZE_BLOCKED = "ResizeBlocked"
 
 
 async def resize(assessment: Assessment, ports: Ports) -> Outcome:

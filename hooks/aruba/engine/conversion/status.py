@@ -2,10 +2,11 @@
 
 import re
 
-from hooks.aruba.engine.read.remembered import BLOCKED, CONCEALING_REASONS, CONSENT_REQUIRED
+from hooks.aruba.engine.read.remembered import CONCEALING_REASONS, CONSENT_REQUIRED
 from hooks.aruba.model.annotations import INSTALLATION, create_attempt, recorded_value
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.phases import Phase
+from hooks.aruba.model.reasons import BLOCKED
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.kube_types.objects import Raw

@@ -21,11 +21,11 @@ is the consent to remove a node pool, to detach, to replace a rule, and to resiz
 from collections.abc import Iterator
 
 from hooks.aruba.engine.decide.confirmation import check_confirmation, check_kept_access, is_expired_copy
-from hooks.aruba.engine.decide.objections import DELAYED, Objection, ObjectionEffect, ask_consent, wait_for
+from hooks.aruba.engine.decide.objections import Objection, ObjectionEffect, ask_consent, wait_for
 from hooks.aruba.engine.decide.reverted_prunes import check_back_in_source
 from hooks.aruba.engine.observe.deletion.claimants import ClaimBasis, ResourceClaim
 from hooks.aruba.engine.observe.deletion.deleted_together import UserFate, awaited_owner
-from hooks.aruba.engine.observe.deletion.dependents import WAITING_FOR_OWNER, has_cascade_started
+from hooks.aruba.engine.observe.deletion.dependents import has_cascade_started
 from hooks.aruba.engine.observe.deletion.facts import DeletionFacts, Descendant, deletion_requested_at
 from hooks.aruba.engine.observe.deletion.unmanaged import UnmanagedContents
 from hooks.aruba.engine.observe.shared_advice import (
@@ -38,13 +38,13 @@ from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.owners import Ancestor
 from hooks.aruba.engine.read.policies import own_deletion_policy
-from hooks.aruba.engine.read.remembered import WAITING_FOR_SOURCE
 from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import DELETE_POLICY, MODE, MOVED_FROM, PROTECTION, SUSPEND
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import AFFECT_ALL_REQUESTS
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import To
+from hooks.aruba.model.reasons import DELAYED, WAITING_FOR_OWNER, WAITING_FOR_SOURCE
 from hooks.aruba.model.remedies import advise_step
 from hooks.common.advice import Advice
 from hooks.common.text import MAX_LISTED, list_first

@@ -1,7 +1,6 @@
-"""What each class of failure means: the reason to report, whether a person must act, and the backoff (protocol §13).
+"""Chooses the rule for a failure, and the time of the next attempt (protocol §13).
 
-`Stalled` is set if the API finds the request invalid, and if something else must be deleted first. The pauses stay
-below a minute while a replacement has a service down.
+The pauses stay below a minute while a replacement has a service down.
 """
 
 from datetime import datetime
@@ -11,35 +10,15 @@ from typing import NamedTuple
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.model.annotations import RESOURCE_ACCOUNT, recorded_value
 from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.failure_rules import DELETE_RULES, HOUR, KEY_CHANGED, MINUTE, WRITE_RULES, FailureRule
 from hooks.common.reconcile import requeue
 from hooks.common.text import capitalize
 
-MINUTE, HOUR = 60.0, 3600.0
 QUICK_RETRY_PERIOD = 5 * MINUTE
 """How long after its first refusal a request is repeated quickly, whatever the error says."""
 QUICK_RETRY = 50.0
 """Seconds until such a retry. The rest of a minute is left for the reads before the request."""
 FIRST_RETRY_IF_INVALID = 15.0
-KEY_CHANGED = (
-    "has changed. Restore the previous key, or store another key of the same account with the same permissions"
-)
-PERMISSION_ADVICE = "If the API key is meant to allow this, grant it the missing permission"
-
-
-class FailureRule(NamedTuple):
-    """How the operator reacts to a class of failure."""
-
-    reason: str
-    """The reason of the condition Ready."""
-    max_backoff: float
-    """Seconds after which the request is repeated at the latest."""
-    advice: str = ""
-    """What a person can do, as a sentence without a full stop."""
-    stalled: bool = False
-    """Whether a person must act."""
-
-    def append_advice(self, text: str) -> str:
-        return f"{text}. {self.advice}" if self.advice else text
 
 
 def describe_duration(seconds: float) -> str:
@@ -50,32 +29,6 @@ def describe_duration(seconds: float) -> str:
             return f"{count} {unit}{'s' if count != 1 else ''}"
     return "a second"
 
-
-WRITE_RULES = {
-    Cause.SEMANTIC: FailureRule("ValidationFailed", HOUR, "Correct the spec", stalled=True),
-    Cause.NOT_READY: FailureRule("DependencyNotReady", 5 * MINUTE),
-    Cause.GONE: FailureRule("DependencyNotReady", 5 * MINUTE),
-    Cause.CONFLICT: FailureRule("Conflict", 5 * MINUTE),
-    Cause.TRANSIENT: FailureRule("CloudRefused", 5 * MINUTE),
-    Cause.ACCOUNT: FailureRule("AccountOrBilling", 5 * MINUTE, "Check the account and its billing"),
-    Cause.IN_USE: FailureRule(
-        "DependencyInUse", 30.0, "Detach it from that resource, or refer to another object in the spec"
-    ),
-    Cause.NOT_VISIBLE: FailureRule("TenantUnreadable", MINUTE, "Check the credentials and the API's address"),
-    Cause.THROTTLED: FailureRule("Throttled", MINUTE),
-    Cause.CREDENTIALS: FailureRule("CredentialsUnavailable", 2 * MINUTE),
-    Cause.FORBIDDEN: FailureRule("Forbidden", 5 * MINUTE, PERMISSION_ADVICE),
-    Cause.TECHNICAL: FailureRule("ApiUnreachable", 25.0),
-    Cause.BUSY: FailureRule("Throttled", 10.0),
-}
-DELETE_RULES = {
-    **WRITE_RULES,
-    Cause.SEMANTIC: FailureRule("DeleteRefused", 5 * MINUTE, stalled=True),
-    Cause.NOT_READY: FailureRule("DeleteRefused", 5 * MINUTE),
-    Cause.CONFLICT: FailureRule("DeleteRefused", 5 * MINUTE),
-    Cause.TRANSIENT: FailureRule("DeleteRefused", 5 * MINUTE),
-    Cause.IN_USE: FailureRule("InUse", 5 * MINUTE, "Delete the listed resources first", stalled=True),
-}
 
 MAX_BACKOFF_BY_REASON = MappingProxyType(
     {row.reason: row.max_backoff for cause, row in WRITE_RULES.items() if cause is not Cause.NOT_VISIBLE}

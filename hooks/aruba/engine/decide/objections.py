@@ -7,14 +7,12 @@ from typing import NamedTuple
 from hooks.aruba.engine.observe.shared_advice import advise_deletion
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
-from hooks.aruba.engine.read.remembered import BLOCKED
 from hooks.aruba.model import remedies
 from hooks.aruba.model.failure import Failure
+from hooks.aruba.model.reasons import BLOCKED
 from hooks.common.advice import Advice, Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.text import MAX_LISTED
-
-DELAYED = "DeletionDelayed"
 
 
 class ObjectionEffect(IntEnum):

@@ -6,10 +6,10 @@ An object works while it is new, edited or being deleted. An object at rest need
 many objects.
 """
 
-from hooks.aruba.engine.decide.failures import DELETE_RULES, WRITE_RULES
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.failed_reads import has_failed_read
 from hooks.aruba.model.asker import Activity, Requester
+from hooks.aruba.model.failure_rules import DELETE_RULES, WRITE_RULES
 from hooks.aruba.model.phases import Phase
 
 _FAILURE_RULES = (*WRITE_RULES.values(), *DELETE_RULES.values())

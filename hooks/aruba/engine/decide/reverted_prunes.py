@@ -12,8 +12,7 @@ from hooks.aruba.engine.observe.deletion.facts import DeletionFacts
 from hooks.aruba.engine.observe.shared_advice import advise_deletion, advise_undelete
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.model import remedies
-
-PAUSED = "DeletionPaused"
+from hooks.aruba.model.reasons import PAUSED
 
 
 def check_back_in_source(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:

@@ -18,6 +18,7 @@ from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.engine.read.validation import Violation, check_create, check_values
 from hooks.aruba.model.annotations import CreateMark
+from hooks.aruba.model.failure_rules import HOUR
 from hooks.aruba.model.kind import Put
 from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.states import StateClass, classify_state
@@ -292,7 +293,7 @@ def find_violations(ctx: Context, observation: Observation, diff: Diff) -> tuple
 
 MAX_RESEND_BACKOFF = 300.0
 """Maximum seconds before an accepted DELETE that had no effect is sent again."""
-MAX_CHANGE_BACKOFF = failures.HOUR
+MAX_CHANGE_BACKOFF = HOUR
 """The same for a change. Each attempt can keep the resource busy for minutes, which blocks its backups."""
 RESEND_PERIOD = timedelta(hours=6)
 """How long the operator repeats a change that the cloud accepts without applying it."""

@@ -5,10 +5,11 @@ from collections.abc import Mapping, Sequence
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.policies import Policies, keeps_resource, namespace_annotations, read_policies
-from hooks.aruba.engine.read.status import ADOPTED, origin_of, read_status
+from hooks.aruba.engine.read.status import origin_of, read_status
 from hooks.aruba.model.annotations import REQUESTED, create_attempt
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.phases import API_VERSION
+from hooks.aruba.model.resource_status import ADOPTED
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.webhook_api.requests import Parent

@@ -22,7 +22,6 @@ from hooks.aruba.engine.read.references import ResolvedRefs, in_long_form, resol
 from hooks.aruba.engine.read.relatives import RelativeFilter
 from hooks.aruba.engine.read.secrets import SecretRead
 from hooks.aruba.engine.read.status import (
-    TAKEN_OVER,
     History,
     Origin,
     PreviousStatus,
@@ -31,7 +30,6 @@ from hooks.aruba.engine.read.status import (
     mark_of,
     origin_of,
     read_status,
-    strings_in,
 )
 from hooks.aruba.engine.read.tenant import check_tenant, named_tenant
 from hooks.aruba.engine.read.users import affected_users, cached_contents, cached_users
@@ -58,8 +56,9 @@ from hooks.aruba.model.installation import Installation
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.moves import moved_from
 from hooks.aruba.model.replaced import Replaced
+from hooks.aruba.model.resource_status import TAKEN_OVER
 from hooks.common.advice import Subject
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, strings_in
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.requeue import USUAL_FIRST_POLL
 from hooks.common.webhook_api.requests import Parent, Related, SyncCall

@@ -7,11 +7,10 @@ The reason of `Ready` cannot hold such a fact, because a suspension or an error 
 
 from typing import NamedTuple
 
+from hooks.aruba.model.reasons import BLOCKED, MAY_HAVE_RUN, WAITING_FOR_SOURCE
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 
-BLOCKED, WAITING_FOR_SOURCE, MAY_HAVE_RUN = "DeletionBlocked", "WaitingForSource", "MayHaveRun"
-"""The types of the conditions. They are also reasons of the condition Ready."""
 CONSENT_REQUIRED = "ConsentRequired"
 """The reason of the condition DeletionBlocked if the annotation allow-delete would end the block."""
 DATA_CLAIMED = "DataClaimed"

@@ -32,11 +32,12 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.observers import OBSERVED
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.replaced import Replaced, read_replaced
+from hooks.aruba.model.resource_status import ADOPTED, CREATED, TAKEN_OVER
 from hooks.common.advice import Message
 from hooks.common.advice.details import read_message
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.object_meta import ObjectMeta
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, strings_in
 from hooks.common.reconcile.requeue import last_progress
 from hooks.common.times import parse_time
 from hooks.common.webhook_api.requests import Parent
@@ -252,15 +253,6 @@ def _forget_replaced_resource(raw: Raw) -> Raw:
 def is_reconcile_requested(parent: Parent) -> bool:
     """Whether the annotation reconcile-at has a value that the status does not show yet."""
     return reconcile_at(parent.metadata) not in ("", (parent.status or {}).get("lastHandledReconcileAt"))
-
-
-def strings_in(value: Any) -> tuple[str, ...]:
-    """Returns the strings in a list, and nothing for a value of another type."""
-    return tuple(item for item in value if isinstance(item, str)) if isinstance(value, list) else ()
-
-
-CREATED, TAKEN_OVER, ADOPTED = "Created", "TakenOver", "Adopted"
-"""The values of `status.origin`."""
 
 
 def origin_of(previous: PreviousStatus, meta: ObjectMeta, attempt: CreateAttempt, singular: str) -> Origin:

@@ -8,15 +8,12 @@ from hooks.aruba.engine.read.fingerprint import Fingerprint, scrypt_digest, shor
 from hooks.aruba.engine.read.secrets import SecretRead, describe_key, read_key, read_secret
 from hooks.aruba.model.fields import FieldSpec, value_at
 from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.marks import CONNECTION, PASSWORD, USER_DATA
+from hooks.aruba.model.marks import VARIABLE_TYPES
 from hooks.aruba.model.schema import BaseSpec, SecretKey
 from hooks.aruba.model.variables import PLAIN_RULE, Variable, describe_unused, substitute
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
-
-VARIABLE_TYPES = (CONNECTION, PASSWORD, USER_DATA)
-"""The types of the Secrets that a variable may use."""
 
 
 class UserData(NamedTuple):

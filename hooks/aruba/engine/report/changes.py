@@ -12,7 +12,7 @@ from hooks.aruba.engine.observe.differences.diff import ImmutableField, compared
 from hooks.aruba.engine.observe.differences.edits import EditState
 from hooks.aruba.engine.observe.differences.hidden_fields import find_uneditable_fields
 from hooks.aruba.engine.observe.differences.rotation import secret_error
-from hooks.aruba.engine.observe.differences.values import digest, value_pairs
+from hooks.aruba.engine.observe.differences.values import value_pairs
 from hooks.aruba.engine.observe.observation import ResourceState, Use
 from hooks.aruba.engine.observe.ownership.owners import fits_attempt_time
 from hooks.aruba.engine.observe.replacement.rebuild import built_values, has_consent
@@ -27,6 +27,7 @@ from hooks.aruba.engine.report.user_data import user_data_notes
 from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import DRIFT_POLICY, MOVED_FROM, RESOURCE_ID, RESOURCE_NAME, CreateMark, reconcile_at
 from hooks.aruba.model.by_name import strip_id_suffix
+from hooks.aruba.model.digest import digest
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.phases import ATTACHING, NOT_ATTACHED, Phase, Reason
 from hooks.aruba.model.remedies import advise_step

@@ -10,18 +10,16 @@ from typing import Any
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.objections import ObjectionEffect
 from hooks.aruba.engine.read.remembered import (
-    BLOCKED,
     CONCEALING_REASONS,
     CONSENT_REQUIRED,
     DATA_CLAIMED,
-    MAY_HAVE_RUN,
     UNKNOWN_OUTCOME_REASONS,
-    WAITING_FOR_SOURCE,
     Remembered,
 )
 from hooks.aruba.engine.read.status import PreviousStatus
 from hooks.aruba.engine.report.progress import PassReport, condition_message, report_text
 from hooks.aruba.model.phases import TIMED, Phase, Reason
+from hooks.aruba.model.reasons import BLOCKED, MAY_HAVE_RUN, WAITING_FOR_SOURCE
 from hooks.common.kube_types.conditions import Condition, with_transition_time
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import format_time

@@ -4,22 +4,20 @@ from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.confirmation import lacks_confirmation
-from hooks.aruba.engine.decide.objections import DELAYED, ObjectionEffect
-from hooks.aruba.engine.decide.reverted_prunes import PAUSED
+from hooks.aruba.engine.decide.objections import ObjectionEffect
 from hooks.aruba.engine.decide.step import MAX_RESEND_BACKOFF, Step
 from hooks.aruba.engine.observe.deletion.deleted_together import awaited_owner, outermost_deleting
-from hooks.aruba.engine.observe.deletion.dependents import WAITING_FOR_OWNER, DependentState
+from hooks.aruba.engine.observe.deletion.dependents import DependentState
 from hooks.aruba.engine.observe.deletion.facts import deletion_requested_at
 from hooks.aruba.engine.observe.lookup.invocation import RUNNING
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.observe.shared_advice import advise_destroying, advise_undelete
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.other_object import OtherObject
-from hooks.aruba.engine.read.remembered import BLOCKED, WAITING_FOR_SOURCE
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.engine.report.conflicts import describe_ambiguity
 from hooks.aruba.engine.report.errors import describe_lookup_failure, report_kubernetes_refusal
-from hooks.aruba.engine.report.messages import ORPHANED_PREFIX, cloud_reason, failure_digest
+from hooks.aruba.engine.report.messages import ORPHANED_PREFIX, cloud_reason
 from hooks.aruba.engine.report.progress import (
     MESSAGE_HOLD_TIME,
     PassReport,
@@ -31,8 +29,10 @@ from hooks.aruba.engine.report.progress import (
 from hooks.aruba.model import remedies
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.phases import Phase, Reason
-from hooks.aruba.model.remedies import advise_step
+from hooks.aruba.model.reasons import BLOCKED, DELAYED, PAUSED, WAITING_FOR_OWNER, WAITING_FOR_SOURCE
+from hooks.aruba.model.remedies import ONE_USER_ADVICE, USERS_ADVICE, advise_step
 from hooks.aruba.model.states import NO_STATE, StateClass, States, classify_state
+from hooks.aruba.model.volatile_text import failure_digest
 from hooks.common.advice import Advice, Message, Tool
 from hooks.common.advice.remedies import advise_deleting_copies
 from hooks.common.advice.responses import without_traces
@@ -47,8 +47,6 @@ from hooks.common.webhook_api.replies import RetryLater
 UNREACHABLE_CAUSES = frozenset({Cause.TECHNICAL, Cause.CREDENTIALS, Cause.FORBIDDEN, Cause.NOT_VISIBLE})
 """The failures for which orphaning helps, because it needs neither credentials nor a response."""
 DELETING_MESSAGE = "Waiting until the cloud has deleted the resource"
-ONE_USER_ADVICE = "Remove the reference from its spec, or delete it if you no longer need it"
-USERS_ADVICE = "Remove the references from their specs, or delete them if you no longer need them"
 COPIES_ADVICE = "Delete these first, if you no longer need their data"
 """The reference of a copy to its source cannot be removed."""
 RESTORES_ADVICE = "Delete these first, if you no longer need them"

@@ -14,20 +14,22 @@ from hooks.aruba.engine.observe.ownership.adoption import NOT_RESTORED
 from hooks.aruba.engine.observe.ownership.predecessor import CANNOT_MOVE
 from hooks.aruba.engine.observe.preflight.overwrite_consent import NO_CONSENT, may_have_run_violation
 from hooks.aruba.engine.observe.shared_advice import advise_undelete
-from hooks.aruba.engine.read.remembered import MAY_HAVE_RUN
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.engine.read.validation import validation_message
 from hooks.aruba.engine.report.conflicts import report_not_ours
 from hooks.aruba.engine.report.creating import CREATE_FAILED, describe_retry, previous_create_error, report_not_ready
-from hooks.aruba.engine.report.messages import EXPIRED_NOTE, format_value, seen_at_suffix
+from hooks.aruba.engine.report.messages import EXPIRED_NOTE, format_value
 from hooks.aruba.engine.report.progress import PassReport, next_poll, report_unchanged, retry_cloud
 from hooks.aruba.engine.report.refused_members import members_outside_spec
 from hooks.aruba.model import published, remedies
 from hooks.aruba.model.annotations import CreateMark
 from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.failure_rules import MINUTE, FailureRule
 from hooks.aruba.model.kind import Kind, Rotate
 from hooks.aruba.model.phases import TIMED, Phase, Reason
+from hooks.aruba.model.reasons import MAY_HAVE_RUN
 from hooks.aruba.model.remedies import advise_step
+from hooks.aruba.model.volatile_text import seen_at_suffix
 from hooks.common.advice import Advice, Message, Tool
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile import requeue
@@ -47,7 +49,7 @@ def report_request_failed(assessment: Assessment, failure: Failure) -> PassRepor
     failure, explanation, retry_soon = _explain_refusal(assessment, failure)
     rule = failures.rule_for(assessment, failure, deleting=False)
     if retry_soon:
-        rule = rule._replace(max_backoff=failures.MINUTE)
+        rule = rule._replace(max_backoff=MINUTE)
     began = None if assessment.edited else assessment.previous.phase_start  # an edit starts backoff and timeout again
     wait, refused_since = failures.plan_retry(assessment, failure, rule, began)
     creating = not assessment.previous.resource_id
@@ -174,7 +176,7 @@ def _asks_for_correction(assessment: Assessment) -> bool:
     return assessment.previous.phase == Phase.ACTIVE and refused and not assessment.edited
 
 
-def describe_lookup_failure(assessment: Assessment, failure: Failure, rule: failures.FailureRule) -> str:
+def describe_lookup_failure(assessment: Assessment, failure: Failure, rule: FailureRule) -> str:
     """Returns the message of a failed lookup. It includes the time, because it is kept while later lookups fail."""
     text = failure.text if failure.cause is Cause.NOT_VISIBLE else f"cannot read the cloud: {failure.text}"
     retry = f"The operator retries within {failures.describe_duration(rule.max_backoff)}"

@@ -9,9 +9,11 @@ from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.status import PreviousStatus
-from hooks.aruba.engine.report.messages import ORPHANED_PREFIX, describe_change, without_times
+from hooks.aruba.engine.report.messages import ORPHANED_PREFIX, describe_change
 from hooks.aruba.model.moves import MOVED
-from hooks.aruba.model.phases import ATTACHING, NOT_ATTACHED, Phase
+from hooks.aruba.model.phases import NOT_ATTACHED, Phase
+from hooks.aruba.model.reasons import ROUTINE_REASONS, WAITING_REASONS
+from hooks.aruba.model.volatile_text import without_times
 from hooks.common.advice.responses import without_traces
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
@@ -206,20 +208,6 @@ WARNING_REASONS = frozenset(
         *INVALID_SPEC_REASONS,
     }
 )
-WAITING_REASONS = frozenset(
-    {
-        "WaitingForReferences",
-        "WaitingForTurn",
-        "DependencyNotReady",
-        "DependencyFailed",
-        "DependencyInUse",
-        "ChildrenExist",
-        "InUse",
-        ATTACHING,
-    }
-)
 REPORTED_REASONS = WARNING_REASONS | WAITING_REASONS
-ROUTINE_REASONS = WAITING_REASONS | {"Active", "Deleted"}
-"""Reasons that are omitted by default. They are frequent, cost a write each, and only repeat the status."""
 MESSAGE_SENSITIVE_REASONS = INVALID_SPEC_REASONS | {"ChangeRefused", "DetachBlocked", "Drifted", "ResizeBlocked"}
 """Reasons whose message contains values, so that a changed message causes a new Event."""

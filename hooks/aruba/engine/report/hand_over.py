@@ -2,12 +2,12 @@
 
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.shared_advice import advise_take_over
-from hooks.aruba.engine.read.resource_status import resource_status
 from hooks.aruba.engine.report.errors import current_phase, current_reason
 from hooks.aruba.engine.report.progress import PassReport, status_retry_delay
 from hooks.aruba.model import remedies
 from hooks.aruba.model.moves import MOVED
 from hooks.aruba.model.phases import Phase, Reason
+from hooks.aruba.model.resource_status import resource_status
 from hooks.common.advice import Advice, Tool
 from hooks.common.kube_types.objects import Raw
 

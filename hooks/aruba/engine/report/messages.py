@@ -1,42 +1,20 @@
-"""Formats the parts of messages that several reports share, and compares messages without their volatile parts."""
+"""Formats the parts of messages that several reports share."""
 
-import re
 from collections.abc import Iterator
-from datetime import datetime
 from typing import Any
 
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.differences.diff import PendingChange, compared_values
-from hooks.aruba.engine.observe.differences.values import digest, value_pairs
+from hooks.aruba.engine.observe.differences.values import value_pairs
 from hooks.aruba.model.kind import Action, Rotate
 from hooks.aruba.model.live import Live
 from hooks.common.kube_types.objects import raw_at
 from hooks.common.text import one_line
-from hooks.common.times import format_time
 
 EXPIRED_NOTE = (
     "its scheduled time has passed, so it no longer runs: set a later time in the spec, or delete this object"
 )
 ORPHANED_PREFIX = "The resource is kept in the cloud, because "
-_SEEN_AT = re.compile(r" \(seen at \S+Z\)")
-_TIME = re.compile(r" at \d{4}-\d\d-\d\dT[\d:.]+Z")
-_VOLATILE = re.compile(r"\S*\d\S*")
-"""Trace IDs, times, durations, ports and counts."""
-
-
-def seen_at_suffix(now: datetime) -> str:
-    """Returns the suffix that says when the cloud sent this response."""
-    return f" (seen at {format_time(now)})"
-
-
-def failure_digest(text: str) -> str:
-    """Returns a digest that is the same for all failures with one cause."""
-    return digest(_VOLATILE.sub("", text))[:12]
-
-
-def without_times(text: str) -> str:
-    """Returns a message for an Event, which has a time of its own."""
-    return _TIME.sub("", _SEEN_AT.sub("", text))
 
 
 def format_value(value: Any) -> str:

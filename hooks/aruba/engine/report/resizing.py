@@ -6,7 +6,6 @@ Both have the reasons `Resizing` and `ResizeBlocked`, so that alerts and scripts
 from itertools import islice
 
 from hooks.aruba.engine.act.outcome import Done, Outcome
-from hooks.aruba.engine.act.resize import RESIZE_BLOCKED
 from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.resize import ResizeRequest, agreed_value, describe_fields
@@ -18,7 +17,9 @@ from hooks.aruba.engine.read.resize import RESIZING_REASON, WAITING_FOR_TURN, Tu
 from hooks.aruba.engine.report.progress import PassReport, next_poll, report_unchanged, retry_cloud
 from hooks.aruba.model.annotations import CreateMark
 from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.failure_rules import MINUTE
 from hooks.aruba.model.phases import Phase, Reason
+from hooks.aruba.model.reasons import RESIZE_BLOCKED
 from hooks.aruba.model.remedies import advise_step
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
@@ -141,7 +142,7 @@ def _report_failure(assessment: Assessment, request: ResizeRequest, failure: Fai
     """Reports a check in the cloud that did not pass, or a DELETE that failed. Both are repeated after a minute."""
     if failure.cause is Cause.BUSY:
         return retry_cloud(failure, 1)
-    wait = max(failures.MINUTE, failure.retry_after or 0.0)
+    wait = max(MINUTE, failure.retry_after or 0.0)
     if failure.sent:
         text = f"The {_noun(assessment)} continues when the result of a request is known: {failure.text}"
         return _progress(assessment, text, requeue.USUAL_FIRST_POLL)

@@ -29,10 +29,9 @@ from hooks.aruba.engine.read.fingerprint import Fingerprint
 from hooks.aruba.engine.read.policies import inherited_policies
 from hooks.aruba.engine.read.relatives import is_attached
 from hooks.aruba.engine.read.remembered import UNKNOWN_OUTCOME_REASONS
-from hooks.aruba.engine.read.status import ACCEPTED, ADOPTED, CREATED, REJECTED, TAKEN_OVER, History, Origin
+from hooks.aruba.engine.read.status import ACCEPTED, REJECTED, History, Origin
 from hooks.aruba.engine.report.conditions import build_conditions
 from hooks.aruba.engine.report.hand_over import inherited_status
-from hooks.aruba.engine.report.messages import failure_digest
 from hooks.aruba.engine.report.progress import (
     CHANGING_PHASES,
     PassReport,
@@ -52,6 +51,8 @@ from hooks.aruba.model.long_form import omitted
 from hooks.aruba.model.marks import At, Of, OfSource, ReadBy, UsedBy
 from hooks.aruba.model.observers import OBSERVED
 from hooks.aruba.model.phases import TIMED, Phase, Reason
+from hooks.aruba.model.resource_status import ADOPTED, CREATED, TAKEN_OVER
+from hooks.aruba.model.volatile_text import failure_digest
 from hooks.common.advice.details import details_of
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure

@@ -6,7 +6,6 @@ import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Self
 
-from hooks.aruba.engine.observe.ownership.adoption import RESOURCE_MUST_EXIST
 from hooks.aruba.engine.read.policies import find_invalid_values
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import ADOPTION_POLICY, MODE, MOVED_FROM, RESOURCE_ID
@@ -15,6 +14,7 @@ from hooks.aruba.model.likely_mistakes import find_likely_mistakes
 from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.phases import GROUP
 from hooks.aruba.model.published import unpublished
+from hooks.aruba.model.reasons import RESOURCE_MUST_EXIST
 from hooks.aruba.model.wire import Listing
 from hooks.aruba.planning import FinalStatus
 from hooks.aruba.schedules.model import SCHEDULE

@@ -3,11 +3,10 @@
 from collections.abc import Iterable, Mapping
 
 from hooks.aruba.engine.read.other_object import OtherObject
-from hooks.aruba.engine.read.remembered import BLOCKED
-from hooks.aruba.engine.report.deleting import USERS_ADVICE
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import API_VERSION
-from hooks.aruba.model.remedies import advise_step
+from hooks.aruba.model.reasons import BLOCKED
+from hooks.aruba.model.remedies import USERS_ADVICE, advise_step
 from hooks.aruba.planning import ShadowObjects
 from hooks.aruba.planning.deletion import DeletionForecast, forecast_deletion
 from hooks.cli.commands.confirm.losses import Listed, Losses, describe_resource, list_billed

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from hooks.aruba.engine.decide.objections import DELAYED
+from hooks.aruba.model.reasons import DELAYED
 from hooks.cli.objects.consents import is_waiting
 from hooks.cli.objects.object_client import POLL_INTERVAL, ObjectClient
 from hooks.cli.objects.views import ObjectView

@@ -7,12 +7,11 @@ repeated.
 
 from collections.abc import Callable
 
-from hooks.aruba.engine.read.resource_status import resource_status
-from hooks.aruba.engine.read.status import CREATED
 from hooks.aruba.model import annotations as names
 from hooks.aruba.model.marks import CONNECTION
 from hooks.aruba.model.observers import OBSERVED
 from hooks.aruba.model.phases import API_VERSION
+from hooks.aruba.model.resource_status import CREATED, resource_status
 from hooks.cli.commands.undelete.pause_deletion import HOLD_ANNOTATIONS, annotations_before_hold
 from hooks.cli.objects.object_client import (
     FIELD_MANAGER,

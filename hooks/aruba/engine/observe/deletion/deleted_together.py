@@ -22,9 +22,10 @@ from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.owners import Ancestor, read_ancestors
 from hooks.aruba.engine.read.policies import keeps_resource
 from hooks.aruba.engine.read.relatives import RelativeFilter
-from hooks.aruba.engine.read.remembered import BLOCKED
-from hooks.aruba.engine.read.status import ADOPTED, Origin, read_status
+from hooks.aruba.engine.read.status import Origin, read_status
 from hooks.aruba.model.annotations import OWNER_LABEL
+from hooks.aruba.model.reasons import BLOCKED
+from hooks.aruba.model.resource_status import ADOPTED
 from hooks.common.kube_types.confirmed_data import ConfirmedData
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort

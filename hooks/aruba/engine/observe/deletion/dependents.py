@@ -13,6 +13,7 @@ from hooks.aruba.engine.read.users import objects_of
 from hooks.aruba.model.catalog import refers
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP
+from hooks.aruba.model.reasons import WAITING_FOR_OWNER
 from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
@@ -21,8 +22,6 @@ from hooks.common.reconcile.ports import KubePort
 from hooks.common.reconcile.requeue import MAX_WAIT
 from hooks.common.webhook_api.controller import finalizer_name
 from hooks.common.webhook_api.requests import Related
-
-WAITING_FOR_OWNER = "WaitingForOwner"
 
 
 class DependentState(Enum):

@@ -27,7 +27,6 @@ from hooks.aruba.engine.observe.differences.values import (
     as_set,
     desired_values,
     differs,
-    digest,
     spec_digest,
 )
 from hooks.aruba.engine.observe.replacement.rebuild import built_values, edited_fields, undecided_fields
@@ -39,6 +38,7 @@ from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model import keyed
 from hooks.aruba.model.by_name import strip_id_suffix
+from hooks.aruba.model.digest import digest
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Action, Change, Kind, Put
 from hooks.aruba.model.live import Live, last_segment

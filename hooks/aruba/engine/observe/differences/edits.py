@@ -12,8 +12,9 @@ from typing import Any, NamedTuple
 from pydantic import ValidationError
 
 from hooks.aruba.engine.conversion.records import convert_edit
-from hooks.aruba.engine.observe.differences.values import Values, as_set, desired_values, digest, spec_digest
+from hooks.aruba.engine.observe.differences.values import Values, as_set, desired_values, spec_digest
 from hooks.aruba.engine.read.context import Context
+from hooks.aruba.model.digest import digest
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live

@@ -9,13 +9,13 @@ must not lock out the clients of an adopted user.
 
 from hooks.aruba.engine.conversion.records import was_adopted_without_secret
 from hooks.aruba.engine.observe.differences.diff import Diff, PendingChange
-from hooks.aruba.engine.observe.differences.values import digest
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.fingerprint import UNKNOWN, Fingerprint
 from hooks.aruba.engine.read.secrets import advise_confirmation, is_generated, rotated_key
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.annotations import RESTORED, SECRET_REPLACED, recorded_value
+from hooks.aruba.model.digest import digest
 from hooks.aruba.model.live import Live
 from hooks.common.kube_types.objects import Raw
 

@@ -4,8 +4,6 @@ A field that the spec leaves unset is never a difference. Lists compare as sets,
 to case, references by ID (protocol §14).
 """
 
-import hashlib
-import json
 from collections.abc import Iterable, Mapping
 from typing import Any
 
@@ -13,12 +11,12 @@ from hooks.aruba.engine.read.references import ResolvedRefs
 from hooks.aruba.model import keyed
 from hooks.aruba.model.annotations import is_owner_tag
 from hooks.aruba.model.by_name import strip_id_suffix
+from hooks.aruba.model.digest import digest
 from hooks.aruba.model.fields import FieldSpec, value_at
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live
 
 Values = Mapping[str, Any]
-_CANONICAL_JSON = json.JSONEncoder(sort_keys=True, default=lambda value: sorted(map(str, value)))
 
 
 def desired_values(kind: Kind, references: ResolvedRefs) -> Values:
@@ -73,12 +71,6 @@ def _counts_in_digest(field: FieldSpec, value: Any) -> bool:
     """A field that a release added counts only once it is set. An unset list of references is an empty set of IDs."""
     is_set = value is not None if field.to is None else bool(value)
     return is_set or not field.added
-
-
-def digest(values: Any) -> str:
-    """Returns a short digest of values, the same in every process and replica."""
-    text = _CANONICAL_JSON.encode(values)
-    return hashlib.sha256(text.encode()).hexdigest()[:12]
 
 
 def as_set(value: Any) -> frozenset[str]:

@@ -22,10 +22,9 @@ from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.ports import CloudPort
+from hooks.aruba.model.reasons import RESOURCE_MUST_EXIST
 from hooks.aruba.model.states import StateClass
 from hooks.aruba.model.wire import Listing
-
-RESOURCE_MUST_EXIST = "ResourceMustExist"
 
 NOT_RESTORED = "NotRestored"
 

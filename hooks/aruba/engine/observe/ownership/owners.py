@@ -13,7 +13,7 @@ from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.observe.replacement.immutable_edits import has_requested_values
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
-from hooks.aruba.engine.read.status import CREATED, Origin
+from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import (
     CREATED_ID,
@@ -35,6 +35,7 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.moves import parse_name
 from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.phases import Phase
+from hooks.aruba.model.resource_status import CREATED
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import raw_at
 from hooks.common.kube_types.results import KubeFailure

@@ -6,13 +6,13 @@ The annotation does not prevent detaching a subnet or a security group, because 
 """
 
 from hooks.aruba.engine.observe.differences.diff import Diff, PendingChange
-from hooks.aruba.engine.observe.differences.values import digest
 from hooks.aruba.engine.observe.other_policies import policies_of, read_namespace_annotations
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.relative_search import RelativeSearch
 from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import PROTECTION
+from hooks.aruba.model.digest import digest
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
 from hooks.common.advice import Message

@@ -14,7 +14,6 @@ from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.owners import read_ancestors
 from hooks.aruba.engine.read.references import reference_uri
-from hooks.aruba.engine.read.remembered import MAY_HAVE_RUN
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import (
@@ -30,6 +29,7 @@ from hooks.aruba.model.annotations import (
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.ports import Ports
+from hooks.aruba.model.reasons import MAY_HAVE_RUN
 from hooks.common.advice import Advice
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort

@@ -11,12 +11,13 @@ from collections.abc import Callable, Hashable, Iterable, Mapping
 from typing import TypeVar
 
 from hooks.aruba.engine.observe.differences.diff import Diff, PendingChange
-from hooks.aruba.engine.observe.differences.values import as_set, digest
+from hooks.aruba.engine.observe.differences.values import as_set
 from hooks.aruba.engine.observe.observation import Observation
 from hooks.aruba.engine.observe.other_policies import policies_of, read_namespace_annotations
 from hooks.aruba.engine.observe.ownership.owners import list_others
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
+from hooks.aruba.model.digest import digest
 from hooks.aruba.model.fields import FieldSpec
 from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.objects import Raw

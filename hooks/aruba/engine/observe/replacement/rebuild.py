@@ -10,11 +10,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
-from hooks.aruba.engine.observe.differences.values import digest
 from hooks.aruba.engine.read.bindings import recorded_bindings
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model.annotations import REQUESTED, recorded_value
+from hooks.aruba.model.digest import digest
 from hooks.aruba.model.fields import FieldSpec, plain, value_at
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.states import StateClass, classify_state

@@ -3,13 +3,14 @@
 import pytest
 
 from hooks.aruba.engine.act.create import create
-from hooks.aruba.engine.act.resize import RESIZE_BLOCKED, end_resize
+from hooks.aruba.engine.act.resize import end_resize
 from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.observe.preflight.detach_guard import block_protected_detach
 from hooks.aruba.engine.observe.replacement.rebuild import built_values, format_values, next_built_values
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model.annotations import REQUESTED, RESIZING
+from hooks.aruba.model.reasons import RESIZE_BLOCKED
 from hooks.common.kube_types.results import Stale
 from tests.unit.aruba.engine.builders import ref
 from tests.unit.aruba.engine.deletions import (

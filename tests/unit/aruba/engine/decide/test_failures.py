@@ -7,9 +7,10 @@ from types import SimpleNamespace
 
 import pytest
 
-from hooks.aruba.engine.decide.failures import DELETE_RULES, WRITE_RULES, plan_retry, rule_for
+from hooks.aruba.engine.decide.failures import plan_retry, rule_for
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.failure_rules import DELETE_RULES, WRITE_RULES
 from tests.support.time import EPOCH
 
 EXPECTED_RULES = {

@@ -12,8 +12,8 @@ from typing import Any
 import pytest
 
 from hooks.aruba.engine.observe.differences.diff import Diff, DiffKind, ImmutableField, UnmanagedLink, compute_diff
-from hooks.aruba.engine.observe.differences.values import digest
 from hooks.aruba.engine.read.validation import Violation
+from hooks.aruba.model.digest import digest
 from hooks.aruba.model.live import Live
 from tests.unit.aruba.engine.builders import (
     CATALOG,

@@ -10,8 +10,8 @@ from hooks.aruba.engine.observe.preflight.overwrite_consent import (
     check_sibling_consent,
     overwrite_target,
 )
-from hooks.aruba.engine.read.remembered import MAY_HAVE_RUN
 from hooks.aruba.model.ports import Ports
+from hooks.aruba.model.reasons import MAY_HAVE_RUN
 from tests.unit.aruba.engine.builders import FrozenClock, time_ago
 from tests.unit.aruba.engine.deletions import (
     CLOUD_DOWN,

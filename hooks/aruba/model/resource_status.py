@@ -4,6 +4,8 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.marks import At, Of, OfSource, ReadBy, SeedMinimum, UsedBy
 from hooks.common.kube_types.objects import Raw
 
+CREATED, TAKEN_OVER, ADOPTED = "Created", "TakenOver", "Adopted"
+"""The values of `status.origin`."""
 RESOURCE_FIELDS = frozenset(
     {
         *("origin", "appliedSpec", "defaultedFields", "hiddenFields", "replaces", "edits"),
@@ -19,7 +21,7 @@ _RESOURCE_MARKS = (At, Of, OfSource, ReadBy, SeedMinimum, UsedBy)
 
 
 def resource_fields(kind: Kind) -> frozenset[str]:
-    """Returns those records, what the kind's marks say about the resource, and the IDs and items that it has."""
+    """Returns `RESOURCE_FIELDS`, what the kind's marks say about the resource, and the IDs and items that it has."""
     marked = (name for name, mark in kind.status_marks if isinstance(mark, _RESOURCE_MARKS))
     ids = (field.id_field for field in kind.references)
     owned_items = (field.owned_items_field for field in kind.keyed)
