@@ -18,14 +18,13 @@ from benchmarks.rivals.loads import NAMESPACE, Load
 from benchmarks.rivals.watches import background_tasks, watching
 from benchmarks.rivals.workloads import GROUPS, report_ready
 from benchmarks.shipped import workers
-from comparisons.installing.stand_ins import WITHOUT_WEBHOOKS
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.component.names import ACCOUNT
 from hooks.component.names import NAMESPACE as OPERATOR_NAMESPACE
 from tests.e2e.components import install_components
-from tests.e2e.controlplane.cluster import ControlPlane
+from tests.e2e.controlplane.cluster import WITHOUT_WEBHOOKS, ControlPlane
 from tests.e2e.flux import controller
 from tests.support.artifacts import GROUP, KINDS, FakeSourceController, serving_artifacts
 from tests.support.component.app import AppUser

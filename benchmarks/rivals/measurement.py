@@ -14,8 +14,8 @@ from benchmarks.figures import Figure
 from benchmarks.rivals.cluster import BenchCluster
 from benchmarks.rivals.loads import FIRST, SECOND, Chart, Load, warm_up
 from benchmarks.rivals.sides import Helm, Side, Start
-from comparisons.installing import expected
 from hooks.component.engine.decide.pruning.late_creates import SETTLE_TIME
+from tests.e2e.controlplane import expected
 from tests.support.types import Object
 from tests.support.waiting import until
 

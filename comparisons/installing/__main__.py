@@ -9,10 +9,9 @@ from argparse import ArgumentParser
 from pathlib import Path
 
 from comparisons.installing.checker import check_chart
-from comparisons.installing.stand_ins import WITHOUT_WEBHOOKS
 from comparisons.rendering.compare import charts_below
 from hooks.component.model.names import GROUP
-from tests.e2e.controlplane.cluster import ControlPlane, temporary_control_plane
+from tests.e2e.controlplane.cluster import WITHOUT_WEBHOOKS, ControlPlane, temporary_control_plane
 from tests.e2e.metacontroller import COLLECTION_PATHS
 
 

@@ -6,9 +6,9 @@ import re
 import time
 from pathlib import Path
 
-from comparisons.installing import expected
 from comparisons.installing.stand_ins import running_stand_ins
 from tests.e2e.components import real_components
+from tests.e2e.controlplane import expected
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.controlplane.kubelet import Kubelet, kubelet
 from tests.support.artifacts import ArtifactServer, digest_of, pack, serving_artifacts

@@ -21,8 +21,6 @@ from hooks.common.http import AsyncClient
 from tests.e2e.controlplane.cluster import ControlPlane, merge_patch
 from tests.e2e.controlplane.watching import changes
 
-WITHOUT_WEBHOOKS = "--disable-admission-plugins=MutatingAdmissionWebhook,ValidatingAdmissionWebhook"
-"""A flag for the API server."""
 API_SERVICES = "/apis/apiregistration.k8s.io/v1/apiservices"
 
 

@@ -10,13 +10,12 @@ from collections import Counter
 from pathlib import Path
 from textwrap import indent
 
-from comparisons.installing.stand_ins import WITHOUT_WEBHOOKS
 from comparisons.rendering.compare import charts_below
 from comparisons.switching.cases import HELM_CLIENT, HELM_CONTROLLER, HELM_SERVER, TOOLS, Case, chart_cases, folder_case
 from comparisons.switching.environment import CONTROLLERS, takeover_environment
 from comparisons.switching.generated import generated_case
 from comparisons.switching.switch import Result, Switch, Verdict
-from tests.e2e.controlplane.cluster import ControlPlane, temporary_control_plane
+from tests.e2e.controlplane.cluster import WITHOUT_WEBHOOKS, ControlPlane, temporary_control_plane
 from tests.e2e.flux import controller
 
 AT_ONCE = 4  # cases that run at the same time

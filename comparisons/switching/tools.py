@@ -13,12 +13,12 @@ from typing import ClassVar
 
 import yaml
 
-from comparisons.installing.expected import Loader, capabilities
 from comparisons.switching.cases import APP, HELM_SERVER, REPOSITORY, TIMEOUT, Case
 from comparisons.switching.environment import StepFailed, TakeoverEnvironment, path_of
 from comparisons.switching.generated import PARENT_FOLDER
 from hooks.common.kustomize_program import kubectl_path
 from hooks.component.render.files import KUSTOMIZATION_FILES
+from tests.e2e.controlplane.expected import Loader, capabilities
 from tests.e2e.controlplane.processes import run_program
 from tests.e2e.programs import binary
 from tests.support.artifacts import Repository, pack

@@ -9,12 +9,11 @@ from collections import Counter
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from comparisons.installing.stand_ins import WITHOUT_WEBHOOKS
 from comparisons.versions.catalog import Histories, find_histories
 from comparisons.versions.compare import compare_versions
 from comparisons.versions.history import Action, History
 from comparisons.versions.verdicts import Result, Verdict
-from tests.e2e.controlplane.cluster import ControlPlane, temporary_control_plane
+from tests.e2e.controlplane.cluster import WITHOUT_WEBHOOKS, ControlPlane, temporary_control_plane
 
 MAX_REASONS = 8  # that are printed for one step
 

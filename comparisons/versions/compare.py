@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 from collections.abc import AsyncIterator, Iterable
 
-from comparisons.installing import expected
 from comparisons.installing.stand_ins import running_stand_ins
 from comparisons.switching.environment import Reservations
 from comparisons.switching.snapshots import discover
@@ -16,6 +15,7 @@ from comparisons.versions.renders import described_keys, render_history
 from comparisons.versions.verdicts import Judge, Result
 from hooks.common.http import AsyncClient
 from tests.e2e.components import real_components
+from tests.e2e.controlplane import expected
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.controlplane.kubelet import Kubelet, kubelet
 from tests.support.waiting import REAL_TIMEOUT

@@ -8,10 +8,10 @@ from typing import NamedTuple
 
 import yaml
 
-from comparisons.installing import expected
 from comparisons.switching.snapshots import Key, Kinds, Snapshot
 from comparisons.versions.fields import mismatches
 from comparisons.versions.history import History, Step
+from tests.e2e.controlplane import expected
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.controlplane.processes import run_helm
 from tests.support.types import Object

@@ -7,7 +7,6 @@ from collections.abc import Iterator
 from enum import StrEnum
 from typing import NamedTuple
 
-from comparisons.installing import expected
 from comparisons.switching.snapshots import Key, Snapshot
 from comparisons.versions.fields import Mismatch, fields_of, mismatches
 from comparisons.versions.generated import have_same_shape, must_be_kept
@@ -15,6 +14,7 @@ from comparisons.versions.history import Action, Step
 from comparisons.versions.playing import Observation
 from comparisons.versions.renders import CRD, Renders, described_keys
 from comparisons.versions.workloads import needed_restarts, terminating, unsettled
+from tests.e2e.controlplane import expected
 
 HOLDING_DATA = ("PersistentVolumeClaim", "PersistentVolume", "Namespace")
 HOOK_OPERATIONS = {Action.VALUE: "upgrade", Action.REMOVE: "delete"}

@@ -22,4 +22,4 @@ WAITING_REASONS = frozenset(
     }
 )
 ROUTINE_REASONS = WAITING_REASONS | {"Active", "Deleted"}
-"""The Events with these reasons are omitted by default. They are frequent, cost a write each, and only repeat the status."""
+"""Their Events are omitted by default. They are frequent, cost a write each, and only repeat the status."""

@@ -66,6 +66,8 @@ rules:
   - {{level: Metadata, users: ["system:serviceaccount:{NAMESPACE}:{ACCOUNT}"]}}
 """
 """Logs the requests of the Component operator, also those in which it impersonates somebody."""
+WITHOUT_WEBHOOKS = "--disable-admission-plugins=MutatingAdmissionWebhook,ValidatingAdmissionWebhook"
+"""A flag for the API server."""
 
 
 class ControlPlane:

@@ -9,8 +9,9 @@ from collections.abc import Iterator
 import pytest
 
 from hooks.__main__ import main
-from hooks.cli.commands.completion.candidates import NameQuery, look_up
+from hooks.cli.commands.completion.candidates import look_up
 from hooks.cli.commands.completion.lookup import find_names
+from hooks.cli.commands.completion.query import NameQuery
 from tests.process.local.manifests import METACONTROLLER_CRDS, PROJECT, VPC
 from tests.process.local.process import LocalModeProcess, running_local_mode
 from tests.support import kinds

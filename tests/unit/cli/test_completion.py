@@ -15,8 +15,8 @@ import pytest
 
 from hooks.__main__ import main
 from hooks.cli.commands.completion import SCRIPTS, candidates
-from hooks.cli.commands.completion.candidates import NameQuery
 from hooks.cli.commands.completion.lookup import find_names
+from hooks.cli.commands.completion.query import NameQuery
 
 
 @pytest.fixture(autouse=True)

@@ -8,7 +8,9 @@ from argparse import SUPPRESS, Action, ArgumentError, ArgumentParser, Namespace
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from select import select
-from typing import NamedTuple, NoReturn
+from typing import NoReturn
+
+from hooks.cli.commands.completion.query import NameQuery
 
 TIME_LIMIT = 2.0
 """Seconds for a lookup, including the start of its process."""
@@ -16,23 +18,6 @@ _PLAIN_WORD = re.compile(r"[\w@%+=:,./-]+")
 """Only such candidates are offered, because a shell may insert them without quotes."""
 _KIND_BY_METAVAR = {"OBJECT": "", "COMPONENT": "component", "BACKUP": "dbaasbackup"}
 """The kind that a bare name has."""
-
-
-class NameQuery(NamedTuple):
-    """What `lookup` is asked for. The fields from `kubeconfig` on are the options on the command line."""
-
-    subject: str
-    """`CONTEXT`, `NAMESPACE`, `KIND` or `OBJECT`."""
-    word: str = ""
-    kind: str = ""
-    """The kind that a bare name has."""
-    first: str = ""
-    """The first argument, which is a kind in the form `KIND NAME`."""
-    kubeconfig: str = ""
-    context: str = ""
-    local: bool = False
-    namespace: str = ""
-    all_namespaces: bool = False
 
 
 class _QuietParser(ArgumentParser):

@@ -9,7 +9,7 @@ from argparse import Namespace
 from pathlib import Path
 from typing import NamedTuple
 
-from hooks.cli.commands.completion.candidates import NameQuery
+from hooks.cli.commands.completion.query import NameQuery
 from hooks.cli.connection.kubeconfigs import find_kubeconfigs, merge_kubeconfigs, resolve_access
 from hooks.cli.connection.local_cluster import select_cluster
 from hooks.cli.connection.throttling import RepeatingClient
