@@ -29,7 +29,7 @@ class FakeCluster:
         return next((item for end, item in self.objects.items() if path.endswith(end)), None)
 
     async def list_items(self, path, selector="", headers=None, slim=False):
-        return await self.get(path)
+        return await self.get_path(path)
 
     def now(self):
         return datetime(2026, 1, 1, tzinfo=UTC)

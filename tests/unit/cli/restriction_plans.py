@@ -10,12 +10,11 @@ from tests.unit.cli.install_fakes import HELM_RELEASE, NO_WORKLOADS, FakeCluster
 
 
 class Cluster(FakeCluster):
-    def __init__(self, objects=(), cloud=()):
+    def __init__(self, objects=()):
         super().__init__({**NO_WORKLOADS, **dict(objects)})
-        self.cloud = cloud
 
     async def list_kinds(self, kinds, slim=False):
-        return {str(kind): [item for item in self.cloud if item["kind"] == str(kind)] for kind in kinds}
+        return {str(kind): [] for kind in kinds}
 
 
 class Releases:
@@ -51,9 +50,8 @@ def component(namespace="blog", *inventory, spec=None, **metadata):
     return {"metadata": metadata, "spec": spec or {}, "status": {"inventory": list(inventory)}}
 
 
-def namespace(name, **annotations):
-    keys = {f"arubacloud.com/{key.replace('_', '-')}": value for key, value in annotations.items()}
-    return {"metadata": {"name": name, "annotations": keys}}
+def namespace(name):
+    return {"metadata": {"name": name}}
 
 
 def role(name, group, resource, verbs=("create", "patch"), namespace=None, **rule):
@@ -62,12 +60,12 @@ def role(name, group, resource, verbs=("create", "patch"), namespace=None, **rul
     return {"kind": "Role" if namespace else "ClusterRole", "metadata": metadata, "rules": rules}
 
 
-def binding(namespace, role_name, user, role_kind="ClusterRole"):
+def binding(namespace, role_name, user):
     """Without a Namespace, it is a ClusterRoleBinding. A name that begins with `group:` is that of a group."""
     subject = {"kind": "Group" if user.startswith("group:") else "User", "name": user.removeprefix("group:")}
     return {
         "kind": "RoleBinding" if namespace else "ClusterRoleBinding",
         "metadata": {"name": role_name, "namespace": namespace},
-        "roleRef": {"kind": role_kind, "name": role_name},
+        "roleRef": {"kind": "ClusterRole", "name": role_name},
         "subjects": [subject],
     }
