@@ -28,7 +28,6 @@ CATALOG = discover()
 NOT_REASONS_OF_READY = {
     *("Ready", "Stalled", "LastRunFailed", "CloudUnreadable", "True", "False"),  # conditions and their values
     *("ConsentRequired", "DataClaimed"),  # reasons of the condition DeletionBlocked
-    "TakenOver",  # a value of status.origin
     "ResourceMustExist",  # a rule of validation
 }
 
@@ -53,8 +52,8 @@ def camel_case_texts(node: ast.AST) -> set[str]:
 
 
 def named_reasons() -> Iterator[str]:
-    """Yields the reasons that the engine's modules declare as constants."""
-    for path in REPO_ROOT.glob("hooks/aruba/engine/**/*.py"):
+    """Yields the reasons that are declared as constants."""
+    for path in (*REPO_ROOT.glob("hooks/aruba/engine/**/*.py"), REPO_ROOT / "hooks/aruba/model/reasons.py"):
         for node in ast.parse(path.read_text()).body:
             if isinstance(node, ast.Assign) and isinstance(node.value, ast.Constant | ast.Tuple):
                 yield from camel_case_texts(node)

@@ -14,9 +14,10 @@ from pathlib import Path
 import hooks.aruba.engine
 from hooks.aruba.engine.decide.objections import Objection
 from hooks.aruba.engine.report.progress import PassReport
+from hooks.aruba.model import failure_rules
 from hooks.aruba.model.failure_rules import FailureRule
 from hooks.aruba.model.phases import Phase
-from hooks.aruba.model.reasons import BLOCKED, WAITING_FOR_OWNER
+from hooks.aruba.model.reasons import BLOCKED, DELAYED, PAUSED, WAITING_FOR_OWNER
 
 Pair = tuple[str, str]
 """A phase and a reason."""
@@ -33,6 +34,8 @@ COMPUTED_REASONS = frozenset(
         "SnapshotsExist",
         WAITING_FOR_OWNER,
         BLOCKED,
+        DELAYED,
+        PAUSED,
         "IntentionValidationFailed",
         "TenantMismatch",
         *map(str, (Phase.UPDATING, Phase.WAITING, Phase.PROVISIONING)),
@@ -42,7 +45,8 @@ COMPUTED_REASONS = frozenset(
 
 
 def _reporting_modules() -> list[ast.Module]:
-    texts = [path.read_text() for path in sorted(Path(hooks.aruba.engine.__file__).parent.rglob("*.py"))]
+    paths = [*sorted(Path(hooks.aruba.engine.__file__).parent.rglob("*.py")), Path(failure_rules.__file__)]
+    texts = [path.read_text() for path in paths]
     return [ast.parse(text) for text in texts if CREATES_REPORT.search(text)]
 
 

@@ -41,7 +41,7 @@ class RecordingApi(cluster.CommandClient):
         super().__init__(AsyncClient(transport=Loopback({})), LoopClock())
         self.stored, self.refused_path, self.requests = items, refused_path, []
 
-    async def discover_resources(self):
+    async def resources(self, fresh=False):
         served = [ApiResource("", "v1", kind, f"{kind.lower()}s", namespaced=True) for kind in ("Secret", "ConfigMap")]
         return ApiResources(served)
 
