@@ -15,7 +15,7 @@ import yaml
 from benchmarks.figures import Figure
 from benchmarks.process import peak_memory
 from hooks.cli.connection.cluster import CommandClient
-from hooks.cli.inspection.memory import MemoryEstimate, estimate_memory
+from hooks.cli.inspection.memory import estimate_memory
 from hooks.common.clock import SystemClock
 from hooks.common.kube_types.quantities import parse_quantity
 from tests.e2e.install_environment import InstallEnvironment, install_environment
@@ -72,7 +72,6 @@ async def _restart(env: InstallEnvironment, name: str) -> list[Figure]:
     limit = float(parse_quantity(pod["spec"]["containers"][0]["resources"]["limits"]["memory"]) or 0) / MIB
     cluster = CommandClient(env.kube, SystemClock())
     estimate = await estimate_memory(cluster)
-    assert isinstance(estimate, MemoryEstimate), estimate
     return [
         Figure(f"{name}_peak", peak_memory(env.node.pods[pod["metadata"]["uid"]].pid) * 1e6 / MIB, "MiB", limit),
         Figure(f"{name}_estimate", estimate.peak / MIB, "MiB"),

@@ -89,6 +89,8 @@ def main(argv: Sequence[str] | None = None) -> int:
 
 
 def _run(args: Namespace, usage_error: int) -> int:
+    from hooks.common.kube_types.results import RequestFailed  # noqa: PLC0415 - not for the help
+
     module = _import_command(args.command)
     if hasattr(args, "local") and (not hasattr(module, "uses_cluster") or module.uses_cluster(args)):
         from hooks.cli.connection.local_cluster import select_cluster  # noqa: PLC0415 - only for commands that use a cluster
@@ -97,7 +99,12 @@ def _run(args: Namespace, usage_error: int) -> int:
         if error_message := select_cluster(args, os.environ):
             print_stderr(args.command, error_message)
             return usage_error
-    return int(module.run(args))
+    try:
+        return int(module.run(args))
+    except RequestFailed as error:
+        from hooks.cli.output.formatting import report_failure  # noqa: PLC0415 - only after a failure
+
+        return report_failure(args.command, error.failure.text, code=1)
 
 
 def _complete(words: list[str], listed: list[str], default_kind: str, *, for_kubectl: bool) -> None:

@@ -1,12 +1,13 @@
-"""Reads and writes objects of any kind. Every refusal is a value, never an exception.
+"""Reads and writes objects of any kind.
 
 Writes return `Stale` if the live object is not the one that the caller has read, and nothing was changed then.
-A `KubeFailure` is permanent if the API server will refuse the same request again.
+A request that fails raises `RequestFailed`.
 """
 
 from __future__ import annotations
 
 import asyncio
+import builtins
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from copy import copy
@@ -21,15 +22,15 @@ from hooks.common.http import AsyncClient, Response
 from hooks.common.http.responses import MemoryAllowance
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.kube.discovery import CACHE_TTL, Discovery
-from hooks.kube.interface import ListQuery, ListResult, Patch, ReadResult, SearchQuery, WriteResult
+from hooks.kube.interface import ListQuery, Patch, SearchQuery, WriteResult
 from hooks.kube.responses import (
     is_not_found,
     is_precondition_failed,
     json_body,
     to_body,
-    to_failure,
+    to_error,
     to_object,
     to_stale,
     to_write_result,
@@ -98,7 +99,7 @@ class KubeClient(RestClient):
         other._interceptor = interceptor  # noqa: SLF001 - the same class
         return other
 
-    async def crd_annotations(self, name: str, fresh: bool = False) -> dict[str, str] | KubeFailure:
+    async def crd_annotations(self, name: str, fresh: bool = False) -> dict[str, str]:
         """Returns the values of one annotation by the names of the CRDs. They are cached as long as the served kinds.
 
         It does not impersonate, because few users may read CRDs. Concurrent callers share one request.
@@ -106,37 +107,45 @@ class KubeClient(RestClient):
         oldest = self.transport.time.monotonic() - (0 if fresh else CACHE_TTL)
         async with self._crd_lock:
             if name not in self._crd_annotations or self._crd_annotations[name][0] < oldest:
-                began, crds = self.transport.time.monotonic(), await self.as_itself().search(_CRDS)
-                if isinstance(crds, KubeFailure) and not crds.permanent:
-                    return crds
-                metadata = () if isinstance(crds, KubeFailure) else (crd["metadata"] for crd in crds)
-                values = ((meta["name"], (meta.get("annotations") or {}).get(name)) for meta in metadata)
-                found = {crd: value for crd, value in values if value is not None}
-                self._crd_annotations[name] = began, crds if isinstance(crds, KubeFailure) else found
-            return self._crd_annotations[name][1]
+                began = self.transport.time.monotonic()
+                self._crd_annotations[name] = began, await self._read_crd_annotations(name)
+            found = self._crd_annotations[name][1]
+        if isinstance(found, KubeFailure):
+            raise RequestFailed(found)
+        return found
 
-    async def resources(self, fresh: bool = False) -> ApiResources | KubeFailure:
+    async def _read_crd_annotations(self, name: str) -> dict[str, str] | KubeFailure:
+        """A refusal is a result too, so that it is cached."""
+        try:
+            crds = await self.as_itself().search(_CRDS)
+        except RequestFailed as error:
+            if not error.failure.permanent:
+                raise
+            return error.failure
+        values = {crd["metadata"]["name"]: (crd["metadata"].get("annotations") or {}).get(name) for crd in crds}
+        return {crd: value for crd, value in values.items() if value is not None}
+
+    async def resources(self, fresh: bool = False) -> ApiResources:
         """Returns the kinds that the API server serves. `fresh` asks it in any case."""
         return await self._discovery.resources(self.transport, fresh)
 
-    async def version(self) -> Raw | KubeFailure:
+    async def version(self) -> Raw:
         """Returns the version of the API server."""
-        response = await self.send("GET", "/version", resource="discovery")
-        return response if isinstance(response, KubeFailure) else to_body(response)
+        return to_body(await self.send("GET", "/version", resource="discovery"))
 
-    async def get(self, resource: ApiResource, namespace: str, name: str) -> ReadResult:
+    async def get(self, resource: ApiResource, namespace: str, name: str) -> Raw | None:
         """Returns the live object, or None if it does not exist."""
         found = to_object(await self._request("GET", resource, namespace, name))
-        if self._interceptor is None or isinstance(found, KubeFailure):
+        if self._interceptor is None:
             return found
         return await self._interceptor(resource, namespace, name, found)
 
-    async def get_cached(self, resource: ApiResource, namespace: str, name: str) -> ReadResult:
+    async def get_cached(self, resource: ApiResource, namespace: str, name: str) -> Raw | None:
         """Returns the object from the API server's cache, which is cheaper than `get`, but may be outdated."""
         response = await self._request("GET", resource, namespace, name, query={"resourceVersion": "0"})
         return to_object(response)
 
-    async def list(self, resource: ApiResource, **query: Unpack[ListQuery]) -> ListResult:
+    async def list(self, resource: ApiResource, **query: Unpack[ListQuery]) -> builtins.list[Raw]:
         """Returns the objects that match the query."""
         found: list[Raw] = []
         namespace, summary, limit = query.get("namespace", ""), query.get("summary"), query.get("limit")
@@ -145,20 +154,18 @@ class KubeClient(RestClient):
         headers = {"Accept": METADATA_LIST} if query.get("metadata_only") else {}
         while True:
             response = await self._request("GET", resource, namespace, None, query=params, headers=headers)
-            if isinstance(response, KubeFailure):
-                return response
             if response.status_code == 400 and params.pop("fieldSelector", ""):
                 continue  # Kubernetes 1.30 cannot select by this field
             page = json_body(response)
             if response.status_code != 200 or "items" not in page:
-                return to_failure(response)
+                raise to_error(response)
             found += _items_of(page, resource, summary)
             token = (page.get("metadata") or {}).get("continue")
             if not token or (limit is not None and len(found) >= limit):
                 return found
             params["continue"] = str(token)
 
-    async def search(self, resource: ApiResource, since: str = "0", **query: Unpack[SearchQuery]) -> ListResult:
+    async def search(self, resource: ApiResource, since: str = "0", **query: Unpack[SearchQuery]) -> builtins.list[Raw]:
         """Is like `list`, but reads the API server's cache. Without `summary`, it returns only the metadata.
 
         The result may be outdated, but not older than the resourceVersion `since` of an object of this kind. For an
@@ -168,26 +175,27 @@ class KubeClient(RestClient):
         params = {"resourceVersion": since, "resourceVersionMatch": "NotOlderThan", **_selector_params(query)}
         limited, headers = copy(self), {} if summary else {"Accept": METADATA_LIST}
         limited.transport = self.transport.with_allowance(MemoryAllowance(SEARCH_BYTES))
-        response = await limited._request("GET", resource, namespace, None, query=params, headers=headers)  # noqa: SLF001 - the same class
-        if isinstance(response, Response) and response.status_code == 429:
-            return to_failure(response)
-        if isinstance(response, Response) and response.status_code == 200 and "items" in (page := json_body(response)):
+        try:
+            response = await limited._request("GET", resource, namespace, None, query=params, headers=headers)  # noqa: SLF001 - the same class
+        except RequestFailed:
+            return await self.list(resource, metadata_only=not summary, **query)
+        if response.status_code == 429:
+            raise to_error(response)
+        if response.status_code == 200 and "items" in (page := json_body(response)):
             return _items_of(page, resource, summary)
         return await self.list(resource, metadata_only=not summary, **query)
 
-    async def list_with_status(self, resource: ApiResource, selector: str) -> ListResult:
+    async def list_with_status(self, resource: ApiResource, selector: str) -> builtins.list[Raw]:
         """Lists large objects that rarely change, with at least their metadata and status.
 
         They are only read whole if one has a new resourceVersion.
         """
         if self._statuses:
             found = await self.list(resource, selector=selector, metadata_only=True)
-            if isinstance(found, KubeFailure):
-                return found
             if all(_version_key(item) in self._statuses for item in found):
                 return [{"status": self._statuses[_version_key(item)], **item} for item in found]
         found = await self.list(resource, selector=selector)
-        for item in () if isinstance(found, KubeFailure) else found:
+        for item in found:
             with suppress(ValueError):  # it is too large to keep
                 self._statuses[_version_key(item)] = item.get("status") or {}
         return found
@@ -272,8 +280,6 @@ class KubeClient(RestClient):
         response = await self._request(
             "DELETE", resource, meta.get("namespace", ""), meta["name"], content=options, media=JSON
         )
-        if isinstance(response, KubeFailure):
-            return response
         # For some kinds, such as ServiceAccount, the response is the object although it is gone.
         is_deleted = response.is_success and "deletionTimestamp" not in json_body(response).get("metadata", {})
         if is_not_found(response) or is_deleted:
@@ -292,11 +298,11 @@ class KubeClient(RestClient):
 
     async def _request(
         self, method: str, resource: ApiResource, namespace: str, name: str | None, suffix: str = "", **request: Any
-    ) -> Response | KubeFailure:
+    ) -> Response:
         root = f"/apis/{resource.group}/{resource.version}" if resource.group else f"/api/{resource.version}"
         parts = [*(("namespaces", namespace) if namespace else ()), resource.plural, *(() if name is None else (name,))]
         if any(part in ("", ".", "..") or "/" in part for part in parts):  # such a part would lead to another path
-            return KubeFailure(f"{name!r} in {namespace!r} is not a valid object name", permanent=True)
+            raise RequestFailed(KubeFailure(f"{name!r} in {namespace!r} is not a valid object name", permanent=True))
         path = "/".join([root, *map(_quote_segment, parts)]) + suffix
         return await self.request(method, path, resource=resource.plural, **request)
 

@@ -10,7 +10,7 @@ from weakref import WeakValueDictionary
 
 from hooks.common.clock import Clock, wait_for_task
 from hooks.common.deadline import Deadline, current_deadline, time_left, until
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 
 BATCH_WINDOW = 0.03
 """Seconds that a request waits for more callers. One event wakes a whole family of objects within this time."""
@@ -27,10 +27,10 @@ class ReadCoalescer(Generic[Result]):
 
     def __init__(self, clock: Clock) -> None:
         self._clock = clock
-        self._waiting: dict[Hashable, tuple[asyncio.Task[Result], list[tuple[str, Deadline]]]] = {}
-        self._running: WeakValueDictionary[Hashable, asyncio.Task[Result]] = WeakValueDictionary()
+        self._waiting: dict[Hashable, tuple[asyncio.Task[Result | KubeFailure], list[tuple[str, Deadline]]]] = {}
+        self._running: WeakValueDictionary[Hashable, asyncio.Task[Result | KubeFailure]] = WeakValueDictionary()
 
-    async def join(self, key: Hashable, read: Read[Result], query: str = "") -> Result | KubeFailure:
+    async def join(self, key: Hashable, read: Read[Result], query: str = "") -> Result:
         """Returns the result of the next request with this key."""
         remaining = time_left(self._clock)
         if remaining <= BATCH_WINDOW + MAX_EXTRA_WAIT:
@@ -39,11 +39,15 @@ class ReadCoalescer(Generic[Result]):
             self._waiting[key] = asyncio.get_running_loop().create_task(self._send(key, read)), []
         task, callers = self._waiting[key]
         callers.append((query, current_deadline()))
-        await wait_for_task(task, remaining)
-        message = f"the Kubernetes API did not answer within {remaining:.0f} s"
-        return task.result() if task.done() else KubeFailure(message)
+        if not await wait_for_task(task, remaining):
+            raise RequestFailed(KubeFailure(f"the Kubernetes API did not answer within {remaining:.0f} s"))
+        result = task.result()
+        if isinstance(result, KubeFailure):
+            raise RequestFailed(result)
+        return result
 
-    async def _send(self, key: Hashable, read: Read[Result]) -> Result:
+    async def _send(self, key: Hashable, read: Read[Result]) -> Result | KubeFailure:
+        """Keeps a failure for the callers, of whom none may still be waiting."""
         try:
             await self._clock.sleep(BATCH_WINDOW)
             if earlier := self._running.get(key):
@@ -51,5 +55,8 @@ class ReadCoalescer(Generic[Result]):
         finally:
             self._running[key], callers = self._waiting.pop(key)
         queries = list(dict.fromkeys(query for query, _ in callers))
-        with until(Deadline(max(deadline.at for _, deadline in callers))):
-            return await read(queries)
+        try:
+            with until(Deadline(max(deadline.at for _, deadline in callers))):
+                return await read(queries)
+        except RequestFailed as error:
+            return error.failure

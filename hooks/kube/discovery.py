@@ -4,8 +4,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
-from hooks.common.kube_types.results import KubeFailure
-from hooks.kube.responses import json_body, to_failure
+from hooks.kube.responses import json_body, to_error
 from hooks.kube.transport import KubeTransport
 
 ACCEPT = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"
@@ -23,34 +22,29 @@ class Discovery:
         self._resources = ApiResources(())
         self._read_at: float | None = None
 
-    async def resources(self, transport: KubeTransport, fresh: bool = False) -> ApiResources | KubeFailure:
+    async def resources(self, transport: KubeTransport, fresh: bool = False) -> ApiResources:
         """Returns the served kinds. `fresh` asks the API server in any case; it answers quickly if nothing changed."""
         now = transport.time.monotonic()
         if not fresh and self._read_at is not None and now < self._read_at + CACHE_TTL:
             return self._resources
         for root in ROOTS:
-            failure = await self._read(transport, root)
-            if failure is not None:
-                return failure
+            await self._read(transport, root)
         groups = [group for _, document in self._documents.values() for group in document["items"]]
         self._resources = ApiResources(_parse_resources(groups), frozenset(_stale_groups(groups)))
         self._read_at = now
         return self._resources
 
-    async def _read(self, transport: KubeTransport, root: str) -> KubeFailure | None:
+    async def _read(self, transport: KubeTransport, root: str) -> None:
         """Reads one document again, unless it has not changed."""
         etag = self._documents.get(root, ("", {}))[0]
         headers = {"Accept": ACCEPT, **({"If-None-Match": etag} if etag else {})}
         response = await transport.request("GET", root, resource="discovery", headers=headers)
-        if isinstance(response, KubeFailure):
-            return response
         if response.status_code == 304:
-            return None
+            return
         document = json_body(response)
         if response.status_code != 200 or not isinstance(document.get("items"), list):
-            return to_failure(response)
+            raise to_error(response)
         self._documents[root] = (response.headers.get("ETag", ""), document)
-        return None
 
 
 def _parse_resources(groups: Iterable[Mapping[str, Any]]) -> Iterator[ApiResource]:

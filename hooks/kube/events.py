@@ -5,6 +5,7 @@ text, the count of the existing Event increases.
 """
 
 import hashlib
+from contextlib import suppress
 from datetime import datetime
 from typing import Any, NamedTuple
 
@@ -14,6 +15,7 @@ from hooks.common.advice.responses import without_traces
 from hooks.common.deadline import own_deadline, time_left
 from hooks.common.http import Response
 from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.times import format_time
 from hooks.kube.responses import event_text, json_body
 from hooks.kube.send_queue import SendQueue
@@ -114,6 +116,6 @@ async def _request(transport: KubeTransport, method: str, event: Raw, **request:
         path = path_of(CORE_API, "events", metadata["namespace"], None if method == "POST" else metadata["name"])
     except ValueError:
         return None
-    with own_deadline(transport.time, TIMEOUT):
-        response = await transport.request(method, path, resource="events", **request)
-    return response if isinstance(response, Response) else None
+    with own_deadline(transport.time, TIMEOUT), suppress(RequestFailed):
+        return await transport.request(method, path, resource="events", **request)
+    return None

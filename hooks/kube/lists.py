@@ -21,9 +21,9 @@ from hooks.common.http.responses import MemoryAllowance
 from hooks.common.json_depth import parse_any_depth
 from hooks.common.kube_types.labels import selector_matches
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.kube.coalescing import ReadCoalescer
-from hooks.kube.responses import SLIM_DECODER, json_body, to_failure
+from hooks.kube.responses import SLIM_DECODER, json_body, to_error
 from hooks.kube.transport import KubeTransport
 
 PAGE = 100
@@ -36,7 +36,8 @@ OBJECTS_PER_REQUEST = 20
 COUNT_TTL = 30.0
 """Seconds for which it remembers that a kind has many objects."""
 
-ListResult = list[Raw] | KubeFailure
+_Listed = list[Raw] | KubeFailure
+"""What a shared list has found for one selector. The failure of one selector does not concern the others."""
 Summarize = Callable[[Raw], Raw]
 """Returns the parts of an object that stay in memory."""
 
@@ -66,60 +67,63 @@ class KindLister:
         self._path = path
         self._plural = plural
         self._summarize = summarize
-        self._coalescer: ReadCoalescer[dict[str, ListResult]] = ReadCoalescer(clock)
+        self._coalescer: ReadCoalescer[dict[str, _Listed]] = ReadCoalescer(clock)
         self._min_count: TTLCache[None, int] = TTLCache(1, COUNT_TTL, clock.monotonic)
         self._small_page_lock = asyncio.Lock()
 
-    async def read(self, selector: str) -> ListResult:
+    async def read(self, selector: str) -> list[Raw]:
         """Returns the summaries of the objects that match the label selector; of all objects if it is empty."""
-        found = await self._coalescer.join(not selector, self._list_selectors, selector)
-        return found if isinstance(found, KubeFailure) else found[selector]
+        found = (await self._coalescer.join(not selector, self._list_selectors, selector))[selector]
+        if isinstance(found, KubeFailure):
+            raise RequestFailed(found)
+        return found
 
-    async def _list_selectors(self, selectors: Sequence[str]) -> dict[str, ListResult]:
+    async def _list_selectors(self, selectors: Sequence[str]) -> dict[str, _Listed]:
         """Answers several selectors from one list of the whole kind, unless the kind has too many objects."""
         limit = min(OBJECTS_PER_REQUEST * len(selectors), PAGE)
         if len(selectors) > 1 and limit > self._min_count.get(None, 0):
             page = await self._read_page({}, limit, selectors)
-            if isinstance(page, KubeFailure):
-                return dict.fromkeys(selectors, page)
             if not page.continue_token:
                 return dict(page.by_selector)
             self._min_count[None] = limit
         found = await asyncio.gather(*map(partial(self._read_all_pages), selectors))
         return dict(zip(selectors, found, strict=True))
 
-    async def _read_all_pages(self, selector: str) -> ListResult:
+    async def _read_all_pages(self, selector: str) -> _Listed:
         found: list[Raw] = []
         query, limit = {"labelSelector": selector} if selector else {}, PAGE
         while True:
-            page = await self._read_page(query, limit, [""])
-            if isinstance(page, KubeFailure):
-                return page
+            try:
+                page = await self._read_page(query, limit, [""])
+            except RequestFailed as error:
+                return error.failure
             found += page.by_selector[""]
             if not page.continue_token:
                 return found
             query["continue"], limit = page.continue_token, SMALL_PAGE if page.has_large_items else PAGE
 
-    async def _read_page(self, query: Mapping[str, str], limit: int, selectors: Sequence[str]) -> _Page | KubeFailure:
+    async def _read_page(self, query: Mapping[str, str], limit: int, selectors: Sequence[str]) -> _Page:
         """Reads at most `limit` objects, or a small page if these are too large."""
         allowance = None if limit == SMALL_PAGE else MemoryAllowance(MAX_PAGE_BYTES, per_value=0)
-        response = await self._request({"limit": str(limit), **query}, allowance)
-        if allowance and allowance.remaining < 0:
-            return await self._read_page(query, SMALL_PAGE, selectors)
-        if isinstance(response, KubeFailure):
-            return response
+        try:
+            response = await self._request({"limit": str(limit), **query}, allowance)
+        except RequestFailed:
+            if allowance and allowance.remaining < 0:
+                return await self._read_page(query, SMALL_PAGE, selectors)
+            raise
         page = json_body(response, _BODY_DECODER)
         if response.status_code != 200 or not page:
-            return to_failure(response)
+            raise to_error(response)
         try:
             selected = self._select(page["items"], selectors)
         except ValueError:
-            return KubeFailure("the Kubernetes API answered 200 with a list of something other than objects")
+            text = "the Kubernetes API answered 200 with a list of something other than objects"
+            raise RequestFailed(KubeFailure(text)) from None
         token = str((page.get("metadata") or {}).get("continue") or "")
         has_large_items = len(response.content) * PAGE > MAX_PAGE_BYTES * len(page["items"])
         return _Page(selected, token, has_large_items=has_large_items)
 
-    async def _request(self, query: Mapping[str, str], allowance: MemoryAllowance | None) -> Response | KubeFailure:
+    async def _request(self, query: Mapping[str, str], allowance: MemoryAllowance | None) -> Response:
         transport = self._transport.with_allowance(allowance)
         send = partial(transport.request, "GET", self._path, resource=self._plural, query=query)
         if allowance:
@@ -128,7 +132,8 @@ class KindLister:
             async with asyncio.timeout(time_left(self._transport.time)), self._small_page_lock:
                 return await send()
         except TimeoutError:
-            return KubeFailure(f"the Kubernetes API did not list the large objects among the {self._plural} in time")
+            text = f"the Kubernetes API did not list the large objects among the {self._plural} in time"
+            raise RequestFailed(KubeFailure(text)) from None
 
     def _select(self, texts: list[msgspec.Raw], selectors: Sequence[str]) -> dict[str, list[Raw]]:
         selected: dict[str, list[Raw]] = {selector: [] for selector in selectors}

@@ -6,23 +6,23 @@ import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from datetime import datetime
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any, TypeVar, cast
 
 from hooks.common.http import Response
 from hooks.common.kube_types.objects import Changes, FencedObject, Raw, dig
-from hooks.common.kube_types.results import KubeFailure, Patched, Stale
+from hooks.common.kube_types.results import KubeFailure, Patched, RequestFailed, Stale, unless_refused
 from hooks.common.kube_types.secrets import SecretValue, secret_value_of
 from hooks.kube.client import KubeClient
 from hooks.kube.coalescing import ReadCoalescer
 from hooks.kube.events import EventSender
-from hooks.kube.lists import KindLister, ListResult
+from hooks.kube.lists import KindLister
 from hooks.kube.responses import (
     SLIM_DECODER,
     is_not_found,
     is_precondition_failed,
     json_body,
     to_body,
-    to_failure,
+    to_error,
     to_object,
     to_stale,
     to_write_result,
@@ -58,7 +58,7 @@ class OwnKinds:
         self._events = EventSender(client.transport, client.manager)
         self.secrets = Secrets(client)
         self._cluster_id: str | None = None
-        self._coalescer: ReadCoalescer[Raw | KubeFailure | None] = ReadCoalescer(client.clock)
+        self._coalescer: ReadCoalescer[Raw | None] = ReadCoalescer(client.clock)
         self._summarize = summarize
         self._listers: dict[str, KindLister] = {}
 
@@ -73,15 +73,13 @@ class OwnKinds:
     async def sleep(self, seconds: float) -> None:
         await self._client.clock.sleep(seconds)
 
-    async def patch_metadata(
-        self, target: FencedObject, annotations: Changes, labels: Changes
-    ) -> Patched | Stale | KubeFailure:
+    async def patch_metadata(self, target: FencedObject, annotations: Changes, labels: Changes) -> Patched | Stale:
         """Merges annotations and labels (None removes), if the object still has this uid and resourceVersion."""
         parts = (("annotations", annotations), ("labels", labels))
         changes = {key: dict(changed) for key, changed in parts if changed}
         return await self._patch(target, changes)
 
-    async def patch_if_equal(self, plural: str, expected_object: Raw, metadata: Raw) -> Patched | KubeFailure | None:
+    async def patch_if_equal(self, plural: str, expected_object: Raw, metadata: Raw) -> Patched | None:
         """Sets fields of the metadata with a JSON patch, whose tests compare the object in the same transaction."""
         meta = expected_object["metadata"]
         expected = {f"/metadata/{name}": value for name, value in meta.items()}
@@ -90,43 +88,47 @@ class OwnKinds:
         operations += [{"op": "add", "path": f"/metadata/{name}", "value": value} for name, value in metadata.items()]
         target, query = (plural, meta["namespace"] or "", meta["name"]), {"fieldManager": self._client.manager}
         response = await self._request("PATCH", target, query=query, content=operations, media=JSON_PATCH)
-        if isinstance(response, KubeFailure):
-            return response
         if response.status_code == 200:
-            return _patched(to_body(response, SLIM_DECODER))
-        return None if response.status_code in PATCH_TEST_FAILURES else to_failure(response)
+            return Patched(to_body(response, SLIM_DECODER))
+        if response.status_code in PATCH_TEST_FAILURES:
+            return None
+        raise to_error(response)
 
-    async def set_finalizers(self, target: FencedObject, finalizers: list[str]) -> Patched | Stale | KubeFailure:
+    async def set_finalizers(self, target: FencedObject, finalizers: list[str]) -> Patched | Stale:
         """Replaces the finalizers, if the object still has this uid and resourceVersion."""
         return await self._patch(target, {"finalizers": finalizers})
 
-    async def _patch(self, target: FencedObject, changes: Mapping[str, Any]) -> Patched | Stale | KubeFailure:
+    async def _patch(self, target: FencedObject, changes: Mapping[str, Any]) -> Patched | Stale:
         """Merges into the metadata. The API server checks uid and resourceVersion (protocol §4.3)."""
         content = {"metadata": {"uid": target.uid, "resourceVersion": target.resource_version, **changes}}
         query = {"fieldManager": self._client.manager}
         response = await self._request("PATCH", target[:3], query=query, content=content, media=MERGE_PATCH)
         written = to_write_result(response, target.plural, SLIM_DECODER)
-        return written if isinstance(written, Stale) else _patched(written)
+        return written if isinstance(written, Stale) else Patched(written)
 
-    async def get_object(self, plural: str, namespace: str, name: str) -> Raw | KubeFailure | None:
+    async def get_object(self, plural: str, namespace: str, name: str) -> Raw | None:
         """Returns the live object, or None if it does not exist."""
         return to_object(await self._request("GET", (plural, namespace, name)), SLIM_DECODER)
 
-    async def get_shared(self, plural: str, namespace: str, name: str) -> Raw | KubeFailure | None:
+    async def get_shared(self, plural: str, namespace: str, name: str) -> Raw | None:
         """Returns the live object, with one request for all passes that ask at about the same time."""
         return await self._get(self._prefix, (plural, namespace, name))
 
     async def gather(self, calls: Iterable[Awaitable[Result]]) -> list[Result]:
-        """Makes the calls concurrently."""
-        return list(await asyncio.gather(*calls))
+        """Makes the calls concurrently. When all have ended, it raises the failure of the first one that has failed."""
+        results = await asyncio.gather(*calls, return_exceptions=True)
+        for result in results:
+            if isinstance(result, BaseException):
+                raise result
+        return cast(list[Result], results)
 
-    async def list_objects(self, plural: str, selector: str) -> ListResult:
+    async def list_objects(self, plural: str, selector: str) -> list[Raw]:
         """Returns all objects of a kind in all namespaces that match the label selector, if there is one."""
         if plural not in self._listers:
             self._listers[plural] = self._new_lister(plural, "")
         return await self._listers[plural].read(selector)
 
-    async def list_in_namespace(self, plural: str, namespace: str, selector: str) -> ListResult:
+    async def list_in_namespace(self, plural: str, namespace: str, selector: str) -> list[Raw]:
         """Like `list_objects`, for one namespace."""
         return await self._new_lister(plural, namespace).read(selector)
 
@@ -134,73 +136,72 @@ class OwnKinds:
         path = path_of(self._prefix, plural, namespace)
         return KindLister(self._client.transport, self._client.clock, path, plural, partial(self._summarize, plural))
 
-    async def create(self, plural: str, obj: Raw) -> Stale | KubeFailure | None:
+    async def create(self, plural: str, obj: Raw) -> Stale | None:
         """Creates an object. Returns `Stale` if its name is taken."""
         target, query = (plural, obj["metadata"]["namespace"], None), {"fieldManager": self._client.manager}
         response = await self._request("POST", target, query=query, content=obj, media=JSON)
-        if isinstance(response, KubeFailure):
-            return response
         if response.is_success:
             return None
-        return to_stale(response) if response.status_code == 409 else to_failure(response)
+        if response.status_code == 409:
+            return to_stale(response)
+        raise to_error(response)
 
-    async def delete(self, plural: str, namespace: str, name: str, uid: str) -> Stale | KubeFailure | None:
+    async def delete(self, plural: str, namespace: str, name: str, uid: str) -> Stale | None:
         """Deletes one object, if it still has this uid. Returns None also if it no longer exists."""
         options = {"apiVersion": "v1", "kind": "DeleteOptions", "preconditions": {"uid": uid}}
         response = await self._request("DELETE", (plural, namespace, name), content=options)
-        if isinstance(response, KubeFailure):
-            return response
         if response.status_code in {200, 202} or is_not_found(response):
             return None
-        return to_stale(response) if is_precondition_failed(response) else to_failure(response)
+        if is_precondition_failed(response):
+            return to_stale(response)
+        raise to_error(response)
 
-    async def get_namespace(self, name: str) -> Raw | KubeFailure | None:
+    async def get_namespace(self, name: str) -> Raw | None:
         """Returns the live Namespace, None if it does not exist."""
         return await self._get("/api/v1", ("namespaces", "", name))
 
     async def secret_value(
         self, namespace: str, name: str, key: str, secret_types: tuple[str, ...]
-    ) -> SecretValue | KubeFailure | None:
+    ) -> SecretValue | None:
         """Returns one value of a Secret, with UID and version; None unless it has this key and one of the types."""
         found = await self._get("/api/v1", ("secrets", namespace, name))
-        return secret_value_of(found, key, secret_types) if isinstance(found, dict) else found
+        return None if found is None else secret_value_of(found, key, secret_types)
 
-    async def create_secret(self, secret: Raw) -> Raw | Stale | KubeFailure:
+    async def create_secret(self, secret: Raw) -> Raw | Stale:
         return await self.secrets.create(secret)
 
-    async def cluster_id(self) -> str | KubeFailure:
+    async def cluster_id(self) -> str:
         """Returns the UID of the Namespace kube-system, the usual ID of a cluster; empty if it may not be read."""
         if self._cluster_id is None:
-            found = await self.get_namespace("kube-system")
-            if isinstance(found, KubeFailure) and not found.permanent:
-                return found
-            meta = dig(found, "metadata")
-            self._cluster_id = str((meta or {}).get("uid") or "")
+            found = None
+            with unless_refused():
+                found = await self.get_namespace("kube-system")
+            self._cluster_id = str(dig(found, "metadata", "uid") or "")
         return self._cluster_id
 
     async def plurals(self) -> frozenset[str]:
         """Returns the kinds of the group that the API server is known to serve. This needs no permission."""
-        response = await self._client.request("GET", self._prefix, resource="discovery")
-        found = {} if isinstance(response, KubeFailure) else json_body(response)
+        try:
+            found = json_body(await self._client.request("GET", self._prefix, resource="discovery"))
+        except RequestFailed:
+            return frozenset()
         return frozenset(resource["name"] for resource in found.get("resources") or ())
 
-    async def is_crd_deleting(self, plural: str) -> bool | KubeFailure:
+    async def is_crd_deleting(self, plural: str) -> bool:
         """Returns whether the CustomResourceDefinition is deleted or being deleted, and its objects with it."""
         crd_name = f"{plural}.{self._group}"
         found = await self._get(CRD_API, ("customresourcedefinitions", "", crd_name), METADATA_ONLY)
-        if isinstance(found, KubeFailure):
-            return found
         return found is None or bool((found.get("metadata") or {}).get("deletionTimestamp"))
 
     async def _get(
         self, prefix: str, target: tuple[str, str, str], headers: Mapping[str, str] | None = None
-    ) -> Raw | KubeFailure | None:
+    ) -> Raw | None:
         try:
             path = path_of(prefix, *target)
         except ValueError:
             return None  # no object can have this name
 
-        async def read(_queries: Sequence[str]) -> Raw | KubeFailure | None:
+        async def read(_queries: Sequence[str]) -> Raw | None:
             return await self._client.read(path, SLIM_DECODER, resource=target[0], headers=headers)
 
         return await self._coalescer.join(path, read)
@@ -213,16 +214,10 @@ class OwnKinds:
         """Sends the queued Events until the deadline and drops the rest."""
         await self._events.drain()
 
-    async def _request(
-        self, method: str, target: tuple[str, str, str | None], **request: Any
-    ) -> Response | KubeFailure:
+    async def _request(self, method: str, target: tuple[str, str, str | None], **request: Any) -> Response:
         plural, namespace, name = target
         try:
             path = path_of(self._prefix, plural, namespace, name)
         except ValueError as error:
-            return KubeFailure(str(error))
+            raise RequestFailed(KubeFailure(str(error))) from None
         return await self._client.request(method, path, resource=plural, **request)
-
-
-def _patched(result: Raw | KubeFailure) -> Patched | KubeFailure:
-    return result if isinstance(result, KubeFailure) else Patched(result)

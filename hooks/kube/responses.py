@@ -14,7 +14,7 @@ from hooks.common.http import Response
 from hooks.common.http.retry_after import parse_retry_after
 from hooks.common.json_depth import parse_any_depth
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure, Stale, StatusCause
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, StatusCause
 from hooks.common.kube_types.slim import SlimObject
 
 MAX_EVENT_BYTES = 1024
@@ -102,6 +102,10 @@ def to_failure(response: Response) -> KubeFailure:
     return KubeFailure(text, retry_after, permanent, code, reason, message, causes, needs_grant=bool(refusal))
 
 
+def to_error(response: Response) -> RequestFailed:
+    return RequestFailed(to_failure(response))
+
+
 def _access_refusal(message: str) -> str:
     """Returns the whole refusal, if it is one. Its command is quoted, so that no line break or sentence changes it."""
     found = _ACCESS_REFUSAL.search(message)
@@ -119,29 +123,28 @@ def _message(response: Response) -> str:
     return event_text(text)
 
 
-def to_body(response: Response, parser: Decoder[Any] | None = None) -> Raw | KubeFailure:
+def to_body(response: Response, parser: Decoder[Any] | None = None) -> Raw:
     """Returns the object of a successful response."""
-    text = f"the Kubernetes API answered {response.status_code} without an object"
-    return json_body(response, parser) or KubeFailure(text)
+    if body := json_body(response, parser):
+        return body
+    raise RequestFailed(KubeFailure(f"the Kubernetes API answered {response.status_code} without an object"))
 
 
-def to_object(response: Response | KubeFailure, parser: Decoder[Any] | None = None) -> Raw | KubeFailure | None:
+def to_object(response: Response, parser: Decoder[Any] | None = None) -> Raw | None:
     """Returns the object of a GET response, or None if the object does not exist."""
-    if isinstance(response, KubeFailure):
-        return response
     if response.status_code == 200:
         return to_body(response, parser)
-    return None if is_not_found(response) else to_failure(response)
+    if is_not_found(response):
+        return None
+    raise to_error(response)
 
 
-def to_write_result(
-    response: Response | KubeFailure, plural: str, parser: Decoder[Any] | None = None
-) -> Raw | Stale | KubeFailure:
+def to_write_result(response: Response, plural: str, parser: Decoder[Any] | None = None) -> Raw | Stale:
     """Returns the written object, or `Stale` if the live object is not the one that the request describes."""
-    if isinstance(response, KubeFailure):
-        return response
     if response.is_success:
         return to_body(response, parser)
     mismatch = response.status_code == 422 and str(json_body(response).get("message")).startswith(PATCH_MISMATCH)
     is_stale = mismatch or is_precondition_failed(response) or is_not_found(response, plural)
-    return to_stale(response) if is_stale else to_failure(response)
+    if is_stale:
+        return to_stale(response)
+    raise to_error(response)

@@ -10,8 +10,8 @@ from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient, Response
 from hooks.common.http.responses import MemoryAllowance
 from hooks.common.kube_types.objects import Raw, dict_at
-from hooks.common.kube_types.results import KubeFailure, Patched, Stale
-from hooks.kube.responses import is_precondition_failed, json_body, to_failure, to_object, to_stale, to_write_result
+from hooks.common.kube_types.results import KubeFailure, Patched, RequestFailed, Stale
+from hooks.kube.responses import is_precondition_failed, json_body, to_error, to_object, to_stale, to_write_result
 from hooks.kube.transport import MERGE_PATCH, KubeTransport, Observe
 
 PAGE = 500
@@ -46,39 +46,39 @@ class RestClient:
         """Returns the API server's time."""
         return self.transport.time.now()
 
-    async def request(self, method: str, path: str, **options: Any) -> Response | KubeFailure:
+    async def request(self, method: str, path: str, **options: Any) -> Response:
         """Sends a request and returns the response with any status."""
         return await self.transport.request(method, path, **options)
 
-    async def send(self, method: str, path: str, **options: Any) -> Response | KubeFailure:
+    async def send(self, method: str, path: str, **options: Any) -> Response:
         """Like `request`, but a response without success is a failure too, whose `code` is the HTTP status."""
         response = await self.request(method, path, **options)
-        return response if isinstance(response, KubeFailure) or response.is_success else to_failure(response)
+        if not response.is_success:
+            raise to_error(response)
+        return response
 
-    async def read(self, path: str, parser: Decoder[Any] | None = None, **options: Any) -> Raw | KubeFailure | None:
+    async def read(self, path: str, parser: Decoder[Any] | None = None, **options: Any) -> Raw | None:
         """Returns the object, or None if the API server says that it does not exist. A `parser` selects its fields."""
         return to_object(await self.request("GET", path, **options), parser)
 
     async def write(
         self, method: str, path: str, resource: str, parser: Decoder[Any] | None = None, **options: Any
-    ) -> Raw | Stale | KubeFailure:
+    ) -> Raw | Stale:
         """Returns the written object, or `Stale` if it is not the expected one. `resource` is its plural."""
         query = {"fieldManager": self.manager, **options.pop("query", {})}
         return to_write_result(
             await self.request(method, path, resource=resource, query=query, **options), resource, parser
         )
 
-    async def get_path(self, path: str, headers: Mapping[str, str] | None = None) -> Raw | KubeFailure | None:
+    async def get_path(self, path: str, headers: Mapping[str, str] | None = None) -> Raw | None:
         """Returns the JSON at a path, or None for a 404: the object does not exist, or its kind is not served."""
         response = await self.request("GET", path, headers=headers)
         self.count_read(1)
-        if isinstance(response, KubeFailure):
-            return response
         return None if response.status_code == 404 else to_object(response)
 
     async def list_items(
         self, path: str, selector: str = "", headers: Mapping[str, str] | None = None, *, slim: bool = False
-    ) -> list[Raw] | KubeFailure | None:
+    ) -> list[Raw] | None:
         """Returns all objects of a collection, or None if the API server does not serve it.
 
         `slim`: their `managedFields` say only who wrote which part and when, which saves much of the memory.
@@ -87,13 +87,13 @@ class RestClient:
         query = {"limit": str(PAGE)} | ({"labelSelector": selector} if selector else {})
         while True:
             response = await self.request("GET", path, query=query, headers=headers)
-            if isinstance(response, KubeFailure):
-                return response
+            if response.status_code == 404:
+                return None
             if response.status_code != 200:
-                return None if response.status_code == 404 else to_failure(response)
+                raise to_error(response)
             page = json_body(response)
             if not page:
-                return KubeFailure("the Kubernetes API answered 200 without a list")
+                raise RequestFailed(KubeFailure("the Kubernetes API answered 200 without a list"))
             items = [item for item in page.get("items") or () if isinstance(item, dict)]
             found += map(_strip_managed_fields, items) if slim else items
             self.count_read(len(items))
@@ -102,23 +102,24 @@ class RestClient:
                 return found
             query["continue"] = str(token)
 
-    async def post(self, path: str, content: Mapping[str, Any]) -> Raw | KubeFailure | None:
+    async def post(self, path: str, content: Mapping[str, Any]) -> Raw | None:
         """Sends a review and returns the response, or None if the API server does not serve such reviews."""
-        response = await self.send("POST", path, content=content)
-        if isinstance(response, KubeFailure):
-            return None if response.code == 404 else response
+        response = await self.request("POST", path, content=content)
+        if response.status_code == 404:
+            return None
+        if not response.is_success:
+            raise to_error(response)
         return json_body(response)
 
-    async def patch_path(self, path: str, change: Mapping[str, Any], manager: str) -> Patched | Stale | KubeFailure:
+    async def patch_path(self, path: str, change: Mapping[str, Any], manager: str) -> Patched | Stale:
         """Sends a merge patch. `change` carries uid and resourceVersion, so that it applies to no other version."""
         query = {"fieldManager": manager}
         response = await self.request("PATCH", path, query=query, content=change, media=MERGE_PATCH)
-        if isinstance(response, KubeFailure):
-            return response
         if response.status_code == 200:
             return Patched(json_body(response))
-        is_stale = response.status_code == 404 or is_precondition_failed(response)
-        return to_stale(response) if is_stale else to_failure(response)
+        if response.status_code == 404 or is_precondition_failed(response):
+            return to_stale(response)
+        raise to_error(response)
 
 
 def _strip_managed_fields(item: Raw) -> Raw:

@@ -18,7 +18,7 @@ from hooks.common.http import URL, AsyncClient, HTTPError, InvalidURL, Response
 from hooks.common.http.clients import ApiServerClient
 from hooks.common.http.errors import describe_connection_error
 from hooks.common.http.responses import MemoryAllowance
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.kube.clock import ServerClock
 
 Observe = Callable[[str, str, int, float], None]
@@ -58,7 +58,7 @@ def path_of(prefix: str, plural: str, namespace: str, name: str | None = None) -
 
 
 class KubeTransport:
-    """Sends requests within a deadline. Network errors are returned, not raised."""
+    """Sends requests within a deadline. A request without a response raises `RequestFailed`."""
 
     def __init__(
         self, client: AsyncClient, clock: Clock, observe: Observe | None, allowance: MemoryAllowance | None = None
@@ -94,15 +94,15 @@ class KubeTransport:
         content: Mapping[str, Any] | Sequence[Any] | None = None,
         media: str = JSON,
         headers: Mapping[str, str] | None = None,
-    ) -> Response | KubeFailure:
-        """Returns the response with any status, or a failure if there is none. `resource` labels the metrics."""
+    ) -> Response:
+        """Returns the response with any status. `resource` labels the metrics."""
         remaining = time_left(self._clock)
         if remaining == inf:
             remaining = REQUEST_TIMEOUT
         if remaining <= 0:
-            return KubeFailure("no time was left to call the Kubernetes API")
+            raise RequestFailed(KubeFailure("no time was left to call the Kubernetes API"))
         if self._client.is_closed:
-            return KubeFailure("the operator has closed the connection")
+            raise RequestFailed(KubeFailure("the operator has closed the connection"))
         start, sent_at = self._clock.monotonic(), self._clock.now()
         parameters = "&".join([f"{_quote(name)}={_quote(value)}" for name, value in (query or {}).items()])
         target = f"{path}?{parameters}" if parameters else path
@@ -121,8 +121,9 @@ class KubeTransport:
         if self._observe is not None:
             status = response.status_code if isinstance(response, Response) else 0
             self._observe(method, resource, status, self._clock.monotonic() - start)
-        if isinstance(response, Response):
-            self.time.adjust(response.headers.get("Date"), sent_at)
+        if isinstance(response, KubeFailure):
+            raise RequestFailed(response)
+        self.time.adjust(response.headers.get("Date"), sent_at)
         return response
 
     def _send(

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from hooks.common.clock import SystemClock, system_random
-from hooks.common.deadline import Deadline
+from hooks.common.deadline import own_deadline
 from hooks.common.http import AsyncClient, clients
 from hooks.common.telemetry import Telemetry
 from hooks.common.telemetry.log import create_logger
@@ -54,7 +54,8 @@ class Replica:
     async def stop(self) -> None:
         await self._operator.limiter.drain(DRAIN_TIMEOUT)
         for close in self._operator.closing:
-            await close(Deadline(SystemClock().monotonic() + DRAIN_TIMEOUT))
+            with own_deadline(SystemClock(), DRAIN_TIMEOUT):
+                await close()
 
     def _assemble(self, **settings: Any) -> assembly.OperatorApp:
         kube, http = self._clients

@@ -9,7 +9,6 @@ import pytest
 import yaml
 
 from hooks.common.clock import SystemClock
-from hooks.common.deadline import Deadline
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import Stale
 from hooks.component.engine.act.apply import DependentWriter
@@ -63,12 +62,12 @@ async def test_an_update_that_arrives_after_the_deletion_creates_nothing(policy:
     role = role._replace(key=Key.of(body), body=body)
     async with cluster.client() as kube:
         clock = SystemClock()
-        client, deadline = KubeClient(kube, clock, "component-operator.cs.sap.com"), Deadline(clock.monotonic() + 60)
-        served = await client.resources(deadline)
+        client = KubeClient(kube, clock, "component-operator.cs.sap.com")
+        served = await client.resources()
         owner, create_namespaces = owner_id("cluster", "default", "app"), False
-        writer = DependentWriter(client, served, owner, create_namespaces, clock, deadline, Advisor(), default_kinds())
+        writer = DependentWriter(client, served, owner, create_namespaces, clock, Advisor(), default_kinds())
         create = Step(WriteAction.CREATE, build_record(role), dependent=role)  # the record is its inventory entry
         live, kind = (await writer.apply([create])).live[role.key], served.find(*role.key[:2])  # by group and kind
-        assert not isinstance(await client.delete(kind, live, deadline), Stale)
+        assert not isinstance(await client.delete(kind, live), Stale)
         result = await writer.apply([create._replace(action=WriteAction.UPDATE, live=live)])
-        assert (result.faults, await client.get(kind, "default", policy, deadline)) == ([], None)  # faults: refusals
+        assert (result.faults, await client.get(kind, "default", policy)) == ([], None)  # faults: refusals

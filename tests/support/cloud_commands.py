@@ -12,7 +12,6 @@ from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.objects.object_client import ObjectClient
 from hooks.cli.usage import usage_of
 from hooks.common.http import Response
-from hooks.common.kube_types.results import KubeFailure
 from tests.support.system import System
 
 BeforeWrite = Callable[[str, dict[str, Any]], Awaitable[Response | None]]
@@ -38,7 +37,7 @@ async def run_command(system: System, line: str, before: BeforeWrite | None = No
     """Returns the exit code. `before` sees method and arguments of each write, and may answer in the server's place."""
 
     class InterceptingClient(CommandClient):
-        async def request(self, method: str, path: str, **options: Any) -> Response | KubeFailure:
+        async def request(self, method: str, path: str, **options: Any) -> Response:
             response = await before(method, options) if before and method != "GET" else None
             return response or await super().request(method, path, **options)
 

@@ -11,13 +11,14 @@ back.
 from __future__ import annotations
 
 from datetime import timedelta
+from functools import partial
 from typing import NamedTuple
 
 from hooks.aruba.engine.act.connection_secret import SecretState, sync_secret
 from hooks.aruba.engine.act.dispatch import act
-from hooks.aruba.engine.act.outcome import Done
+from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.act.stale_calls import have_same_policies, is_at_rest
-from hooks.aruba.engine.decide.assessment import assess
+from hooks.aruba.engine.decide.assessment import Assessment, assess
 from hooks.aruba.engine.decide.rate_class import rate_limit_identity
 from hooks.aruba.engine.decide.step import Step, restrict_step
 from hooks.aruba.engine.observe.deletion.claimants import CandidateCache
@@ -57,7 +58,7 @@ from hooks.aruba.model.long_form import omitted
 from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.ports import Ports
 from hooks.common.deadline import time_limit
-from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.kube_types.results import RequestFailed, Stale
 from hooks.common.log_fields import add_log_fields
 from hooks.common.reconcile.fencing import SchemaChanged, check_fresh
 from hooks.common.reconcile.ports import PassClock
@@ -112,11 +113,11 @@ async def _run_pass(
     if may_be_stale and (retry := await _reject_stale_deletion(kind, call, ports, settings)):
         return retry
 
-    read = await _read_context(kind, catalog, call, ports, settings)
-    if isinstance(read, KubeFailure):
+    try:
+        ctx, dependents = await _read_context(kind, catalog, call, ports, settings)
+    except RequestFailed as error:
         subject = "Namespace or Project" if omitted(kind, call.parent.spec) else "Namespace"
-        return retry_kubernetes(call.parent, read, ports.clock.now(), f"cannot read the {subject}: ")
-    ctx, dependents = read
+        return retry_kubernetes(call.parent, error.failure, ports.clock.now(), f"cannot read the {subject}: ")
     add_log_fields(tenant=ctx.tenant or None)
     ctx.first_poll_delay = cache.durations.first_poll(kind, meta.uid, ctx.previous)
     ctx.shows_last_reply = freshness is CallFreshness.CURRENT
@@ -127,10 +128,10 @@ async def _run_pass(
 async def _observe_and_act(
     ctx: Context, dependents: Dependents | None, call: SyncCall, ports: Ports, cache: ReplicaCache
 ) -> Reply | SchemaChanged:
-    references = await with_boot_waits(ctx, ports.kube)
-    if isinstance(references, KubeFailure):
-        return retry_kubernetes(call.parent, references, ports.clock.now())
-    ctx.references = references
+    try:
+        ctx.references = await with_boot_waits(ctx, ports.kube)
+    except RequestFailed as error:
+        return retry_kubernetes(call.parent, error.failure, ports.clock.now())
     ports.cloud.begin_pass(rate_limit_identity(ctx))
     with time_limit(ports.clock, LOOKUP_TIMEOUT):
         observation = await _observe_cloud(ctx, ports)
@@ -147,12 +148,7 @@ async def _observe_and_act(
     assessment = assess(ctx, observation, diff, deletion, owners)
     step = restrict_step(assessment.decided_step, ctx)
 
-    outcome = diff.failure or await act(step, assessment, ports)
-    connection = await sync_secret(step, assessment, ports) if isinstance(outcome, Done | Failure) else None
-    if not isinstance(connection, SecretState):
-        if step is Step.DONE and connection:  # after any other step, a failed check must not hide what the step did
-            outcome = connection
-        connection = None
+    outcome, connection = (diff.failure, None) if diff.failure else await _carry_out(step, assessment, ports)
     if isinstance(outcome, SchemaChanged):
         return outcome
 
@@ -165,14 +161,33 @@ async def _observe_and_act(
     return reply
 
 
+async def _carry_out(
+    step: Step, assessment: Assessment, ports: Ports
+) -> tuple[Outcome | SchemaChanged, SecretState | None]:
+    """Carries out the step, and then updates the connection Secret. A problem there must not hide what a step did."""
+    try:
+        result = await act(step, assessment, ports)
+    except RequestFailed as error:
+        return error.failure, None
+    try:
+        connection = await sync_secret(step, assessment, ports) if isinstance(result, Done | Failure) else None
+    except RequestFailed as error:
+        return (error.failure if step is Step.DONE else result), None
+    if connection is None or isinstance(connection, SecretState):
+        return result, connection
+    return (connection if step is Step.DONE else result), None
+
+
 async def _find_changes(ctx: Context, observation: Observation, ports: Ports) -> Diff:
     """Compares the spec with the resource, and holds back the changes that must wait for other objects."""
     diff = with_rotation(ctx, diff_with_replacement(ctx, observation), observation.ready)
-    diff = await block_protected_detach(ctx, diff, ports.kube)
-    diff = await await_new_rules(ctx, diff, ports.kube)
-    diff = await compare_user_data(ctx, diff, observation.ready, ports.kube)
-    diff = await await_turn(ctx, diff, ports.kube)
-    return prioritize_changes(ctx, await detach_first(ctx, diff, ports.kube))
+    with_user_data = partial(compare_user_data, live=observation.ready)
+    for refine in (block_protected_detach, await_new_rules, with_user_data, await_turn, detach_first):
+        try:
+            diff = await refine(ctx, diff, ports.kube)
+        except RequestFailed as error:
+            diff = diff._replace(failure=error.failure)
+    return prioritize_changes(ctx, diff)
 
 
 async def _observe_cloud(ctx: Context, ports: Ports) -> Observation:
@@ -193,19 +208,20 @@ async def _reject_stale_deletion(
     began = call.parent.metadata.deletionTimestamp
     if began is None or ports.clock.now() < began + max(settings.deletion_delay, timedelta(seconds=2)):
         return None
-    stale = await check_fresh(ports.kube, kind.names.plural, call.parent)
-    if isinstance(stale, KubeFailure) and not stale.permanent and own_deletion_policy(call.parent.metadata) != "orphan":
-        return retry_kubernetes(call.parent, stale, ports.clock.now())
+    try:
+        stale = await check_fresh(ports.kube, kind.names.plural, call.parent)
+    except RequestFailed as error:
+        if error.failure.permanent or own_deletion_policy(call.parent.metadata) == "orphan":
+            return None
+        return retry_kubernetes(call.parent, error.failure, ports.clock.now())
     return RetryLater(1, stale.text) if isinstance(stale, Stale) else None
 
 
 async def _read_context(
     kind: Kind, catalog: Catalog, call: SyncCall, ports: Ports, settings: EngineSettings
-) -> tuple[Context, Dependents | None] | KubeFailure:
+) -> tuple[Context, Dependents | None]:
     """Returns the context, and the dependents if a deletion only waits for them. Other deletions read policies live."""
     live = await read_live_state(kind, catalog, call, settings, ports.kube)
-    if isinstance(live, KubeFailure):
-        return live
     ctx = build_context(kind, catalog, call, settings, ports.clock.now(), live)
     awaited = awaited_dependents(ctx, call.related)
     if not call.parent.metadata.deleting or ctx.previous.deletion_sent or (awaited and is_deletion_recent(ctx)):

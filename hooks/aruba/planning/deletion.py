@@ -23,7 +23,6 @@ from hooks.aruba.model.phases import GROUP
 from hooks.aruba.planning.shadow_cluster import ShadowObjects
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw, dict_at
-from hooks.common.kube_types.results import checked
 from hooks.common.times import format_time
 from hooks.common.webhook_api.requests import Parent, SyncCall
 
@@ -49,8 +48,7 @@ async def forecast_deletion(item: Raw, catalog: Catalog, objects: ShadowObjects,
     may_exist = bool(ctx.previous.resource_id or ctx.attempt.at)
     facts = DeletionFacts(ctx.goal is Goal.DELETE, deletes_children=False, may_exist=may_exist)
     lister = ObjectLister(CandidateCache(), objects)
-    found = (await observe_objects(ctx, Observation(ResourceState.NOT_CHECKED), facts, lister)).facts
-    assert found is not None, "objects in memory can always be read"
+    _, found = await observe_objects(ctx, Observation(ResourceState.NOT_CHECKED), facts, lister)
     objections = find_objections(ctx, found)
     descendants = (descendant.object for descendant in found.descendants if descendant.has_resource)
     contents = (*([ctx.as_object] if may_exist else []), *descendants)
@@ -73,7 +71,7 @@ async def _build_context(item: Raw, catalog: Catalog, objects: ShadowObjects, no
     parent = Parent.model_validate(item | {"metadata": metadata})
     call = SyncCall(parent=parent, related=objects.watch_related(objects.key(item), parent), finalizing=True)
     settings = EngineSettings(default_policies=_default_policies(item), deletion_delay=timedelta())
-    live = checked(await read_live_state(kind, catalog, call, settings, objects))
+    live = await read_live_state(kind, catalog, call, settings, objects)
     live = await read_deletion_state(kind, catalog, parent, live, objects)
     return build_context(kind, catalog, call, settings, now, live)
 

@@ -24,7 +24,7 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.labels import selector_matches
 from hooks.common.kube_types.merging import merge_applied
 from hooks.common.kube_types.objects import Changes, FencedObject, Raw, raw_at, with_annotations
-from hooks.common.kube_types.results import KubeFailure, Patched, Stale
+from hooks.common.kube_types.results import Patched, Stale
 from hooks.common.kube_types.secrets import SecretValue, secret_value_of
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.webhook_api.replies import RelatedRule
@@ -361,9 +361,7 @@ class ShadowObjects(KubePort):
 
     # The methods of `KubePort`
 
-    async def patch_metadata(
-        self, target: FencedObject, annotations: Changes, labels: Changes
-    ) -> Patched | Stale | KubeFailure:
+    async def patch_metadata(self, target: FencedObject, annotations: Changes, labels: Changes) -> Patched | Stale:
         target_key = self._key_by_plural(*target[:3])
         item = self._items.get(target_key)
         if item is None or item["metadata"].get("resourceVersion") != target.resource_version:
@@ -375,41 +373,41 @@ class ShadowObjects(KubePort):
         self._write(target_key, item, meta)
         return Patched(self._items[target_key])
 
-    async def set_finalizers(self, target: FencedObject, finalizers: list[str]) -> Patched | Stale | KubeFailure:
+    async def set_finalizers(self, target: FencedObject, finalizers: list[str]) -> Patched | Stale:
         return Patched(self._items[self._key_by_plural(*target[:3])])
 
-    async def get_object(self, plural: str, namespace: str, name: str) -> Raw | KubeFailure | None:
+    async def get_object(self, plural: str, namespace: str, name: str) -> Raw | None:
         return self._items.get(self._key_by_plural(plural, namespace, name))
 
-    async def get_namespace(self, name: str) -> Raw | KubeFailure | None:
+    async def get_namespace(self, name: str) -> Raw | None:
         return self._namespaces.get(name)
 
     async def secret_value(
         self, namespace: str, name: str, key: str, secret_types: tuple[str, ...]
-    ) -> SecretValue | KubeFailure | None:
+    ) -> SecretValue | None:
         secret = self._secrets.get((namespace, name))
         if secret is not None:
             return secret_value_of(secret, key, secret_types)
         return SecretValue(b"unknown", "") if key in self._expected_keys.get((namespace, name), {key}) else None
 
-    async def create_secret(self, secret: Raw) -> Raw | Stale | KubeFailure:
+    async def create_secret(self, secret: Raw) -> Raw | Stale:
         self.expect_secret((secret["metadata"]["namespace"], secret["metadata"]["name"]), set(secret["data"]))
         return secret
 
-    async def cluster_id(self) -> str | KubeFailure:
+    async def cluster_id(self) -> str:
         return ""
 
-    async def is_crd_deleting(self, plural: str) -> bool | KubeFailure:
+    async def is_crd_deleting(self, plural: str) -> bool:
         return False
 
-    async def list_objects(self, plural: str, selector: str) -> list[Raw] | KubeFailure:
+    async def list_objects(self, plural: str, selector: str) -> list[Raw]:
         if selector.startswith("!"):
             return [self._items[key] for key in self._without_label(plural, selector[1:])]
         label, is_set, values = selector.partition(" in (")
         labels = [f"{label}={value}" for value in values.removesuffix(")").split(",")] if is_set else [selector]
         return [self._items[key] for term in dict.fromkeys(labels) for key in self._index.get((plural, term), ())]
 
-    async def delete(self, plural: str, namespace: str, name: str, uid: str) -> Stale | KubeFailure | None:
+    async def delete(self, plural: str, namespace: str, name: str, uid: str) -> Stale | None:
         self._request_deletion(self._key_by_plural(plural, namespace, name))
         return None
 

@@ -25,7 +25,6 @@ from hooks.aruba.schedules.decide import ScheduleRun, build_copy
 from hooks.aruba.schedules.observe import CloudCopies, CloudCopy, CopyState, ScheduleFacts, awaited_id
 from hooks.aruba.schedules.schedule import Schedule
 from hooks.common.deadline import time_limit
-from hooks.common.kube_types.results import KubeFailure
 from hooks.common.log_fields import add_log_fields
 from hooks.common.times import parse_time
 from hooks.common.webhook_api.requests import Parent, SyncCall
@@ -38,11 +37,9 @@ BATCH_SIZE = 10
 
 async def with_cloud_copies(
     schedule: Schedule, facts: ScheduleFacts, catalog: Catalog, settings: EngineSettings, ports: Ports
-) -> ScheduleFacts | KubeFailure:
+) -> ScheduleFacts:
     """Adds what the cloud lists in the project of the source."""
     ctx = await _context_of_new_copy(schedule, facts, catalog, settings, ports)
-    if isinstance(ctx, KubeFailure):
-        return ctx
     add_log_fields(tenant=ctx.tenant or None)
     if ctx.path is None or ctx.tenant_violations:
         return facts
@@ -57,7 +54,7 @@ async def with_cloud_copies(
 
 async def _context_of_new_copy(
     schedule: Schedule, facts: ScheduleFacts, catalog: Catalog, settings: EngineSettings, ports: Ports
-) -> Context | KubeFailure:
+) -> Context:
     """Lets the engine determine the tenant and the collection, as it does for a new copy."""
     now, source = ports.clock.now(), facts.source
     manifest = build_copy(schedule, facts, ScheduleRun(schedule.meta.name, now))
@@ -66,7 +63,7 @@ async def _context_of_new_copy(
     related = {f"{source.kind}.{API_VERSION}": {str(source.key): source.raw} if source.raw else {}}
     call = SyncCall(parent=Parent.model_validate(manifest), related=related)
     live = await read_live_state(schedule.kind, catalog, call, settings, ports.kube)
-    return live if isinstance(live, KubeFailure) else build_context(schedule.kind, catalog, call, settings, now, live)
+    return build_context(schedule.kind, catalog, call, settings, now, live)
 
 
 class _CloudSearch:
@@ -76,7 +73,7 @@ class _CloudSearch:
         self._parents = schedule.kind.collection.ids(self._path)
         self._names = tuple(filter(None, (schedule.meta.name, facts.rename.old_name)))
 
-    async def find(self, since: datetime, *, proof: bool) -> ScheduleFacts | Failure | KubeFailure:
+    async def find(self, since: datetime, *, proof: bool) -> ScheduleFacts | Failure:
         """Returns the facts with what listings show that began after this time."""
         kind, facts = self._schedule.kind, self._facts
         listing = await self._ports.cloud.list_resources(self._ctx.tenant, self._path, since, proof=proof)
@@ -84,10 +81,10 @@ class _CloudSearch:
             return listing
         rows = [row for row in listing.rows if _exists(row)]
         unclaimed = await self._without_object(kind, [row for row in rows if self._is_related(row)])
-        if not isinstance(unclaimed, list):
+        if isinstance(unclaimed, Failure):
             return unclaimed
         of_other_kinds = await self._find_other_kinds(since)
-        if not isinstance(of_other_kinds, list):
+        if isinstance(of_other_kinds, Failure):
             return of_other_kinds
         missing = tuple(CloudCopy(row, record.time) for row in unclaimed if (record := self._own_record(row)))
         times = {copy.object.id.lower() or awaited_id(copy.object): copy.time for copy in facts.copies}
@@ -96,7 +93,7 @@ class _CloudSearch:
         found = CloudCopies(managed + missing, missing, (*others, *of_other_kinds), self._parents["project"])
         return (self._with_gone(facts, rows) if listing.complete else facts)._replace(cloud=found)
 
-    async def _find_other_kinds(self, since: datetime) -> list[Live] | Failure | KubeFailure:
+    async def _find_other_kinds(self, since: datetime) -> list[Live] | Failure:
         """Returns its copies from before a change of `template.kind` that have no object."""
         found: list[Live] = []
         for kind in self._ctx.catalog.users(self._facts.source.kind):
@@ -107,20 +104,18 @@ class _CloudSearch:
             if isinstance(listing, Failure):
                 return listing
             unclaimed = await self._without_object(kind, [row for row in listing.rows if self._own_record(row)])
-            if not isinstance(unclaimed, list):
+            if isinstance(unclaimed, Failure):
                 return unclaimed
             found += unclaimed
         return found
 
-    async def _without_object(self, kind: Kind, rows: Sequence[Live]) -> list[Live] | Failure | KubeFailure:
+    async def _without_object(self, kind: Kind, rows: Sequence[Live]) -> list[Live] | Failure:
         """Returns the first of the copies that no object has: its own, and then the newest.
 
         Each is read again, because a listing may omit the tags, or show a copy that retention has just deleted.
         """
         rows = _unclaimed(rows, self._facts.neighbours, trusted=True)
         listed = await self._ports.kube.list_objects(kind.names.plural, "") if rows else []
-        if isinstance(listed, KubeFailure):
-            return listed
         rows = _unclaimed(rows, (wrap_object(kind, raw) for raw in listed), trusted=False)
         rows.sort(key=lambda row: (bool(self._own_record(row)), creation_time(row) or "", row.id), reverse=True)
         ctx, path, confirmed = self._ctx, kind.collection.at(self._parents), []

@@ -31,7 +31,7 @@ from hooks.aruba.schedules.rename import find_successor, take_over
 from hooks.aruba.schedules.report import ScheduleOutcome, agree_on_status, build_status, invalid_status, moved_status
 from hooks.aruba.schedules.schedule import Schedule, read_schedule
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale
 from hooks.common.reconcile.fencing import SchemaChanged, check_fresh
 from hooks.common.reconcile.ports import KubePort, PassClock
 from hooks.common.reconcile.requeue import retry_kubernetes
@@ -49,7 +49,7 @@ RECOVERY_DELAY = timedelta(seconds=15)
 class SchedulePort(KubePort, PassClock, Protocol):
     """The Kubernetes API and the clock, as a schedule uses them."""
 
-    async def create(self, plural: str, obj: Raw) -> Stale | KubeFailure | None:
+    async def create(self, plural: str, obj: Raw) -> Stale | None:
         """Creates an object. Returns `Stale` if its name is taken."""
 
 
@@ -58,13 +58,14 @@ def schedule_controller(
 ) -> Controller:
     async def sync(call: SyncCall) -> Reply:
         parent = call.parent
-        stale = await check_fresh(kube, SCHEDULE.plural, parent, compare_content=True)
-        if isinstance(stale, SchemaChanged):
-            parent, stale = call.with_parent(stale.raw).parent, None
-        reply = stale or await _SchedulePass(catalog, kube, cloud, settings()).run(parent)
-        if isinstance(reply, Stale):
-            return RetryLater(1, reply.text)
-        return retry_kubernetes(parent, reply, kube.now()) if isinstance(reply, KubeFailure) else reply
+        try:
+            stale = await check_fresh(kube, SCHEDULE.plural, parent, compare_content=True)
+            if isinstance(stale, SchemaChanged):
+                parent, stale = call.with_parent(stale.raw).parent, None
+            reply = stale or await _SchedulePass(catalog, kube, cloud, settings()).run(parent)
+        except RequestFailed as error:
+            return retry_kubernetes(parent, error.failure, kube.now())
+        return RetryLater(1, reply.text) if isinstance(reply, Stale) else reply
 
     async def finalize(call: SyncCall) -> Reply:
         return FinalizeReply(status=call.parent.status or {}, finalized=True)
@@ -93,101 +94,108 @@ class _SchedulePass(NamedTuple):
     cloud: CloudPort
     settings: EngineSettings
 
-    async def run(self, parent: Parent) -> SyncReply | Stale | KubeFailure:
+    async def run(self, parent: Parent) -> SyncReply | Stale:
         if parent.metadata.deleting:
             return SyncReply(status=parent.status or {})
         successor = await find_successor(parent.metadata, self.kube)
-        if not isinstance(successor, str):
+        if isinstance(successor, Stale):
             return successor
         if successor:
             return SyncReply(status=moved_status(parent, successor, self.kube.now()), resyncAfterSeconds=RETRY_AFTER)
         schedule = read_schedule(parent, self.catalog)
         if isinstance(schedule, str):
             return SyncReply(status=invalid_status(parent, schedule, self.kube.now()))
-        facts = await self._observe(schedule)
-        if not isinstance(facts, ScheduleFacts):
-            return facts
+        facts = await observe_schedule(schedule, self.catalog, self.settings, self.kube)
+        ports = Ports(self.cloud, self.kube, self.kube)
+        facts = await with_cloud_copies(schedule, facts, self.catalog, self.settings, ports)
         now = self.kube.now()
         outcome = await self._act(schedule, facts, now)
-        if not isinstance(outcome, ScheduleOutcome):
+        if isinstance(outcome, Stale):
             return outcome
         status = build_status(parent, schedule, facts, outcome, now)
         status, needs_confirmation = agree_on_status(parent.status or {}, status, facts, now)
         after = CONFIRMATION_INTERVAL if needs_confirmation else self._next_pass(status, facts, outcome, now)
         return SyncReply(status=status, resyncAfterSeconds=after)
 
-    async def _observe(self, schedule: Schedule) -> ScheduleFacts | KubeFailure:
-        facts = await observe_schedule(schedule, self.catalog, self.settings, self.kube)
-        if isinstance(facts, KubeFailure):
-            return facts
-        ports = Ports(self.cloud, self.kube, self.kube)
-        return await with_cloud_copies(schedule, facts, self.catalog, self.settings, ports)
-
-    async def _act(
-        self, schedule: Schedule, facts: ScheduleFacts, now: datetime
-    ) -> ScheduleOutcome | Stale | KubeFailure:
+    async def _act(self, schedule: Schedule, facts: ScheduleFacts, now: datetime) -> ScheduleOutcome | Stale:
         """Makes the writes of a pass. A refusal is part of the outcome; any other failure repeats the pass."""
         run = due_run(schedule, facts, now)
-        run_failure = await self._create(build_copy(schedule, facts, run)) if run else None
+        run_failure: KubeFailure | None = None
+        try:
+            if run:
+                await self._create(build_copy(schedule, facts, run))
+        except RequestFailed as error:
+            run_failure = error.failure
         kept: dict[str, str] = {}
-        failure = await self._take_over(schedule, facts) or await self._recover(schedule, facts, now)
-        failure = failure or await self._exempt_from_retention(list(outlived_copies(schedule, facts)))
-        for copy in () if failure else surplus_copies(schedule, facts, now):
-            result = reason_to_keep(copy, facts) or await self._delete(copy, facts)
-            if not isinstance(result, str):
-                failure = result._replace(text=f"cannot delete {copy.object}: {result.text}")
-                break
-            if result:
-                kept[copy.object.name] = result
+        failure: Stale | KubeFailure | None
+        try:
+            failure = await self._manage_copies(schedule, facts, now, kept)
+        except RequestFailed as error:
+            failure = error.failure
         for problem in (run_failure, failure):
-            if isinstance(problem, Stale) or (problem and not problem.permanent):
+            if isinstance(problem, Stale):
                 return problem
+            if problem and not problem.permanent:
+                raise RequestFailed(problem)
         texts = (problem.text if problem else "" for problem in (run_failure, failure))
         return ScheduleOutcome(None if run_failure else run, kept, *texts)
 
-    async def _take_over(self, schedule: Schedule, facts: ScheduleFacts) -> Stale | KubeFailure | None:
+    async def _manage_copies(
+        self, schedule: Schedule, facts: ScheduleFacts, now: datetime, kept: dict[str, str]
+    ) -> Stale | None:
+        """Takes over, recovers and deletes copies. `kept` gets the reason for each surplus copy that remains."""
+        if stale := await self._take_over(schedule, facts):
+            return stale
+        if now >= (schedule.meta.creationTimestamp or now) + RECOVERY_DELAY:
+            for manifest in recovered_objects(schedule, facts):
+                await self._create(manifest)
+        if stale := await self._exempt_from_retention(list(outlived_copies(schedule, facts))):
+            return stale
+        for copy in surplus_copies(schedule, facts, now):
+            try:
+                result = reason_to_keep(copy, facts) or await self._delete(copy, facts)
+            except RequestFailed as error:
+                raise RequestFailed(error.failure._replace(text=f"cannot delete {copy.object}: {error}")) from error
+            if isinstance(result, Stale):
+                return Stale(f"cannot delete {copy.object}: {result.text}")
+            if result:
+                kept[copy.object.name] = result
+        return None
+
+    async def _take_over(self, schedule: Schedule, facts: ScheduleFacts) -> Stale | None:
         """Finishes a rename before anything is deleted, because the relabeled copies must be read again."""
         copies = [*(copy.object for copy in facts.copies), *facts.unmanaged]
         inherited = [copy for copy in copies if copy.schedule != schedule.meta.name and not copy.deleting]
         if is_paused(facts) or not (inherited or facts.rename.unmarked):
             return None
-        failure = await take_over(schedule.meta, facts.rename.unmarked, inherited, self.kube)
-        return failure or Stale("the copies have a new label")
+        stale = await take_over(schedule.meta, facts.rename.unmarked, inherited, self.kube)
+        return stale or Stale("the copies have a new label")
 
-    async def _recover(self, schedule: Schedule, facts: ScheduleFacts, now: datetime) -> KubeFailure | None:
-        if now < (schedule.meta.creationTimestamp or now) + RECOVERY_DELAY:
-            return None
-        for manifest in recovered_objects(schedule, facts):
-            if failure := await self._create(manifest):
-                return failure
-        return None
-
-    async def _exempt_from_retention(self, copies: list[ScheduledCopy]) -> Stale | KubeFailure | None:
+    async def _exempt_from_retention(self, copies: list[ScheduledCopy]) -> Stale | None:
         """Records this before anything is deleted, because the newer copies that show it will be deleted in turn."""
         for copy in copies:
-            if failure := await patch_other(copy.object, {SCHEDULED_FOR: None}, {}, self.kube):
-                return failure
+            if stale := await patch_other(copy.object, {SCHEDULED_FOR: None}, {}, self.kube):
+                return stale
         return Stale("copies have left the retention") if copies else None
 
-    async def _create(self, manifest: Raw) -> KubeFailure | None:
+    async def _create(self, manifest: Raw) -> None:
         """Creates the object of a copy, unless another pass has done so."""
-        result = await self.kube.create(self.catalog[manifest["kind"]].names.plural, manifest)
-        if isinstance(result, KubeFailure):
-            return result._replace(
-                text=f"cannot create {manifest['kind']} {manifest['metadata']['name']}: {result.text}"
-            )
-        return None
+        try:
+            await self.kube.create(self.catalog[manifest["kind"]].names.plural, manifest)
+        except RequestFailed as error:
+            text = f"cannot create {manifest['kind']} {manifest['metadata']['name']}: {error}"
+            raise RequestFailed(error.failure._replace(text=text)) from error
 
-    async def _delete(self, copy: ScheduledCopy, facts: ScheduleFacts) -> str | Stale | KubeFailure:
+    async def _delete(self, copy: ScheduledCopy, facts: ScheduleFacts) -> str | Stale:
         """Deletes a copy, or returns the reason for keeping it."""
         obj, kube = copy.object, self.kube
         user = await find_user(copy, facts, self.catalog, kube)
         if user is not None:
-            return user if isinstance(user, KubeFailure) else f"used by {user}"
-        if failure := await patch_other(obj, release_annotations(copy), {}, kube):
-            return failure
-        result = await kube.delete(obj.kind.names.plural, obj.namespace, obj.name, obj.uid)
-        return result if isinstance(result, KubeFailure) else ""
+            return f"used by {user}"
+        if stale := await patch_other(obj, release_annotations(copy), {}, kube):
+            return stale
+        await kube.delete(obj.kind.names.plural, obj.namespace, obj.name, obj.uid)
+        return ""
 
     def _next_pass(self, status: Raw, facts: ScheduleFacts, outcome: ScheduleOutcome, now: datetime) -> float:
         times = filter(None, (parse_time(status.get(field)) for field in ("nextScheduleTime", "overdueTime")))

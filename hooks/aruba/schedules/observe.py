@@ -19,7 +19,6 @@ from hooks.aruba.model.states import StateClass, States, classify_state, has_no_
 from hooks.aruba.schedules.rename import ScheduleRename, read_rename, read_schedule_meta
 from hooks.aruba.schedules.schedule import Schedule
 from hooks.common.kube_types.conditions import condition_of
-from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.times import parse_time
 
@@ -114,28 +113,16 @@ class ScheduleFacts(NamedTuple):
 
 async def observe_schedule(
     schedule: Schedule, catalog: Catalog, settings: EngineSettings, kube: KubePort
-) -> ScheduleFacts | KubeFailure:
+) -> ScheduleFacts:
     namespace = await kube.get_namespace(schedule.namespace)
-    if isinstance(namespace, KubeFailure):
-        return namespace
     source = await _read_object(catalog[schedule.source.kind], schedule.namespace, schedule.source.name, kube)
-    if isinstance(source, KubeFailure):
-        return source
     region = await _read_region(source, catalog, kube)
-    if isinstance(region, KubeFailure):
-        return region
     annotations, defaults = namespace_annotations(namespace), settings.default_policies
     policies = read_policies(schedule.meta, annotations, defaults)
     listed = await _list_copies(schedule, catalog, kube)
-    if isinstance(listed, KubeFailure):
-        return listed
     rename = await read_rename(schedule, listed, policies.restoring, kube)
-    if isinstance(rename, KubeFailure):
-        return rename
     names = {schedule.meta.name, *[rename.old_name] * rename.takes_copies}
     abandoned = await _find_abandoned([copy for copy in listed if copy.schedule not in names], source, kube)
-    if isinstance(abandoned, KubeFailure):
-        return abandoned
     copies, unmanaged = [], []
     for copy in (copy for copy in listed if copy.schedule in names):
         if copy.kind is schedule.kind and (time := parse_time(copy.annotation(SCHEDULED_FOR))):
@@ -155,29 +142,26 @@ async def observe_schedule(
     )
 
 
-async def _list_copies(schedule: Schedule, catalog: Catalog, kube: KubePort) -> list[OtherObject] | KubeFailure:
+async def _list_copies(schedule: Schedule, catalog: Catalog, kube: KubePort) -> list[OtherObject]:
     """Lists the copies of all kinds in the Namespace, because `template.kind` may have been another one."""
     kinds, found = [kind for kind in catalog if kind.source], []
     calls = (kube.list_in_namespace(kind.names.plural, schedule.namespace, "") for kind in kinds)
     for kind, listed in zip(kinds, await kube.gather(calls), strict=True):
-        if isinstance(listed, KubeFailure):
-            return listed
         found += [copy for raw in listed if not (copy := wrap_object(kind, raw)).handed_over]
     return found
 
 
 async def _find_abandoned(
     copies: Sequence[OtherObject], source: OtherObject, kube: KubePort
-) -> tuple[OtherObject, ...] | KubeFailure:
+) -> tuple[OtherObject, ...]:
     def is_related(copy: OtherObject) -> bool:
         fields = copy.kind.uses(str(source.kind))
         return any(copy.refers_to(field.name, *source.key) or copy.is_copy_of(source) for field in fields)
 
     related, gone = [copy for copy in copies if copy.schedule and not copy.deleting and is_related(copy)], set()
     for name in sorted({copy.schedule for copy in related}):
-        if isinstance(meta := await read_schedule_meta(source.namespace, name, kube), KubeFailure):
-            return meta
-        gone |= {name} if meta is None else set()
+        if await read_schedule_meta(source.namespace, name, kube) is None:
+            gone.add(name)
     return tuple(copy for copy in related if copy.schedule in gone)
 
 
@@ -187,9 +171,7 @@ def awaited_id(copy: OtherObject) -> str:
     return (saved or copy.annotation(RESOURCE_ID).strip()).lower()
 
 
-async def find_user(
-    copy: ScheduledCopy, facts: ScheduleFacts, catalog: Catalog, kube: KubePort
-) -> OtherObject | KubeFailure | None:
+async def find_user(copy: ScheduledCopy, facts: ScheduleFacts, catalog: Catalog, kube: KubePort) -> OtherObject | None:
     """Returns an object that needs the copy."""
     user = await _find_reference(copy.object, facts, catalog, kube)
     return user or await _find_increment(copy, facts, kube)
@@ -197,24 +179,20 @@ async def find_user(
 
 async def _find_reference(
     copy: OtherObject, facts: ScheduleFacts, catalog: Catalog, kube: KubePort
-) -> OtherObject | KubeFailure | None:
+) -> OtherObject | None:
     """Returns a restore or a new volume that uses the copy, or that waits for it in the same Namespace."""
     search = RelativeSearch(kube)
     user_kinds, child_kinds = catalog.users(copy.kind), catalog.children(copy.kind)
     if found := await search.users(copy, user_kinds) or await search.children([copy], child_kinds, only_blocking=True):
-        return found if isinstance(found, KubeFailure) else found[0]
+        return found[0]
     for kind in (*user_kinds, *child_kinds):
         nearby = await kube.list_in_namespace(kind.names.plural, copy.namespace, "")
-        if isinstance(nearby, KubeFailure):
-            return nearby
         if waiting := [other for raw in nearby if _waits_for(other := wrap_object(kind, raw), copy)]:
             return waiting[0]
     return None
 
 
-async def _find_increment(
-    copy: ScheduledCopy, facts: ScheduleFacts, kube: KubePort
-) -> OtherObject | KubeFailure | None:
+async def _find_increment(copy: ScheduledCopy, facts: ScheduleFacts, kube: KubePort) -> OtherObject | None:
     """Returns a later incremental backup that may need the copy.
 
     If such a backup has no object, the copy's own deletion finds it in the cloud, and waits.
@@ -224,8 +202,6 @@ async def _find_increment(
     if increments is None or copy.state not in (CopyState.COMPLETE, CopyState.UNKNOWN):
         return None
     listed = await RelativeSearch(kube).users(source, [kind]) if source.id else []
-    if isinstance(listed, KubeFailure):
-        return listed
     (field, incremental), links = increments, {}
     for other in listed:
         if other.id and _state_of(other) not in (CopyState.FAILED, CopyState.GONE):
@@ -239,24 +215,22 @@ def _waits_for(other: OtherObject, copy: OtherObject) -> bool:
     return not other.id and any(other.refers_to(field, *copy.key) for field in fields)
 
 
-async def _read_object(kind: Kind, namespace: str, name: str, kube: KubePort) -> OtherObject | KubeFailure:
+async def _read_object(kind: Kind, namespace: str, name: str, kube: KubePort) -> OtherObject:
     """Reads the object of this name or, after a rename, its successor in the same Namespace."""
     raw = await kube.get_object(kind.names.plural, namespace, name)
-    if isinstance(raw, KubeFailure):
-        return raw
     named = OtherObject(kind, namespace, name, raw)
     found = await follow_rename(named, (), kube)
-    return found if isinstance(found, KubeFailure) or found.namespace == namespace else named
+    return found if found.namespace == namespace else named
 
 
-async def _read_region(source: OtherObject, catalog: Catalog, kube: KubePort) -> str | KubeFailure:
+async def _read_region(source: OtherObject, catalog: Catalog, kube: KubePort) -> str:
     """A database has the region of its server."""
     server = source.spec.get("dbaasReference") or {}
     if not server.get("name"):
         return str(source.spec.get("region") or "")
     namespace = server.get("namespace") or source.namespace
     found = await _read_object(catalog["DBaaS"], namespace, server["name"], kube)
-    return found if isinstance(found, KubeFailure) else str(found.spec.get("region") or "")
+    return str(found.spec.get("region") or "")
 
 
 def _state_of(copy: OtherObject) -> CopyState:

@@ -14,7 +14,7 @@ from hooks.aruba.model.moves import moved_from
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.aruba.schedules.schedule import Schedule
 from hooks.common.kube_types.object_meta import ObjectMeta
-from hooks.common.kube_types.results import KubeFailure, Patched, Stale
+from hooks.common.kube_types.results import Patched, Stale
 from hooks.common.reconcile.ports import KubePort
 
 LONGEST_RESTORE = timedelta(hours=1)
@@ -32,14 +32,14 @@ class ScheduleRename(NamedTuple):
     """The old schedule, if it does not know of the rename yet."""
 
 
-async def read_schedule_meta(namespace: str, name: str, kube: KubePort) -> ObjectMeta | KubeFailure | None:
+async def read_schedule_meta(namespace: str, name: str, kube: KubePort) -> ObjectMeta | None:
     raw = await kube.get_object(SCHEDULE.plural, namespace, name)
-    return ObjectMeta.model_validate(raw["metadata"]) if isinstance(raw, dict) else raw
+    return None if raw is None else ObjectMeta.model_validate(raw["metadata"])
 
 
 async def read_rename(
     schedule: Schedule, copies: Sequence[OtherObject], restoring: bool, kube: KubePort
-) -> ScheduleRename | KubeFailure:
+) -> ScheduleRename:
     """Reads the old schedule. One that is not older than this one only uses the name again.
 
     A restore loses the record of a finished rename. So a restored schedule takes nothing from objects that were
@@ -49,8 +49,6 @@ async def read_rename(
     if (named := moved_from(meta)) is None:
         return ScheduleRename()
     old = await read_schedule_meta(*named, kube)
-    if isinstance(old, KubeFailure):
-        return old
     if old is not None and _successor_name(old) == meta.name:
         return ScheduleRename(named.name, takes_copies=True)
     earlier = [old] if old else [copy.meta for copy in copies if copy.schedule == named.name]
@@ -71,26 +69,25 @@ def _age(earlier: ObjectMeta, later: ObjectMeta) -> timedelta:
 
 async def take_over(
     meta: ObjectMeta, old: ObjectMeta | None, copies: Sequence[OtherObject], kube: KubePort
-) -> Stale | KubeFailure | None:
+) -> Stale | None:
     """Stops the old schedule, and then gives its copies the label of the new one."""
-    if old and (failure := await _mark(old, meta.path, kube)):
-        return failure
+    if old and (stale := await _mark(old, meta.path, kube)):
+        return stale
     for copy in copies:
-        if failure := await patch_other(copy, {}, {SCHEDULE_LABEL: meta.name}, kube):
-            return failure
+        if stale := await patch_other(copy, {}, {SCHEDULE_LABEL: meta.name}, kube):
+            return stale
     return None
 
 
-async def find_successor(meta: ObjectMeta, kube: KubePort) -> str | Stale | KubeFailure:
+async def find_successor(meta: ObjectMeta, kube: KubePort) -> str | Stale:
     """Returns the name of the schedule that has taken this one over; empty if this one should run.
 
     If the successor is gone, the mark is removed, so that the source does not remain without new copies.
     """
     if not (name := _successor_name(meta)):
         return ""
-    successor = await read_schedule_meta(meta.namespace or "", name, kube)
-    if successor is not None:
-        return successor if isinstance(successor, KubeFailure) else name
+    if await read_schedule_meta(meta.namespace or "", name, kube) is not None:
+        return name
     return await _mark(meta, None, kube) or ""
 
 
@@ -98,7 +95,7 @@ def _successor_name(meta: ObjectMeta) -> str:
     return meta.annotations.get(HANDED_OVER, "").partition(" ")[0].partition("/")[2]
 
 
-async def _mark(old: ObjectMeta, successor: str | None, kube: KubePort) -> Stale | KubeFailure | None:
+async def _mark(old: ObjectMeta, successor: str | None, kube: KubePort) -> Stale | None:
     annotations = {HANDED_OVER: successor and f"{successor} {old.uid}"}
     outcome = await kube.patch_metadata(old.fenced(SCHEDULE.plural), annotations, {})
     return None if isinstance(outcome, Patched) else outcome

@@ -21,7 +21,7 @@ from hooks.cli.bundles.writes import (
 from hooks.cli.components.deployed import GIT_REPOSITORY, note_appliers, waits_for_users
 from hooks.cli.connection.cluster import CommandClient
 from hooks.common.kube_types.objects import Raw, dict_at, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.parsing.documents import merge_values
 from hooks.common.times import format_precise
 from hooks.component.model.names import API_VERSION, INTEGER_VALUES
@@ -220,12 +220,11 @@ class _FilesSecretWriter:
         """Deletes the Secret. Returns False if it may still exist."""
         try:
             live = await get_object(self._cluster, self._path)
-        except DeployError:
+            if live is not None and live.get("type") == secret_files.SECRET_TYPE:
+                await self._cluster.send("DELETE", self._path)
+        except (DeployError, RequestFailed):
             return False
-        if live is None or live.get("type") != secret_files.SECRET_TYPE:
-            return True
-        response = await self._cluster.request("DELETE", self._path)
-        return not isinstance(response, KubeFailure) and response.is_success
+        return True
 
 
 def _loses_templates(bundle: Bundle, live: Raw) -> bool:

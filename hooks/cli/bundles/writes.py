@@ -9,12 +9,12 @@ from typing import NamedTuple
 from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.installation.setup.detection import runs_local_mode
 from hooks.cli.installation.setup.remedies import INSTALL, RUN_BOTH_LOCALLY
-from hooks.cli.objects.object_client import CommandError
+from hooks.cli.objects.object_client import CommandError, require
 from hooks.common.advice import Subject
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.times import format_precise
 from hooks.component.model.names import RECONCILE_AT
 from hooks.component.model.remedies import CREATE_NAMESPACE
@@ -84,15 +84,14 @@ def build_release(update: WriteRequest, live: Raw) -> WriteRequest:
 async def request_retry(cluster: CommandClient, path: str) -> None:
     """Sets the annotation of the command `reconcile` on a Component. Raises `DeployError`."""
     patch = {"metadata": {"annotations": {RECONCILE_AT: format_precise(cluster.now())}}}
-    response = await cluster.patch_path(path, patch, FIELD_MANAGER)
-    if isinstance(response, KubeFailure):
-        raise DeployError(f"cannot ask the operator to try again: {response.text}")
+    await require(cluster.patch_path(path, patch, FIELD_MANAGER), "cannot ask the operator to try again", DeployError)
 
 
 async def get_object(cluster: CommandClient, path: str) -> Raw | None:
-    response = await cluster.request("GET", path)
-    if isinstance(response, KubeFailure):
-        raise DeployError(f"{response.text}. Is {cluster.server} the right cluster?")
+    try:
+        response = await cluster.request("GET", path)
+    except RequestFailed as error:
+        raise DeployError(f"{error}. Is {cluster.server} the right cluster?") from None
     if response.status_code == 404 and not is_not_found(response):
         if path.startswith(f"/apis/{flux.GROUP}/"):
             raise DeployError(
@@ -111,11 +110,10 @@ async def get_object(cluster: CommandClient, path: str) -> Raw | None:
 async def send_write(cluster: CommandClient, write: WriteRequest, **query: str) -> Raw:
     method, media = ("POST", JSON) if isinstance(write.content, dict) else ("PATCH", JSON_PATCH)
     query |= {"fieldManager": FIELD_MANAGER, "fieldValidation": "Strict"}
-    response = await cluster.request(method, write.path, query=query, content=write.content, media=media)
-    if not isinstance(response, KubeFailure) and response.is_success:
+    request = cluster.request(method, write.path, query=query, content=write.content, media=media)
+    response = await require(request, f"cannot write the {write.kind}", DeployError)
+    if response.is_success:
         return json_body(response)
-    if isinstance(response, KubeFailure):
-        raise DeployError(f"cannot write the {write.kind}: {response.text}")
     text = to_failure(response).text
     if is_not_found(response, "namespaces"):
         namespace = Subject(Key("", "Namespace", "", dig(json_body(response), "details", "name")))

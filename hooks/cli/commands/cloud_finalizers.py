@@ -13,7 +13,7 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.connection.cluster import ARUBA_API, CommandClient, meta, with_cluster
+from hooks.cli.connection.cluster import ARUBA_API, CommandClient, if_readable, meta, with_cluster
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.installation.controllers import CONTROLLERS, delete_controllers, is_in_group
 from hooks.cli.installation.operators import ARUBA
@@ -127,8 +127,8 @@ def _controller_name(kind: Kind) -> str:
 
 async def _read_controllers(cluster: CommandClient, kind: Kind | None) -> list[Raw]:
     """Returns the controllers of one kind or of all. `find_active_operators` reports if they cannot be listed."""
-    listed = await cluster.list_items(CONTROLLERS, slim=True)
-    own = [item for item in listed if is_in_group(item, ARUBA)] if isinstance(listed, list) else []
+    listed = await if_readable(cluster.list_items(CONTROLLERS, slim=True))
+    own = [item for item in listed or () if is_in_group(item, ARUBA)]
     return [item for item in own if kind is None or meta(item)["name"] == _controller_name(kind)]
 
 

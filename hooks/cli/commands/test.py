@@ -3,17 +3,17 @@
 from argparse import Namespace
 
 from hooks.cli import remedies
-from hooks.cli.connection.cluster import CommandClient, meta
+from hooks.cli.connection.cluster import CommandClient, if_readable, meta
 from hooks.cli.installation.setup.remedies import READ_LOG
 from hooks.cli.objects.arguments import run_with_objects
-from hooks.cli.objects.component_lookup import annotate_component, component_path, find_component
+from hooks.cli.objects.component_lookup import annotate_component, component_path, find_component, poll_component
 from hooks.cli.objects.keys import advise_command
 from hooks.cli.objects.object_client import CommandError, ObjectClient
 from hooks.cli.objects.views import message_of
 from hooks.cli.output.formatting import print_message, wrap_message
 from hooks.common.advice import Message, Subject
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.times import format_precise
 from hooks.component.model.component import Component, read_component
 from hooks.component.model.gate import waiting_release
@@ -78,10 +78,8 @@ async def _wait_for_result(cluster: CommandClient, component: Component, request
         if cluster.clock.monotonic() >= deadline:
             break
         await cluster.clock.sleep(POLL_INTERVAL)
-        raw = await cluster.get_path(component_path(component.namespace, component.name))
-        if raw is None or (isinstance(raw, KubeFailure) and raw.permanent):
-            raise CommandError(f"cannot follow the Component: {raw.text if raw else 'it was deleted'}")
-        if isinstance(raw, dict) and isinstance(found := read_component(raw), Component):
+        raw = await poll_component(cluster, component)
+        if raw and isinstance(found := read_component(raw), Component):
             live = found
             _check_progress(live, component, request)
     return live
@@ -115,9 +113,10 @@ async def _print_logs(cluster: CommandClient, component: Component, item: Item, 
         subject = Subject(item.key, cluster="the target cluster")
         print(*wrap_message(Message("", (READ_LOG.advise(subject, flags=()),))), sep="\n")
         return
-    pods = await _find_pods(cluster, item)
-    if isinstance(pods, KubeFailure):
-        print_message(f"  Its log cannot be read: {pods.text}")
+    try:
+        pods = await _find_pods(cluster, item)
+    except RequestFailed as error:
+        print_message(f"  Its log cannot be read: {error}")
         return
     for pod in pods:
         containers = [*(dig(pod, "spec", "initContainers") or ()), *(dig(pod, "spec", "containers") or ())]
@@ -127,25 +126,26 @@ async def _print_logs(cluster: CommandClient, component: Component, item: Item, 
                 print(prefix + "".join(char if char.isprintable() or char == "\t" else "?" for char in line))
 
 
-async def _find_pods(cluster: CommandClient, item: Item) -> list[Raw] | KubeFailure:
+async def _find_pods(cluster: CommandClient, item: Item) -> list[Raw]:
     """Returns the test's Pod, or the newest Pod of its Job."""
     if item.key[:2] == POD:
         found = await cluster.get_path(path_of("/api/v1", "pods", item.namespace, item.name))
-        return found if isinstance(found, KubeFailure) else [found] if found else []
+        return [found] if found else []
     listed = await cluster.list_items(path_of("/api/v1", "pods", item.namespace), f"job-name={item.name}") or []
-    if isinstance(listed, KubeFailure):
-        return listed
     return sorted(listed, key=lambda pod: meta(pod).get("creationTimestamp", ""))[-1:]
 
 
 async def _read_log(cluster: CommandClient, namespace: str, pod: str, container: str, tail: int) -> list[str]:
     query = {"container": container, "tailLines": str(tail), "limitBytes": str(MAX_LOG_BYTES)}
-    log = await cluster.send("GET", f"{path_of('/api/v1', 'pods', namespace, pod)}/log", query=query)
-    return [f"Its log cannot be read: {log.text}"] if isinstance(log, KubeFailure) else log.text.splitlines()
+    try:
+        log = await cluster.send("GET", f"{path_of('/api/v1', 'pods', namespace, pod)}/log", query=query)
+    except RequestFailed as error:
+        return [f"Its log cannot be read: {error}"]
+    return log.text.splitlines()
 
 
 async def _withdraw(cluster: CommandClient, component: Component, request: str) -> None:
     """Removes the annotation, unless somebody else has set it since."""
-    raw = await cluster.get_path(component_path(component.namespace, component.name))
-    if isinstance(raw, dict) and dig(raw, "metadata", "annotations", TEST_AT) == request:
+    raw = await if_readable(cluster.get_path(component_path(component.namespace, component.name)))
+    if dig(raw, "metadata", "annotations", TEST_AT) == request:
         await annotate_component(cluster, component, TEST_AT, None)

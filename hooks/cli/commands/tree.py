@@ -10,6 +10,7 @@ from hooks.aruba.model.failure_rules import WRITE_RULES
 from hooks.aruba.model.phases import GROUP
 from hooks.cli import remedies
 from hooks.cli.components.live_edits import LiveEditFinder, LiveEdits
+from hooks.cli.connection.cluster import if_readable
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.objects.arguments import describe_scope, is_component_plugin, run_with_objects
 from hooks.cli.objects.billable import summarize_billable
@@ -96,7 +97,7 @@ async def _add_inventory_objects(
         entries = local_entries(todo.pop())
         for key in (key for key, _ in entries if reader.objects.supports(key) and key not in visited):
             visited.add(key)
-            if isinstance(found := views.get(key) or await reader.get_view(key), ObjectView):
+            if found := views.get(key) or await if_readable(reader.get_view(key)):
                 views[key] = found
                 todo += [found] * is_component(key)
     return views
@@ -110,7 +111,7 @@ async def _read_last_copies(reader: CachedReader, views: dict[Key, ObjectView]) 
         name = dig(schedule.raw, "status", "lastCompleteCopy")
         key = schedule.key._replace(kind=kind, name=name)
         is_missing = name and key not in views and reader.objects.supports(key)
-        if is_missing and isinstance(copy := await reader.get_view(key), ObjectView):
+        if is_missing and (copy := await if_readable(reader.get_view(key))):
             copies[key] = copy
     return copies
 

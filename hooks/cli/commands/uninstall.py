@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import sys
 from argparse import Namespace
+from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from hooks.aruba.model.phases import GROUP as ARUBA_GROUP
 from hooks.cli.commands.install import requested_charts, run_with_helm
-from hooks.cli.connection.cluster import CommandClient, cluster_access, meta, with_cluster
+from hooks.cli.connection.cluster import CommandClient, cluster_access, if_readable, meta, with_cluster
 from hooks.cli.installation.controllers import CLEANUP_FINALIZER, is_kept_by_helm, read_controllers
 from hooks.cli.installation.operators import CHARTS
 from hooks.cli.installation.releases import api
@@ -19,6 +20,7 @@ from hooks.cli.installation.webhooks import belongs_to_webhooks
 from hooks.cli.objects.object_client import CommandError
 from hooks.cli.output.formatting import print_message
 from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import list_first
 from hooks.component.model.names import GROUP as COMPONENT_GROUP
 
@@ -109,9 +111,10 @@ async def _stop_webhooks(cluster: CommandClient, installation: ChartInstallation
     objects = installation.release.objects if installation.release else []
     for deployment in (item for item in objects if item["kind"] == "Deployment" and belongs_to_webhooks(item)):
         path = api.object_path(deployment)
-        await cluster.request("DELETE", path, query={"propagationPolicy": "Foreground"})
+        with suppress(RequestFailed):
+            await cluster.request("DELETE", path, query={"propagationPolicy": "Foreground"})
         end = cluster.clock.monotonic() + STOP_TIMEOUT
-        while isinstance(await cluster.get_path(path), dict) and cluster.clock.monotonic() < end:
+        while await if_readable(cluster.get_path(path)) and cluster.clock.monotonic() < end:
             await cluster.clock.sleep(POLL_INTERVAL)
 
 

@@ -6,6 +6,7 @@ from copy import copy
 from functools import partial
 
 from hooks.aruba.model.phases import GROUP
+from hooks.cli.connection.cluster import if_readable
 from hooks.cli.connection.cluster_flags import with_cluster_flags
 from hooks.cli.diagnosis import built_in, output
 from hooks.cli.diagnosis.diagnosis import Diagnosis
@@ -50,5 +51,5 @@ async def explain(objects: ObjectClient, namespace: str, args: Namespace) -> int
 async def _root_causes(reader: CachedReader, diagnoses: dict[AnyKey, Diagnosis]) -> list[ObjectView]:
     """Returns the cloud objects that are not ready and wait for no other object."""
     keys = (key for key, item in diagnoses.items() if isinstance(key, Key) and not (item.ready or item.causes))
-    views = [await reader.get_view(key) for key in keys if key.group == GROUP and reader.objects.catalog.get(key.kind)]
-    return [view for view in views if isinstance(view, ObjectView)]
+    in_cloud = (key for key in keys if key.group == GROUP and reader.objects.catalog.get(key.kind))
+    return [view for key in in_cloud if (view := await if_readable(reader.get_view(key)))]

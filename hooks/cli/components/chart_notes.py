@@ -12,8 +12,8 @@ async def read_notes(cluster: CommandClient, component: Raw) -> str:
     """Returns the notes, or an empty text if there are none. Raises `CommandError` if they cannot be read."""
     meta = component["metadata"]
     name = release_secret_name(meta["name"])
-    found = await cluster.get_path(path_of("/api/v1", "secrets", meta["namespace"], name))
-    secret = require(found, f"cannot read the chart's notes in the Secret {name}")
+    path = path_of("/api/v1", "secrets", meta["namespace"], name)
+    secret = await require(cluster.get_path(path), f"cannot read the chart's notes in the Secret {name}")
     record = read_record(secret)
     if record is None or record.uid != meta["uid"]:
         return ""

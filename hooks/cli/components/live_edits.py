@@ -6,6 +6,7 @@ Start with `find_live_edits`. It only reads, and no result has the value of a fi
 from __future__ import annotations
 
 from collections.abc import Container, Iterator, Mapping
+from contextlib import suppress
 from datetime import datetime
 from typing import NamedTuple
 
@@ -13,7 +14,7 @@ from hooks.cli import remedies
 from hooks.cli.components.edit_fate import AUTOSCALED, Fate, cannot_apply, fate_of_deletion, fate_of_edit
 from hooks.cli.components.owned_objects import OwnedObjectReader
 from hooks.cli.components.revisions import current_revision, read_revision
-from hooks.cli.connection.cluster import CommandClient
+from hooks.cli.connection.cluster import CommandClient, if_readable
 from hooks.cli.objects.keys import advise_command, key_as_json
 from hooks.cli.objects.views import parse_component
 from hooks.common.advice import Advice
@@ -21,7 +22,7 @@ from hooks.common.advice.details import advice_as_json
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure, or_failure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.common.text import list_first
 from hooks.common.times import format_time
 from hooks.component.engine.decide.fields.autoscaling import scale_targets
@@ -153,11 +154,11 @@ class LiveEditFinder:
         edits: list[LiveEdit] = []
         unread: dict[str, list[str]] = {}
         for item in sorted(items, key=lambda item: item.key):
-            found = await self._check(component, item, None if isinstance(known, str) else known.get(item.key))
-            if isinstance(found, KubeFailure):
-                unread.setdefault("no permission to read" if found.permanent else found.text, []).append(str(item.key))
-            else:
-                edits += found
+            try:
+                edits += await self._check(component, item, None if isinstance(known, str) else known.get(item.key))
+            except RequestFailed as error:
+                cause = "no permission to read" if error.failure.permanent else error.failure.text
+                unread.setdefault(cause, []).append(str(item.key))
         unknown = [f"Live edits are unknown ({cause}): {list_first(names)}." for cause, names in unread.items()]
         caveat = f"Whether somebody removed a field is unknown, because {known}." if isinstance(known, str) else ""
         return LiveEdits(component, tuple(edits), tuple(unknown), caveat)
@@ -167,15 +168,15 @@ class LiveEditFinder:
         if edit.deleted:
             return []
         item, before = self._edited[edit.key]
-        after = await self._reader.read(item.key, item.version)
-        return [field for field in edit.fields if isinstance(after, dict) and may_differ(before, after, field)]
+        after = await if_readable(self._reader.read(item.key, item.version))
+        return [field for field in edit.fields if after and may_differ(before, after, field)]
 
     async def _read_kinds(self, items: list[Item]) -> None:
         if not self._has_read_kinds and any(is_custom(item.key) for item in items):
             client = KubeClient(self._cluster.client, self._cluster.clock, SAP_OPERATOR_NAME)
             served = ApiResources(await self._reader.served_kinds())
-            found = await or_failure(read_kinds(served, client))
-            self._kinds, self._has_read_kinds = self._kinds if isinstance(found, KubeFailure) else found, True
+            self._kinds = await if_readable(read_kinds(served, client)) or self._kinds
+            self._has_read_kinds = True
 
     async def _read_manifests(self, component: Component) -> Mapping[Key, Raw] | str:
         """Returns the manifests of the revision in use, or why they are not available."""
@@ -190,19 +191,17 @@ class LiveEditFinder:
             return f"revision {entry.revision} cannot be read from its Secret"
         return stored.bodies({item.key[:2] for item in component.status.inventory if not item.namespace})
 
-    async def _check(self, component: Component, item: Item, manifest: Raw | None) -> list[LiveEdit] | KubeFailure:
+    async def _check(self, component: Component, item: Item, manifest: Raw | None) -> list[LiveEdit]:
         live = await self._reader.read_metadata(item.key, item.version)
-        if isinstance(live, dict) and _find_field_edits(component, item, live, manifest, self._kinds):
-            whole = await self._reader.read(item.key, item.version)  # a value may have been changed back by hand
-            live = live if isinstance(whole, KubeFailure) else whole
-        if isinstance(live, KubeFailure):
-            return live
+        if live and _find_field_edits(component, item, live, manifest, self._kinds):
+            with suppress(RequestFailed):
+                live = await self._reader.read(item.key, item.version)  # a value may have been changed back by hand
         key, now = item.key, self._cluster.now()
         if live is None:
             expires = item.key[:2] == JOB and (manifest is None or has_ttl(manifest))
             return [] if expires else [LiveEdit(key, (), fate_of_deletion(component, item), "")]
         if not live["metadata"].get("managedFields"):
-            return KubeFailure("there are no managedFields")
+            raise RequestFailed(KubeFailure("there are no managedFields"))
         by_fate: dict[Fate, list[FieldEdit]] = {}
         for edit in _find_field_edits(component, item, live, manifest, self._kinds):
             is_autoscaled = edit.field == "spec.replicas" and await self._is_autoscaled(item.key, live, manifest)

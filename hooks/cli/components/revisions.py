@@ -2,11 +2,11 @@
 
 from base64 import b64decode
 
-from hooks.cli.connection.cluster import CommandClient
+from hooks.cli.connection.cluster import CommandClient, if_readable
 from hooks.cli.inspection.component_settings import read_installed_settings
 from hooks.cli.objects.object_client import CommandError
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.settings import SettingsWatcher
 from hooks.component.model.component import Component, keeps_history, read_component
 from hooks.component.model.faults import Fault, refused
@@ -53,35 +53,33 @@ def current_revision(component: Component) -> Revision | None:
     return find_revision(component.status.history, operation.rollback.to if operation.rollback else operation.revision)
 
 
-async def read_revision(
-    cluster: CommandClient, component: Component, entry: Revision
-) -> StoredManifests | Fault | KubeFailure:
-    """Reads the manifests of a revision from its Secret. The Component's redactor learns the secrets in them."""
+async def read_revision(cluster: CommandClient, component: Component, entry: Revision) -> StoredManifests | Fault:
+    """Returns the manifests of a revision, or why they are unknown. The Component's redactor learns their secrets."""
     if not entry.secret:
         return refused(f"revision {entry.revision} was not stored: {entry.message}")
-    found = await cluster.get_path(path_of("/api/v1", "secrets", component.namespace, entry.secret))
-    if isinstance(found, KubeFailure):
-        return found
-    key = await _read_key(cluster) if is_sealed(found) else None
-    if isinstance(key, KubeFailure):
-        return refused(
-            f"they have Secrets of other Namespaces, so they are encrypted with the operator's key: {key.text}"
-        )
+    try:
+        found = await cluster.get_path(path_of("/api/v1", "secrets", component.namespace, entry.secret))
+    except RequestFailed as error:
+        return refused(error.failure.text, error.failure.code)
+    try:
+        key = await _read_key(cluster) if is_sealed(found) else None
+    except RequestFailed as error:
+        return refused(f"they have Secrets of other Namespaces, so they are encrypted with the operator's key: {error}")
     packed = open_revision(found, entry, revision_owner(component.namespace, component.name), key)
     return unpack_manifests(packed, component.redactor) if isinstance(packed, bytes) else packed
 
 
-async def _read_key(cluster: CommandClient) -> bytes | KubeFailure | None:
+async def _read_key(cluster: CommandClient) -> bytes | None:
     variables, _ = await read_installed_settings(cluster)
     settings = SettingsWatcher(Settings, None, None, {**variables, **cluster.host.environ}).current or Settings()
     found = await cluster.get_path(path_of("/api/v1", "secrets", settings.namespace, KEY_SECRET))
-    return b64decode(dig(found, "data", "key") or "") if isinstance(found, dict) else found
+    return None if found is None else b64decode(dig(found, "data", "key") or "")
 
 
 async def read_revision_values(cluster: CommandClient, component: Component, entry: Revision) -> dict[str, str] | None:
     """Returns the digests of a revision's values, or None if they are not stored or cannot be read."""
     path = entry.secret and path_of("/api/v1", "secrets", component.namespace, entry.secret)
-    found = await cluster.get_path(path) if path else None
-    if not isinstance(found, dict) or not isinstance(verified_content(found, entry), bytes):
+    found = await if_readable(cluster.get_path(path)) if path else None
+    if found is None or not isinstance(verified_content(found, entry), bytes):
         return None
     return read_value_digests(found)

@@ -1,7 +1,7 @@
 """Reads the sources of Components, and makes Flux fetch them now."""
 
 from hooks.cli.components.fetching import SourceState, fetch_state
-from hooks.cli.connection.cluster import path_if_served
+from hooks.cli.connection.cluster import patch_existing, path_if_served
 from hooks.cli.objects.inventory import source_of
 from hooks.cli.objects.object_client import FIELD_MANAGER, POLL_INTERVAL, CommandError, ObjectClient, require
 from hooks.cli.objects.views import ObjectView
@@ -10,7 +10,7 @@ from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure, Patched
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.times import format_precise
 from hooks.component.model.source_revisions import matches_revision, short_revision
 from hooks.component.sources import flux
@@ -52,34 +52,32 @@ class SourceClient:
         """Returns why the request could not be made, or an empty text."""
         change = {"metadata": {"annotations": {flux.FETCH_REQUEST: format_precise(self._cluster.now())}}}
         path = await self._path(key)
-        assert isinstance(path, str), "the source was just read"
-        result = await self._cluster.patch_path(path, change, FIELD_MANAGER)
-        return "" if isinstance(result, Patched) else f"cannot ask Flux to fetch {key}: {result.text}"
+        assert path, "the source was just read"
+        try:
+            await patch_existing(self._cluster, path, change, FIELD_MANAGER)
+        except RequestFailed as error:
+            return f"cannot ask Flux to fetch {key}: {error}"
+        return ""
 
     async def _require(self, key: Key) -> Raw:
-        live = require(await self.get(key), f"cannot read {key}")
+        live = await require(self.get(key), f"cannot read {key}")
         if live is None:
             raise CommandError(f"{key} does not exist")
         return live
 
-    async def get(self, key: Key) -> Raw | KubeFailure | None:
+    async def get(self, key: Key) -> Raw | None:
         """Reads only the metadata of a Blueprint, because its files can be large."""
         path = await self._path(key)
         headers = None if key.group in FLUX_GROUPS else METADATA_ONLY
-        return await self._cluster.get_path(path, headers) if isinstance(path, str) else path
+        return await self._cluster.get_path(path, headers) if path else None
 
-    async def _path(self, key: Key) -> str | KubeFailure | None:
-        resources = self._resources or await self._cluster.resources(fresh=True)
-        if isinstance(resources, KubeFailure):
-            return resources
-        self._resources = resources
+    async def _path(self, key: Key) -> str | None:
+        resources = self._resources = self._resources or await self._cluster.resources(fresh=True)
         return path_if_served(resources, key.group, resources.find(key.group, key.kind), key.namespace, key.name)
 
 
-def describe_source(key: Key, live: Raw | KubeFailure | None) -> SourceState | None:
-    """Returns the version that a source has now, or None if the user may not read the source."""
-    if isinstance(live, KubeFailure):
-        return None if live.permanent else SourceState(message=Message(f"cannot read {key}: {live.text}"))
+def describe_source(key: Key, live: Raw | None) -> SourceState:
+    """Returns the version that a source has now."""
     if live is None:
         return SourceState(message=Message(f"{key} does not exist"))
     if key.group != flux.GROUP:

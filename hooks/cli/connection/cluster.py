@@ -10,6 +10,7 @@ import os
 import sys
 from argparse import Namespace
 from collections.abc import Awaitable, Callable, Iterable
+from typing import TypeVar
 
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
@@ -24,7 +25,7 @@ from hooks.common.clock import Clock, SystemClock
 from hooks.common.http import AsyncClient, InvalidURL
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw, dict_at, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale
 from hooks.kube import KubeClient
 from hooks.kube.kubeconfig import Impersonation, KubeconfigError
 from hooks.kube.transport import path_of
@@ -34,6 +35,8 @@ METACONTROLLER_API = "/apis/metacontroller.k8s.io/v1alpha1"
 ADMISSION_API = "/apis/admissionregistration.k8s.io/v1"
 CRD_API = "/apis/apiextensions.k8s.io/v1"
 PROGRESS_LABEL = "Objects read"
+
+Result = TypeVar("Result")
 
 
 class CommandClient(KubeClient):
@@ -56,8 +59,9 @@ class CommandClient(KubeClient):
 
     async def served_kinds(self, catalog: Catalog) -> Catalog:
         """Returns the catalog without the groups that have no CRD. Listing such a kind would return 403, not 404."""
-        found = await self.get_path(ARUBA_API) if catalog.groups else None
-        if isinstance(found, KubeFailure):
+        try:
+            found = await self.get_path(ARUBA_API) if catalog.groups else None
+        except RequestFailed:
             return catalog
         names = {dig(resource, "kind") for resource in dig(found, "resources") or ()}
         return catalog.only({kind.group for kind in catalog if str(kind) in names})
@@ -65,11 +69,39 @@ class CommandClient(KubeClient):
     async def list_kinds(
         self, kinds: Iterable[Kind], namespace: str = "", *, slim: bool = False
     ) -> dict[str, list[Raw] | KubeFailure | None]:
-        """Lists the objects of each kind in one namespace or in all. The keys are the names of the kinds."""
-        kind_list = list(kinds)
-        paths = [path_of(ARUBA_API, kind.names.plural, namespace) for kind in kind_list]
-        found = await asyncio.gather(*(self.list_items(path, slim=slim) for path in paths))
-        return {kind.names.kind: items for kind, items in zip(kind_list, found, strict=True)}
+        """Returns the objects in one namespace or in all, or why they cannot be listed, by the name of each kind."""
+
+        async def list_kind(path: str) -> list[Raw] | KubeFailure | None:
+            try:
+                return await self.list_items(path, slim=slim)
+            except RequestFailed as error:
+                return error.failure
+
+        paths = {kind.names.kind: path_of(ARUBA_API, kind.names.plural, namespace) for kind in kinds}
+        return dict(zip(paths, await asyncio.gather(*map(list_kind, paths.values())), strict=True))
+
+
+async def if_readable(read: Awaitable[Result]) -> Result | None:
+    """Returns None if the read fails. It is for results that a command can do without, and never proves an absence."""
+    try:
+        return await read
+    except RequestFailed:
+        return None
+
+
+async def is_absent(read: Awaitable[object]) -> bool:
+    """Whether the read shows that there is no such object. A failed read does not."""
+    try:
+        return await read is None
+    except RequestFailed:
+        return False
+
+
+async def patch_existing(cluster: CommandClient, path: str, change: Raw, manager: str) -> None:
+    """Sends a merge patch, for which it is a failure too if the object is gone or is not the expected one."""
+    result = await cluster.patch_path(path, change, manager)
+    if isinstance(result, Stale):
+        raise RequestFailed(KubeFailure(result.text))
 
 
 def meta(item: Raw) -> Raw:
@@ -89,15 +121,16 @@ def resource_path(resource: ApiResource, namespace: str = "", name: str | None =
 
 def path_if_served(
     resources: ApiResources, group: str, resource: ApiResource | None, namespace: str, name: str | None
-) -> str | KubeFailure | None:
+) -> str | None:
     """Like `resource_path`, for the result of a search in `resources`. None if the kind is certainly not served."""
     if resource is None:
-        failure = KubeFailure(f"the API server cannot list the kinds of {group} right now")
-        return failure if group in resources.unavailable else None
+        if group in resources.unavailable:
+            raise RequestFailed(KubeFailure(f"the API server cannot list the kinds of {group} right now"))
+        return None
     try:
         return resource_path(resource, namespace, name)
     except ValueError:
-        return KubeFailure("this name cannot be used in a request")
+        raise RequestFailed(KubeFailure("this name cannot be used in a request")) from None
 
 
 def cluster_access(args: Namespace) -> ClusterAccess:

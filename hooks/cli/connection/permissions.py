@@ -10,7 +10,7 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.connection.cluster import CommandClient
+from hooks.cli.connection.cluster import CommandClient, if_readable
 from hooks.cli.connection.published_settings import read_published_settings
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw, dig
@@ -85,8 +85,8 @@ async def read_team_permissions(cluster: CommandClient, namespace: str) -> TeamP
     user_rules = await _read_rules(cluster, namespace) if name else None
     if user_rules is None:
         return None
-    resources = await cluster.resources(fresh=True)
-    if isinstance(resources, KubeFailure):
+    resources = await if_readable(cluster.resources(fresh=True))
+    if resources is None:
         return None
     account = f"system:serviceaccount:{namespace}:{name}"
     account_rules = await _read_rules(cluster, namespace, account)
@@ -115,8 +115,8 @@ async def _read_rules(cluster: CommandClient, namespace: str, account: str = "")
         "spec": {"namespace": namespace},
     }
     headers = {"Impersonate-User": account} if account else None
-    response = await cluster.send("POST", _RULES_REVIEWS, content=review, media=JSON, headers=headers)
-    status = None if isinstance(response, KubeFailure) else json_body(response).get("status")
+    response = await if_readable(cluster.send("POST", _RULES_REVIEWS, content=review, media=JSON, headers=headers))
+    status = None if response is None else json_body(response).get("status")
     if not isinstance(status, dict) or status.get("incomplete"):
         return None
     return list(status.get("resourceRules") or ())

@@ -2,7 +2,7 @@
 
 import json
 
-from hooks.cli.connection.cluster import CommandClient
+from hooks.cli.connection.cluster import CommandClient, if_readable
 from hooks.common.kube_types.objects import dig
 
 SETTINGS_ROLE = "component-operator-settings"
@@ -12,7 +12,7 @@ _ANNOTATION = "component-operator.cs.sap.com/settings"
 
 async def read_published_settings(cluster: CommandClient) -> dict[str, str | None] | None:
     """Returns the settings by their variables, or None if none are published. A value that is None is unknown."""
-    role = await cluster.get_path(_PATH)
+    role = await if_readable(cluster.get_path(_PATH))
     try:
         published = json.loads(dig(role, "metadata", "annotations", _ANNOTATION) or "")
     except ValueError:

@@ -10,7 +10,7 @@ from hooks.cli.objects.keys import display_order, is_component, is_schedule
 from hooks.cli.objects.views import ObjectView, parse_object
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dict_at, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 
 
 def last_copy_of(schedule: ObjectView) -> list[Key]:
@@ -53,11 +53,14 @@ class FailureFinder:
             for key in await self._keys_below(todo.pop(), unread):
                 if key not in visited and self._reader.objects.supports(key):
                     visited.add(key)
-                    if isinstance(found := await self._reader.get_view(key), ObjectView):
+                    try:
+                        found = await self._reader.get_view(key)
+                    except RequestFailed:
+                        unread.append(str(key))
+                        continue
+                    if found is not None:
                         has_problem = found.failing or _needs_person(found) or _is_unhealthy(found)
                         (failing if has_problem else todo).append(found)
-                    elif found is not None:
-                        unread.append(str(key))
         return Findings(sorted(failing, key=lambda obj: display_order(obj.key)), list(dict.fromkeys(unread)))
 
     async def _keys_below(self, obj: ObjectView, unread: list[str]) -> list[Key]:
@@ -78,9 +81,13 @@ class FailureFinder:
     async def _list_by_owner(self, collection: Key) -> dict[Key | None, list[Key]] | None:
         """Returns None if the collection cannot be listed."""
         if collection not in self._by_owner:
-            listed = await self._reader.list_collection(collection)
+            try:
+                listed = await self._reader.list_collection(collection)
+            except RequestFailed:
+                self._by_owner[collection] = None
+                return None
             by_owner: dict[Key | None, list[Key]] = {}
-            for key, raw in listed.items() if isinstance(listed, dict) else ():
+            for key, raw in (listed or {}).items():
                 by_owner.setdefault(parse_object(self._reader.objects.catalog, key, raw).owner, []).append(key)
-            self._by_owner[collection] = None if isinstance(listed, KubeFailure) else by_owner
+            self._by_owner[collection] = by_owner
         return self._by_owner[collection]

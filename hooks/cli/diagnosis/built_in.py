@@ -11,7 +11,7 @@ from hooks.common.advice import Message, Subject
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig, is_deleting
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.model.keys import component_key
 from hooks.component.model.kinds import NAMESPACE, POD, SERVICE, SHORT_NAMES
 from hooks.component.model.owners import owner_of
@@ -46,7 +46,7 @@ async def examine(context: SearchContext, key: Key) -> Cause:
     is_namespace = (key.group, key.kind) == NAMESPACE
     if not is_namespace and not key.namespace:
         raise CommandError(f"-A does not find a {key.kind}: name its namespace with -n")
-    raw = require(await context.reader.get(key), f"cannot read {key}")
+    raw = await require(context.reader.get(key), f"cannot read {key}")
     if raw is None:
         scope = "" if is_namespace else f" {describe_scope(key.namespace)}"
         raise CommandError(f"there is no {key.kind} {key.name!r}{scope}")
@@ -62,8 +62,8 @@ async def examine(context: SearchContext, key: Key) -> Cause:
 
 
 async def _find_service_problem(context: SearchContext, obj: Candidate) -> Diagnosis | None:
-    found = await service.find_problem(context, obj)
-    problem = require(found, f"cannot list the Pods {describe_scope(obj.key.namespace)}")
+    scope = describe_scope(obj.key.namespace)
+    problem = await require(service.find_problem(context, obj), f"cannot list the Pods {scope}")
     if problem and problem.reason in (service.NO_PODS, service.UNKNOWN_PORT):
         # Its Component may have failed to create or update the workload.
         return problem._replace(steps=await _refer_to_component(context, obj.raw) or problem.steps)
@@ -74,11 +74,12 @@ async def _refer_to_component(context: SearchContext, raw: Raw) -> Message:
     """Names the object's Component unless that is fine. A ready object does not show that its update was refused."""
     namespace, _, name = owner_of(raw).partition("/")[2].partition("/")
     key = component_key(namespace, name)
-    component = await context.reader.get_view(key) if name else None
+    try:
+        component = await context.reader.get_view(key) if name else None
+    except RequestFailed as error:
+        return Message(f"It belongs to {key}, which cannot be read: {error}")
     if component is None:
         return Message()
-    if isinstance(component, KubeFailure):
-        return Message(f"It belongs to {key}, which cannot be read: {component.text}")
     if not component.is_healthy:
         problem = "is not Ready"
     elif dig(component.raw, "status", "unconfirmed"):

@@ -10,6 +10,7 @@ from hooks.aruba.model.remedies import KEEP_RESOURCE, OVERRIDE_MEMBER, UNDELETE_
 from hooks.aruba.model.remedies import UNDELETE as UNDELETE_OBJECT
 from hooks.aruba.schedules.report import LAST_RUN_FAILED
 from hooks.cli import remedies
+from hooks.cli.connection.cluster import if_readable
 from hooks.cli.diagnosis.below import last_copy_of
 from hooks.cli.diagnosis.diagnosis import (
     Candidate,
@@ -28,7 +29,7 @@ from hooks.common.advice import Advice, Message
 from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.model.messages import without_advice
 
 WAITING_REASONS = frozenset(
@@ -51,17 +52,19 @@ async def _find_causes(context: SearchContext, obj: ObjectView) -> list[Cause]:
     """Returns the other objects that keep this one from being ready, or from being deleted."""
     causes: dict[Key, Cause] = {}
     for key in _possible_causes(context.reader.objects.catalog, obj):
-        other = await context.reader.get_view(key)
-        if isinstance(other, KubeFailure):
-            causes[key] = unreadable_diagnosis(key, other, obj.message.cause)
-        elif other is None and not obj.deleting:
+        try:
+            other = await context.reader.get_view(key)
+        except RequestFailed as error:
+            causes[key] = unreadable_diagnosis(key, error.failure, obj.message.cause)
+            continue
+        if other is None and not obj.deleting:
             if field := next((name for name, target in obj.references if target == key), None):
                 causes[key] = await context.diagnose_missing(key, f"spec.{field}", obj.subject)
         elif other is not None and (other.deleting or (not obj.deleting and _is_blocked_by(obj, other))):
             causes[key] = Candidate(key, other.raw)
     run_failed = condition_of(obj.raw.get("status"), LAST_RUN_FAILED).get("status") == "True"
     for key in last_copy_of(obj) if is_schedule(obj.key) and run_failed else ():
-        if isinstance(copy := await context.reader.get_view(key), ObjectView) and not copy.ready:
+        if (copy := await if_readable(context.reader.get_view(key))) and not copy.ready:
             causes[key] = Candidate(key, copy.raw)
     return list(causes.values())
 

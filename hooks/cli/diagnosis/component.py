@@ -1,7 +1,7 @@
 """Examines a Component: its source, its dependencies, and its objects and hooks."""
 
 from hooks.cli.components.live_edits import LiveEditFinder, LiveEdits
-from hooks.cli.connection.cluster import meta
+from hooks.cli.connection.cluster import if_readable, meta
 from hooks.cli.diagnosis import finalizers, health_checks, remedies, workload
 from hooks.cli.diagnosis.diagnosis import (
     NOT_FOUND,
@@ -28,7 +28,7 @@ from hooks.cli.remedies import EXPLAIN, RECONCILE
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import capitalize, list_first
 from hooks.component.model.component import Component, keeps_history, read_component
 from hooks.component.model.dependencies import unmet_reason
@@ -118,7 +118,7 @@ async def with_notable_children(context: SearchContext, obj: ObjectView, diagnos
     held, edited, todo, visited = [], [], [obj], {obj.key}
     while todo and diagnosis.is_fine:
         for key in (entry.key for entry in inventory_of(todo.pop()) if is_component(entry.key)):
-            if key not in visited and isinstance(child := await context.reader.get_view(key), ObjectView):
+            if key not in visited and (child := await if_readable(context.reader.get_view(key))):
                 visited.add(key)
                 todo.append(child)
                 if dig(child.raw, "status", "gate", "waitsFor"):
@@ -163,11 +163,12 @@ async def _source_causes(context: SearchContext, obj: ObjectView) -> list[Cause]
     key = source_of(obj)
     if key is None or not (_is_about(obj, key) or obj.is_healthy):
         return []
-    found = await context.reader.get(key)
+    try:
+        found = await context.reader.get(key)
+    except RequestFailed as error:
+        return [unreadable_diagnosis(key, error.failure)] if _is_about(obj, key) else []
     if found is None:
         return [await context.diagnose_missing(key, "spec.sourceRef", obj.subject)]
-    if isinstance(found, KubeFailure):
-        return [unreadable_diagnosis(key, found)] if _is_about(obj, key) else []
     source = Candidate(key, found)
     if not _is_healthy(context, key, found):
         return [source]
@@ -180,32 +181,30 @@ async def _parent_causes(context: SearchContext, key: Key) -> list[Cause]:
 
     The search ends at a healthy parent, because the advice for its other children could be mistaken for this one's.
     """
-    parent = await context.reader.get_view(key)
-    if not isinstance(parent, ObjectView):
+    parent = await if_readable(context.reader.get_view(key))
+    if parent is None:
         return []
     return [diagnosis_of(parent, Message(), []) if parent.is_healthy else Candidate(key, parent.raw)]
 
 
 async def _outdated_daemon_sets(context: SearchContext, obj: ObjectView) -> list[Cause]:
     """Returns the DaemonSets that count as ready, although their Pods are updated only when somebody deletes them."""
-    keys = (key for key, _ in local_entries(obj))
-    found = {key: await context.reader.get(key) for key in keys if (key.group, key.kind) == workload.DAEMON_SET}
-    return [
-        Candidate(key, raw)
-        for key, raw in found.items()
-        if isinstance(raw, dict) and workload.waits_for_pod_deletion(raw)
-    ]
+    keys = (key for key, _ in local_entries(obj) if (key.group, key.kind) == workload.DAEMON_SET)
+    found = {key: await if_readable(context.reader.get(key)) for key in keys}
+    return [Candidate(key, raw) for key, raw in found.items() if raw and workload.waits_for_pod_deletion(raw)]
 
 
 async def _dependency_causes(context: SearchContext, obj: ObjectView) -> list[Cause]:
     causes: list[Cause] = []
     for key in dependencies_of(obj):
-        found = await context.reader.get(key)
+        try:
+            found = await context.reader.get(key)
+        except RequestFailed as error:
+            if _is_about(obj, key):
+                causes.append(unreadable_diagnosis(key, error.failure))
+            continue
         if found is None:
             causes.append(await context.diagnose_missing(key, "spec.dependencies", obj.subject))
-        elif isinstance(found, KubeFailure):
-            if _is_about(obj, key):
-                causes.append(unreadable_diagnosis(key, found))
         elif unmet_reason(obj.raw, found, None):
             causes.append(Candidate(key, found))
     return causes
@@ -217,8 +216,8 @@ async def _deletion_blockers(context: SearchContext, obj: ObjectView) -> list[Ca
         return []
     causes: list[Cause] = []
     for key in (key for key in obj.message.objects if is_component(key) and key != obj.key):
-        other = await context.reader.get_view(key)
-        if isinstance(other, ObjectView) and obj.key in dependencies_of(other):
+        other = await if_readable(context.reader.get_view(key))
+        if other and obj.key in dependencies_of(other):
             steps = Message("", (remedies.DROP_DEPENDENCY.advise(other.subject, dependency=obj.key.name),))
             message = Message(f"It depends on {obj.key}, which is deleted only after it.")
             blocker = diagnosis_of(other, steps, [])._replace(message=message)
@@ -249,9 +248,10 @@ async def _dependent_cause(context: SearchContext, entry: InventoryEntry, by_exp
     if isinstance(key, RemoteKey):
         steps = Message(f"It is in the cluster {key.cluster}. Inspect it there.")
         return Diagnosis(key, entry.phase, entry.reason, entry.message, steps)
-    found = await context.reader.get(key)
-    if isinstance(found, KubeFailure):
-        return unreadable_diagnosis(key, found, entry.message.cause)
+    try:
+        found = await context.reader.get(key)
+    except RequestFailed as error:
+        return unreadable_diagnosis(key, error.failure, entry.message.cause)
     if found is None:  # a failed hook may have been deleted by its policy
         return None if entry.phase == Phase.DELETING else Diagnosis(key, NOT_FOUND, message=entry.message)
     is_of_other_operator = "." in key.group and not context.reader.objects.supports(key)

@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from hooks.cli import remedies
 from hooks.cli.components.live_edits import LiveEdits
+from hooks.cli.connection.cluster import if_readable
 from hooks.cli.diagnosis.below import FailureFinder
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.keys import AnyKey, advise_command, is_component
@@ -15,7 +16,7 @@ from hooks.cli.objects.views import ObjectView
 from hooks.common.advice import Advice, Message, Subject, Tool
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.common.text import list_first
 from hooks.component.model.source_revisions import SourceRevisions
 
@@ -125,9 +126,10 @@ class SearchContext:
         return Diagnosis(key, NOT_FOUND, steps=Message(remark))
 
     async def _suggest_name(self, key: Key) -> str:
-        listing = await self.reader.list_collection(key._replace(namespace="", name=""))
-        if isinstance(listing, KubeFailure):  # few people may list all namespaces
-            listing = await self.reader.list_collection(key._replace(name=""))
-        keys = sorted(listing if isinstance(listing, dict) else (), key=lambda item: item.namespace == key.namespace)
+        try:
+            listing = await self.reader.list_collection(key._replace(namespace="", name=""))
+        except RequestFailed:  # few people may list all namespaces
+            listing = await if_readable(self.reader.list_collection(key._replace(name="")))
+        keys = sorted(listing or (), key=lambda item: item.namespace == key.namespace)
         names = {other.name: other for other in keys}
         return "".join(f" Did you mean {names[name]}?" for name in get_close_matches(key.name, names, 1))

@@ -9,7 +9,7 @@ from hooks.cli.diagnosis.diagnosis import Candidate, Diagnosis, SearchContext
 from hooks.common.advice import Message, Subject
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import list_first
 from hooks.component.model.names import FINALIZERS
 from hooks.component.model.pods import pvcs
@@ -27,9 +27,10 @@ async def diagnose(context: SearchContext, obj: Candidate) -> Diagnosis:
         step = "To keep it, deploy its files again." if is_deployed(obj.raw) else ""
         return diagnosis._replace(message=Message(str(cause)), steps=Message(step))
     if PVC_PROTECTION in finalizers:
-        pods = await context.reader.list_collection(Key("", "Pod", obj.key.namespace, ""))
-        if isinstance(pods, KubeFailure):
-            return diagnosis._replace(message=Message(f"{message}. Cannot look for the Pods that use it: {pods.text}"))
+        try:
+            pods = await context.reader.list_collection(Key("", "Pod", obj.key.namespace, ""))
+        except RequestFailed as error:
+            return diagnosis._replace(message=Message(f"{message}. Cannot look for the Pods that use it: {error}"))
         users = {key: raw for key, raw in (pods or {}).items() if (obj.key.kind, obj.key.name) in pvcs(raw)}
         if users:
             return diagnosis._replace(causes=tuple(_diagnose_user(key, raw) for key, raw in users.items()))

@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from typing import NamedTuple
 
+from hooks.cli.connection.cluster import if_readable
 from hooks.cli.diagnosis import remedies
 from hooks.cli.diagnosis.diagnosis import NOT_READY, Candidate, Diagnosis, SearchContext
 from hooks.cli.objects.inventory import inventory_of, local_entries
@@ -11,7 +12,7 @@ from hooks.cli.objects.views import ObjectView
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, is_deleting
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import capitalize, list_first
 from hooks.component.engine.observe.kstatus import ReadinessResult, in_progress
 from hooks.component.engine.observe.readiness import assess_with_check, check_input, check_result
@@ -37,8 +38,8 @@ async def with_checked_objects(context: SearchContext, obj: ObjectView, diagnosi
         for key in (entry.key for entry in inventory_of(component) if is_component(entry.key)):
             if key not in visited and obj.is_healthy:
                 visited.add(key)
-                child = await context.reader.get_view(key)
-                if isinstance(child, ObjectView) and child.is_healthy:
+                child = await if_readable(context.reader.get_view(key))
+                if child and child.is_healthy:
                     todo.append(child)
     problems = findings.problems
     if diagnosis.causes:
@@ -56,10 +57,13 @@ async def _check_objects(context: SearchContext, obj: ObjectView, findings: _Fin
         rule = rules.get((key.group, key.kind))
         if rule is None or entry.is_dropped or entry.reason == "Hook" or not entry.started:
             continue
-        raw = await context.reader.get(key)
-        if isinstance(raw, KubeFailure) and not _waits_for_checks(obj):
-            findings.unread.append(str(key))
-        if not isinstance(raw, dict) or is_deleting(raw):
+        try:
+            raw = await context.reader.get(key)
+        except RequestFailed:
+            if not _waits_for_checks(obj):
+                findings.unread.append(str(key))
+            continue
+        if raw is None or is_deleting(raw):
             continue
         found = _assess(context, key, raw, rule)
         if not found.ready:

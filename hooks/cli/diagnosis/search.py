@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from functools import partial
 
 from hooks.cli.components.live_edits import LiveEditFinder
+from hooks.cli.connection.cluster import if_readable
 from hooks.cli.connection.cluster_flags import with_cluster_flags
 from hooks.cli.diagnosis import built_in, cloud, component, output, service, workload
 from hooks.cli.diagnosis.diagnosis import Candidate, Cause, Diagnosis, SearchContext
@@ -38,7 +39,7 @@ async def diagnose_objects(
 async def describe_causes(objects: ObjectClient, key: Key, args: Namespace) -> list[str]:
     """Returns the lines that `why` prints for an object, for a command that has waited for it in vain."""
     reader = CachedReader(objects)
-    if not isinstance(raw := await reader.get(key), dict):
+    if (raw := await if_readable(reader.get(key))) is None:
         return []
     diagnoses = await find_root_causes(SearchContext(reader), [Candidate(key, raw)])
     if diagnoses[key].is_fine:  # the command has waited for something else, such as a revision

@@ -1,5 +1,6 @@
 """Examines the Pods, ports and load balancer of a Service. A Component counts a Service as ready without them."""
 
+from hooks.cli.connection.cluster import if_readable
 from hooks.cli.diagnosis import remedies, workload
 from hooks.cli.diagnosis.diagnosis import NOT_READY, Candidate, Cause, Diagnosis, SearchContext
 from hooks.cli.objects.inventory import local_entries
@@ -7,7 +8,7 @@ from hooks.cli.objects.views import ObjectView
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.component.model.kinds import DAEMON_SET, DEPLOYMENT, SERVICE, STATEFUL_SET
 from hooks.component.model.pods import blocks_workload
 
@@ -25,24 +26,22 @@ async def find_problems_of_component(context: SearchContext, component: ObjectVi
         is_elsewhere = key.namespace != component.key.namespace
         if (key.group, key.kind) != SERVICE or is_elsewhere or entry.is_dropped or entry.reason == "Hook":
             continue
-        raw = await context.reader.get(key)
-        if not isinstance(raw, dict):
+        raw = await if_readable(context.reader.get(key))
+        if raw is None:
             continue
-        problem = await find_problem(context, Candidate(key, raw))
-        if isinstance(problem, Diagnosis) and problem.reason in (NO_PODS, UNKNOWN_PORT, NO_ADDRESS):
+        problem = await if_readable(find_problem(context, Candidate(key, raw)))
+        if problem and problem.reason in (NO_PODS, UNKNOWN_PORT, NO_ADDRESS):
             problems.append(problem)
     return problems
 
 
-async def find_problem(context: SearchContext, service: Candidate) -> Diagnosis | KubeFailure | None:
-    """Returns None if the Service is fine, and the failure if the Pods cannot be listed."""
+async def find_problem(context: SearchContext, service: Candidate) -> Diagnosis | None:
+    """Returns None if the Service is fine. Raises `RequestFailed` if the Pods cannot be listed."""
     key, raw = service
     service_type = dig(raw, "spec", "type")
     problem = None
     if dig(raw, "spec", "selector") and service_type != "ExternalName":
         pods = await _select_pods(context, service)
-        if isinstance(pods, KubeFailure):
-            return pods
         problem = await _check_pods(context, service, pods) if pods else await _check_workloads(context, service)
     if problem and not problem.ready:
         return problem
@@ -52,11 +51,9 @@ async def find_problem(context: SearchContext, service: Candidate) -> Diagnosis 
     return problem
 
 
-async def _select_pods(context: SearchContext, service: Candidate) -> list[Raw] | KubeFailure:
+async def _select_pods(context: SearchContext, service: Candidate) -> list[Raw]:
     """Returns the Pods that match the selector and have not finished."""
     pods = await context.reader.list_collection(Key("", "Pod", service.key.namespace, ""))
-    if isinstance(pods, KubeFailure):
-        return pods
     active = (pod for pod in (pods or {}).values() if dig(pod, "status", "phase") not in ("Succeeded", "Failed"))
     return [pod for pod in active if _selects(service, dig(pod, "metadata", "labels") or {})]
 
@@ -99,9 +96,10 @@ async def _select_workloads(context: SearchContext, service: Candidate) -> tuple
     workloads: list[Candidate] = []
     failure = None
     for group, kind in (DEPLOYMENT, STATEFUL_SET, DAEMON_SET):
-        listed = await context.reader.list_collection(Key(group, kind, service.key.namespace, ""))
-        if isinstance(listed, KubeFailure):
-            failure = listed
+        try:
+            listed = await context.reader.list_collection(Key(group, kind, service.key.namespace, ""))
+        except RequestFailed as error:
+            failure = error.failure
             continue
         for key, raw in (listed or {}).items():
             if any(_selects(service, labels) for labels in _pod_labels(key, raw)):

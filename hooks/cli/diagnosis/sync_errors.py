@@ -2,11 +2,11 @@
 
 from datetime import datetime, timedelta
 
+from hooks.cli.connection.cluster import if_readable
 from hooks.cli.diagnosis.diagnosis import Diagnosis, SearchContext
 from hooks.cli.objects.views import ObjectView
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import one_line
 from hooks.common.times import parse_time
 from hooks.component.model.pods import event_time
@@ -20,9 +20,9 @@ _MAX_DOUBLINGS = 20
 
 async def with_sync_error(context: SearchContext, obj: ObjectView, diagnosis: Diagnosis) -> Diagnosis:
     """Adds the current error, if there is one. Events only add detail, so a failed list is ignored."""
-    events = await context.reader.list_related(Key("", "Event", obj.key.namespace, ""), obj.raw)
+    events = await if_readable(context.reader.list_related(Key("", "Event", obj.key.namespace, ""), obj.raw))
     now = context.reader.objects.cluster.now()
-    error = None if isinstance(events, KubeFailure) else _current_error(obj, events, now)
+    error = _current_error(obj, events or [], now)
     if error is None:
         return diagnosis
     text = one_line(str(error.get("message"))).removeprefix("Sync error: ").removesuffix(".")

@@ -1,5 +1,6 @@
 """Finds the changes that a Ready Component has not applied yet, because nothing has told the operator about them."""
 
+from hooks.cli.connection.cluster import if_readable
 from hooks.cli.diagnosis.diagnosis import SearchContext
 from hooks.cli.objects.inventory import source_of
 from hooks.cli.objects.keys import advise_command
@@ -21,10 +22,10 @@ async def find_unseen_inputs(context: SearchContext, obj: ObjectView, component:
     """Returns a remark with advice, or an empty message if the Component has seen all its inputs."""
     apply_now = (advise_command(obj.key, RECONCILE, verb="apply it"),)
     key = source_of(obj)
-    source = await context.reader.get(key) if key and not is_pinned(obj.raw) else None
-    if key and isinstance(source, dict) and dig(source, "spec", "suspend"):
+    source = await if_readable(context.reader.get(key)) if key and not is_pinned(obj.raw) else None
+    if key and dig(source, "spec", "suspend"):
         return Message(f"{key} is suspended, so no change arrives.", (RESUME_SOURCE.advise(Subject(key)),))
-    revision = dig(source, "status", "artifact", "revision") if isinstance(source, dict) else None
+    revision = dig(source, "status", "artifact", "revision")
     if revision not in (None, component.status.lastAttemptedRevision):
         return Message(f"Its source is at {short_revision(str(revision))}, which it has not read yet.", apply_now)
     if changed := await _changed_config(context, component):
@@ -45,8 +46,8 @@ async def _changed_config(context: SearchContext, component: Component) -> list[
     since = max(observed, context.reader.objects.cluster.now() - component.requeue_interval)
     changed = []
     for kind, name in sorted(referenced_objects(component.spec)):
-        found = await context.reader.get(key := Key("", kind, component.namespace, name))
-        entries = dig(found, "metadata", "managedFields") if isinstance(found, dict) else None
+        found = await if_readable(context.reader.get(key := Key("", kind, component.namespace, name)))
+        entries = dig(found, "metadata", "managedFields")
         times = (parse_time(entry.get("time")) for entry in entries or () if entry.get("manager") != INPUT_MANAGER)
         if any(time and time > since for time in times):
             changed.append(str(key))

@@ -3,7 +3,7 @@
 import re
 
 from hooks.cli.components.sources import find_origins
-from hooks.cli.connection.cluster import meta
+from hooks.cli.connection.cluster import if_readable, meta
 from hooks.cli.diagnosis import finalizers, remedies
 from hooks.cli.diagnosis.diagnosis import NOT_FOUND, NOT_READY, OUTDATED, Candidate, Cause, Diagnosis, SearchContext
 from hooks.cli.installation.setup.remedies import READ_LOG
@@ -11,7 +11,7 @@ from hooks.common.advice import Message, Subject
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig, is_deleting
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import capitalize
 from hooks.component.engine.observe.kstatus import ReadinessResult, in_progress
 from hooks.component.engine.observe.readiness import assess_status
@@ -59,9 +59,10 @@ async def diagnose(context: SearchContext, obj: Candidate) -> Diagnosis:
         return diagnosis._replace(reason=refusal.get("reason", ""), message=Message(refusal.get("message", "")))
     if kind == DEPLOYMENT and dig(raw, "spec", "paused"):
         return diagnosis._replace(reason="Paused", steps=Message("", (remedies.RESUME_ROLLOUT.advise(obj.subject),)))
-    causes = await _find_causes(context, obj)
-    if isinstance(causes, KubeFailure):
-        return diagnosis._replace(message=Message(f"{text}. Cannot look for further causes: {causes.text}"))
+    try:
+        causes = await _find_causes(context, obj)
+    except RequestFailed as error:
+        return diagnosis._replace(message=Message(f"{text}. Cannot look for further causes: {error}"))
     diagnosis = await _with_manual_update(context, obj, diagnosis)
     if causes or diagnosis.steps:
         return diagnosis._replace(causes=tuple(causes))
@@ -83,8 +84,8 @@ async def _with_manual_update(context: SearchContext, obj: Candidate, diagnosis:
     if kind not in (DAEMON_SET, STATEFUL_SET):
         return diagnosis
     collection = Key("", "Pod", obj.key.namespace, "")
-    owned = await context.reader.list_related(collection, obj.raw)
-    pods = sorted(owned if isinstance(owned, list) else (), key=lambda raw: meta(raw).get("creationTimestamp") or "")
+    owned = await if_readable(context.reader.list_related(collection, obj.raw))
+    pods = sorted(owned or (), key=lambda raw: meta(raw).get("creationTimestamp") or "")
     if kind == DAEMON_SET:
         if not waits_for_pod_deletion(obj.raw):
             return diagnosis
@@ -113,7 +114,7 @@ def _true_condition(raw: Raw, name: str) -> Raw:
     return condition if condition.get("status") == "True" else {}
 
 
-async def _find_causes(context: SearchContext, obj: Candidate) -> list[Cause] | KubeFailure:
+async def _find_causes(context: SearchContext, obj: Candidate) -> list[Cause]:
     kind = (obj.key.group, obj.key.kind)
     if kind == DEPLOYMENT:
         return await _replica_set_causes(context, obj)
@@ -130,32 +131,31 @@ async def find_failing_origins(context: SearchContext, source: Candidate) -> lis
         field = "spec.sourceRef" if obj.key.group == flux.GROUP else "spec.sources"
         for key in (key for key in find_origins(*obj) if key not in visited):
             visited.add(key)
-            found = await context.reader.get(key)
+            try:
+                found = await context.reader.get(key)
+            except RequestFailed:
+                continue
             if found is None:
                 causes.append(await context.diagnose_missing(key, field, obj.subject))
-            elif isinstance(found, dict) and readiness_of(context, Candidate(key, found)).ready:
+            elif readiness_of(context, Candidate(key, found)).ready:
                 chain.append(Candidate(key, found))
-            elif isinstance(found, dict):
+            else:
                 causes.append(Candidate(key, found))
     return causes
 
 
-async def _replica_set_causes(context: SearchContext, obj: Candidate) -> list[Cause] | KubeFailure:
+async def _replica_set_causes(context: SearchContext, obj: Candidate) -> list[Cause]:
     """Returns the newest ReplicaSet that is not ready. The problems of older ones end when they are scaled down."""
     collection = obj.key._replace(kind="ReplicaSet", name="")
     owned = await context.reader.list_related(collection, obj.raw)
-    if isinstance(owned, KubeFailure):
-        return owned
     owned = sorted(owned, key=lambda raw: str(dig(raw, "metadata", "annotations", REVISION_ANNOTATION) or "").zfill(20))
     sets = (Candidate(collection._replace(name=meta(raw)["name"]), raw) for raw in reversed(owned))
     newest = next((item for item in sets if not readiness_of(context, item).ready), None)
     return [newest] if newest else []
 
 
-async def _pod_causes(context: SearchContext, obj: Candidate) -> list[Cause] | KubeFailure:
+async def _pod_causes(context: SearchContext, obj: Candidate) -> list[Cause]:
     owned = await context.reader.list_related(Key("", "Pod", obj.key.namespace, ""), obj.raw)
-    if isinstance(owned, KubeFailure):
-        return owned
     return await diagnose_unready_pods(context, obj.key.namespace, owned, job=(obj.key.group, obj.key.kind) == JOB)
 
 
@@ -201,11 +201,14 @@ async def _reference_causes(context: SearchContext, obj: Candidate, reason: str,
     causes: list[Cause] = []
     for kind, name in dict.fromkeys(refs):
         key = Key("", kind, obj.key.namespace, name)
-        found = await context.reader.get(key)
+        try:
+            found = await context.reader.get(key)
+        except RequestFailed:
+            continue
         if found is None:
             steps = Message("Create it, or correct its name in the Pod template.")
             causes.append(Diagnosis(key, NOT_FOUND, steps=steps))
-        elif isinstance(found, dict) and ("", kind) == PVC and not readiness_of(context, Candidate(key, found)).ready:
+        elif ("", kind) == PVC and not readiness_of(context, Candidate(key, found)).ready:
             causes.append(Candidate(key, found))
     return causes
 
@@ -216,7 +219,7 @@ async def _list_events(context: SearchContext, obj: Candidate, *, only_warnings:
     The operator's own Events are left out. They may be about an earlier commit, and a Component shows its current
     error.
     """
-    found = await context.reader.list_related(Key("", "Event", obj.key.namespace or "default", ""), obj.raw)
-    listed = [] if isinstance(found, KubeFailure) else found
-    events = (event for event in listed if event.get("reportingComponent") != SAP_OPERATOR_NAME)
+    collection = Key("", "Event", obj.key.namespace or "default", "")
+    found = await if_readable(context.reader.list_related(collection, obj.raw))
+    events = (event for event in found or () if event.get("reportingComponent") != SAP_OPERATOR_NAME)
     return sorted((obj for obj in events if obj.get("type") == "Warning" or not only_warnings), key=event_time)[::-1]

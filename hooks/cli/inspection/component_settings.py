@@ -1,13 +1,13 @@
 """Reads the settings with which the Component operator is installed, for `doctor` and the previews."""
 
-from hooks.cli.connection.cluster import CommandClient
+from hooks.cli.connection.cluster import CommandClient, if_readable
 from hooks.cli.connection.published_settings import read_published_settings
 from hooks.cli.inspection.finding import Finding, fail, ok, skip, warn
 from hooks.cli.inspection.settings_sources import read_sources
 from hooks.cli.installation.setup import InstallMethod, OperatorSetup
 from hooks.cli.installation.setup.detection import runs_local_mode
 from hooks.cli.installation.workloads import Workload, list_workloads
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import list_first
 from hooks.component.names import NAMESPACE
 from hooks.component.settings import Settings
@@ -45,14 +45,16 @@ async def check_settings(cluster: CommandClient, setup: OperatorSetup) -> tuple[
 
 async def read_installed_settings(cluster: CommandClient) -> tuple[dict[str, str], list[str]]:
     """Returns the settings as environment variables, and notes about those that stay unknown."""
-    workloads = await list_workloads(cluster)
-    is_refused = isinstance(workloads, KubeFailure)
-    if not isinstance(workloads, list):
+    try:
+        workloads, is_refused = await list_workloads(cluster), False
+    except RequestFailed:
+        workloads, is_refused = None, True
+    if workloads is None:
         if (published := await read_published_settings(cluster)) is not None:
             known = {name: value for name, value in published.items() if value is not None}
             return known, _note_unreadable(sorted(published.keys() - known.keys()))
-        deployments = await cluster.list_items(f"/apis/apps/v1/namespaces/{NAMESPACE}/deployments")
-        workloads = [Workload("Deployment", item) for item in deployments] if isinstance(deployments, list) else []
+        deployments = await if_readable(cluster.list_items(f"/apis/apps/v1/namespaces/{NAMESPACE}/deployments"))
+        workloads = [Workload("Deployment", item) for item in deployments or ()]
     servers = [workload for workload in workloads if serves_components(workload)]
     if not servers and await runs_local_mode(cluster):
         return {}, []  # the file `env` of local mode exports its settings

@@ -1,16 +1,18 @@
 """The result of a check. A pipe gets it as one line, and a terminal gets each command on a line of its own."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Awaitable, Iterator, Mapping
 from enum import StrEnum
 from types import MappingProxyType
-from typing import NamedTuple
+from typing import NamedTuple, TypeVar
 
 from hooks.cli.installation.setup import Step
 from hooks.cli.output.colours import Colour, paint
 from hooks.cli.output.formatting import print_line, terminal_width, wrap_line, wrap_message
 from hooks.common.advice import Advice, Message
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.common.text import capitalize, list_first, one_line
+
+Result = TypeVar("Result")
 
 
 class Level(StrEnum):
@@ -84,6 +86,15 @@ def not_checked(subject: str, failure: KubeFailure | None) -> Finding:
     if failure is None:
         return skip(f"{subject} not checked: the API server does not serve this resource")
     return warn(f"{subject} not checked: {failure.text}", "check that you have permission to read it")
+
+
+async def read_for_check(read: Awaitable[Result | None], subject: str) -> Result | Finding:
+    """Returns what a check needs, or the finding that it is not possible. None means that the kind is not served."""
+    try:
+        result = await read
+    except RequestFailed as error:
+        return not_checked(subject, error.failure)
+    return not_checked(subject, None) if result is None else result
 
 
 def merge_by_fix(findings: Mapping[str, Finding]) -> Iterator[Finding]:

@@ -4,8 +4,8 @@ A problem is only a warning, because not every network plugin enforces the polic
 kinds of a network plugin are not checked.
 """
 
-from hooks.cli.connection.cluster import CommandClient, meta
-from hooks.cli.inspection.finding import Finding, not_checked, ok, warn
+from hooks.cli.connection.cluster import CommandClient, if_readable, is_absent, meta
+from hooks.cli.inspection.finding import Finding, not_checked, ok, read_for_check, warn
 from hooks.cli.inspection.network_policies import Connection, admits, isolates
 from hooks.cli.inspection.remedies import ADMIT_TO_FLUX
 from hooks.cli.installation.setup import Step
@@ -23,7 +23,7 @@ async def check_flux_access(
     cluster: CommandClient, workloads: list[Workload] | KubeFailure | None, operator: Workload | None
 ) -> list[Finding]:
     """Returns one finding for each source controller, and none in a cluster without Flux."""
-    if await cluster.get_path(f"/apis/{FLUX_API_VERSION}") is None:
+    if await is_absent(cluster.get_path(f"/apis/{FLUX_API_VERSION}")):
         return []
     if isinstance(workloads, KubeFailure):
         return [not_checked(SUBJECT, workloads)]
@@ -39,9 +39,10 @@ def _is_source_controller(workload: Workload) -> bool:
 async def _check_controller(cluster: CommandClient, controller: Workload, operator: Workload | None) -> Finding:
     name = f"Flux's source controller ({controller})"
     subject = f"NetworkPolicies of {name}"
-    listed = await cluster.list_items(f"/apis/networking.k8s.io/v1/namespaces/{controller.namespace}/networkpolicies")
-    if not isinstance(listed, list):
-        return not_checked(subject, listed)
+    path = f"/apis/networking.k8s.io/v1/namespaces/{controller.namespace}/networkpolicies"
+    listed = await read_for_check(cluster.list_items(path), subject)
+    if isinstance(listed, Finding):
+        return listed
     policies = [policy for policy in listed if isolates(policy, controller.labels)]
     if not policies:
         return ok(f"no NetworkPolicy restricts the access to {name}")
@@ -53,8 +54,8 @@ async def _check_controller(cluster: CommandClient, controller: Workload, operat
         fix = "make sure that they admit the operator on the port for artifacts"
         return warn(f"{subject} not checked: it has no container port named {ARTIFACT_PORT}", fix)
 
-    namespace = await cluster.get_path(f"/api/v1/namespaces/{operator.namespace}")
-    labels = dict_at(namespace, "metadata", "labels") if isinstance(namespace, dict) else None
+    namespace = await if_readable(cluster.get_path(f"/api/v1/namespaces/{operator.namespace}"))
+    labels = dict_at(namespace, "metadata", "labels") if namespace else None
     connection = Connection(operator.namespace, labels, operator.labels, controller.namespace, port, ARTIFACT_PORT)
     is_admitted = admits(policies, connection)
     if is_admitted:

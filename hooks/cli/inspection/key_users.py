@@ -6,18 +6,17 @@
 from collections.abc import Iterator
 
 from hooks.cli.connection.cluster import CommandClient
-from hooks.cli.inspection.finding import Finding, not_checked, ok, warn
+from hooks.cli.inspection.finding import Finding, ok, read_for_check, warn
 from hooks.cli.inspection.rbac import CLOUD_ROLE, RBAC_GROUP, WRITE_CLOUD, Grantee, Rbac, read_rbac
 from hooks.cli.inspection.teams import GUIDE, TOPIC
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 
 
 async def check_key_users(cluster: CommandClient, namespace: str) -> list[Finding]:
-    rbac = await read_rbac(cluster)
-    if isinstance(rbac, KubeFailure):
-        return [not_checked("who can use the API key", rbac)._replace(topic=TOPIC)]
+    rbac = await read_for_check(read_rbac(cluster), "who can use the API key")
+    if isinstance(rbac, Finding):
+        return [rbac._replace(topic=TOPIC)]
     return describe_key_users(rbac, namespace)
 
 

@@ -10,12 +10,11 @@ from math import ceil
 from typing import NamedTuple
 
 from hooks.cli.connection.cluster import METACONTROLLER_API, CommandClient, meta
-from hooks.cli.inspection.finding import Finding, not_checked, ok, warn
+from hooks.cli.inspection.finding import Finding, ok, read_for_check, warn
 from hooks.cli.installation.setup import OperatorSetup
 from hooks.cli.installation.workloads import Workload
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.quantities import parse_quantity
-from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.model.names import OBJECT_NAME
 from hooks.kube.rest import METADATA_LIST
@@ -87,9 +86,9 @@ async def check_memory(cluster: CommandClient, metacontroller: Workload, setup: 
     subject, limit = f"Metacontroller ({metacontroller})", memory_limit(metacontroller)
     if limit is None:
         return ok(f"{subject} has no memory limit")
-    estimate = await estimate_memory(cluster)
-    if isinstance(estimate, KubeFailure):
-        return not_checked("Metacontroller's memory", estimate)
+    estimate = await read_for_check(estimate_memory(cluster), "Metacontroller's memory")
+    if isinstance(estimate, Finding):
+        return estimate
     text = f"{subject} needs {estimate}, and its limit is {limit / MIB:,.0f} MiB"
     if estimate.peak < WARN_SHARE * limit:
         return ok(text)
@@ -108,21 +107,13 @@ def memory_limit(workload: Workload) -> float | None:
     return float(limit) if limit else None
 
 
-async def estimate_memory(cluster: CommandClient, planned: Iterable[Raw] = ()) -> MemoryEstimate | KubeFailure:
+async def estimate_memory(cluster: CommandClient, planned: Iterable[Raw] = ()) -> MemoryEstimate:
     """Estimates for the controllers of the cluster, together with those among the `planned` objects."""
     controllers = [item for item in planned if item["kind"] in ("CompositeController", "DecoratorController")]
     for plural in ("compositecontrollers", "decoratorcontrollers"):
-        listed = await cluster.list_items(f"{METACONTROLLER_API}/{plural}", slim=True)
-        if isinstance(listed, KubeFailure):
-            return listed
-        controllers += listed or ()
-    sizes = {}
-    for kind in sorted({kind for controller in controllers for kind in _cached_kinds(controller)}):
-        size = await _measure(cluster, kind)
-        if isinstance(size, KubeFailure):
-            return size
-        sizes[kind] = size
-    return MemoryEstimate(sizes)
+        controllers += await cluster.list_items(f"{METACONTROLLER_API}/{plural}", slim=True) or ()
+    kinds = sorted({kind for controller in controllers for kind in _cached_kinds(controller)})
+    return MemoryEstimate({kind: await _measure(cluster, kind) for kind in kinds})
 
 
 def _cached_kinds(controller: Raw) -> Iterator[CachedKind]:
@@ -136,22 +127,17 @@ def _cached_kinds(controller: Raw) -> Iterator[CachedKind]:
         yield SECRETS
 
 
-async def _measure(cluster: CommandClient, kind: CachedKind) -> KindSize | KubeFailure:
+async def _measure(cluster: CommandClient, kind: CachedKind) -> KindSize:
     """Counts the objects, and reads an evenly spread sample. The first page would have only the first Namespaces."""
     first = await cluster.get_path(f"{kind.path()}?limit={SAMPLE_SIZE}")
-    if isinstance(first, KubeFailure):
-        return first
     if not dig(first, "metadata", "continue"):
         return _extrapolate(dig(first, "items") or [], len(dig(first, "items") or ()))
     listed = await cluster.list_items(kind.path(), headers={"Accept": METADATA_LIST}, slim=True) or []
-    if isinstance(listed, KubeFailure):
-        return listed
     chosen = (meta(listed[index * len(listed) // SAMPLE_SIZE]) for index in range(SAMPLE_SIZE) if listed)
     sample = await run_concurrently(
         cluster.get_path(kind.path(item.get("namespace", ""), item["name"])) for item in chosen
     )
-    failure = next((item for item in sample if isinstance(item, KubeFailure)), None)
-    return failure or _extrapolate([item for item in sample if isinstance(item, dict)], len(listed))
+    return _extrapolate([item for item in sample if item is not None], len(listed))
 
 
 def _extrapolate(sample: list[Raw], count: int) -> KindSize:

@@ -5,11 +5,10 @@ from collections.abc import Iterable, Sequence
 from itertools import product
 from typing import Any, NamedTuple
 
-from hooks.cli.connection.cluster import CommandClient
-from hooks.cli.inspection.finding import Finding, fail, not_checked, ok
+from hooks.cli.connection.cluster import CommandClient, if_readable
+from hooks.cli.inspection.finding import Finding, fail, ok, read_for_check
 from hooks.cli.installation.setup import Step
 from hooks.common.kube_types.objects import dig
-from hooks.common.kube_types.results import KubeFailure
 
 REVIEWS_PATH = "/apis/authorization.k8s.io/v1/subjectaccessreviews"
 MAX_NAMED = 5
@@ -46,10 +45,10 @@ async def check_permissions(
 ) -> list[Finding]:
     """Reports which of the required permissions a service account (namespace, name) lacks."""
     label = f"service account {'/'.join(account)} of {subject}"
-    first = await review_access(cluster, account, required[0])
-    if not isinstance(first, bool):  # without permission to create reviews, all others would fail too
-        return [not_checked(f"permissions of {label}", first)]
-    rest = await asyncio.gather(*(review_access(cluster, account, permission) for permission in required[1:]))
+    first = await read_for_check(review_access(cluster, account, required[0]), f"permissions of {label}")
+    if isinstance(first, Finding):  # without permission to create reviews, all others would fail too
+        return [first]
+    rest = await asyncio.gather(*(if_readable(review_access(cluster, account, item)) for item in required[1:]))
     missing = [str(item) for item, allowed in zip(required, [first, *rest], strict=True) if allowed is False]
     if not missing:
         return [ok(f"{label} has the {len(required)} permissions that it needs")]
@@ -57,9 +56,7 @@ async def check_permissions(
     return [fail(f"{label} lacks permissions: {', '.join(missing[:MAX_NAMED])}{more}", fix)]
 
 
-async def review_access(
-    cluster: CommandClient, account: tuple[str, str], permission: Permission
-) -> bool | KubeFailure | None:
+async def review_access(cluster: CommandClient, account: tuple[str, str], permission: Permission) -> bool | None:
     """Asks whether a service account has a permission. None: the API server does not serve reviews."""
     namespace, name = account
     resource, _, subresource = permission.resource.partition("/")
@@ -75,4 +72,4 @@ async def review_access(
     }
     body = {"apiVersion": "authorization.k8s.io/v1", "kind": "SubjectAccessReview", "spec": spec}
     response = await cluster.post(REVIEWS_PATH, body)
-    return dig(response, "status", "allowed") is True if isinstance(response, dict) else response
+    return None if response is None else dig(response, "status", "allowed") is True

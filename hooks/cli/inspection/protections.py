@@ -10,11 +10,12 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import ALLOW_DELETE, DELETE_POLICY, PROTECTION
 from hooks.cli.connection.cluster import CommandClient, meta
 from hooks.cli.installation.operators import OperatorChart
-from hooks.cli.objects.object_client import require
+from hooks.cli.objects.object_client import CommandError, require
 from hooks.cli.objects.views import ObjectView, parse_cloud_object, parse_component
 from hooks.common.advice.subject import Applier
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import KubeFailure
 from hooks.common.kube_types.tool_keys import CONFIRMATION_REQUIRED, DELETION_CONFIRMED
 from hooks.component.model.component import Component, allows_deletion_of_data, read_component
 from hooks.component.model.confirmation import is_deletion_confirmed
@@ -89,14 +90,14 @@ async def find_dropped_protections(
 async def _list_objects_of(cluster: CommandClient, chart: OperatorChart) -> list[ObjectView]:
     """Returns the Components or the cloud objects of all Namespaces."""
     if chart.has_team_accounts:
-        items = await cluster.list_items(f"/apis/{API_VERSION}/components", slim=True)
-        return list(map(parse_component, require(items, "cannot list the Components") or ()))
-    catalog = discover()
-    return [
-        parse_cloud_object(catalog[kind], item)
-        for kind, items in (await cluster.list_kinds(catalog, slim=True)).items()
-        for item in require(items, f"cannot list the {kind} objects") or ()
-    ]
+        listing = cluster.list_items(f"/apis/{API_VERSION}/components", slim=True)
+        return list(map(parse_component, await require(listing, "cannot list the Components") or ()))
+    catalog, found = discover(), []
+    for kind, items in (await cluster.list_kinds(catalog, slim=True)).items():
+        if isinstance(items, KubeFailure):
+            raise CommandError(f"cannot list the {kind} objects: {items.text}")
+        found += [parse_cloud_object(catalog[kind], item) for item in items or ()]
+    return found
 
 
 def as_text(value: object) -> str:

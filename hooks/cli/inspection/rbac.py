@@ -12,7 +12,6 @@ from hooks.cli.connection.cluster import CommandClient, meta, path_name
 from hooks.cli.installation.operators import CHARTS
 from hooks.cli.installation.setup.detection import PART_OF
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
 
 RBAC_GROUP = "rbac.authorization.k8s.io"
 RBAC_API = f"/apis/{RBAC_GROUP}/v1"
@@ -157,12 +156,10 @@ def _is_administrator_or_operator(grant: Grant) -> bool:
     return EVERYTHING.is_in(grant.role) or (is_of_chart and bool(grant.grantee.namespace))
 
 
-async def read_rbac(cluster: CommandClient) -> Rbac | KubeFailure:
+async def read_rbac(cluster: CommandClient) -> Rbac:
     objects = []
     for kind in _KINDS:
         listed = await cluster.list_items(f"{RBAC_API}/{kind.lower()}s", slim=True)
-        if isinstance(listed, KubeFailure):
-            return listed
         objects += [item | {"kind": kind} for item in listed or ()]
     return Rbac(objects)
 

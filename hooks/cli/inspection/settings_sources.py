@@ -13,7 +13,7 @@ from hooks.cli.inspection.finding import Finding, fail, not_checked, warn
 from hooks.cli.installation.setup import Step
 from hooks.cli.installation.workloads import Workload
 from hooks.common.kube_types.objects import dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.parsing.text import normalize_bytes
 
 GO_OPERATOR_NAMES = ("operator-config", "aruba-controller-manager")
@@ -76,17 +76,19 @@ async def read_sources(
     data: dict[str, dict[str, str]] = {"ConfigMap": {}, "Secret": {}}
     read_names, unread, findings, secret_unreadable = [], [], [], False
     for source in mounted or tuple(MountedObject(kind, name) for name in default_names for kind in data):
-        raw = await cluster.get_path(f"/api/v1/namespaces/{namespace}/{source.kind.lower()}s/{source.name}")
         name = f"{source.kind} {namespace}/{source.name}"
-        is_unread = isinstance(raw, KubeFailure) or (raw is None and mounted)
-        unread += [name] if source.kind == "ConfigMap" and is_unread else []
-        if isinstance(raw, dict):
+        try:
+            raw = await cluster.get_path(f"/api/v1/namespaces/{namespace}/{source.kind.lower()}s/{source.name}")
+        except RequestFailed as error:
+            findings.append(not_checked(name, error.failure))
+            unread += [name] if source.kind == "ConfigMap" else []
+            secret_unreadable = secret_unreadable or source.kind == "Secret"
+            continue
+        if raw is not None:
             data[source.kind] |= source.by_file_name(_decode_data(raw))
             read_names.append(name)
-        elif isinstance(raw, KubeFailure):
-            findings.append(not_checked(name, raw))
-            secret_unreadable = secret_unreadable or source.kind == "Secret"
         elif mounted:
+            unread += [name] if source.kind == "ConfigMap" else []
             fix = (
                 restore_config_map
                 if source.kind == "ConfigMap" and workload and source.name == workload.name

@@ -6,13 +6,12 @@
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from hooks.cli.connection.cluster import CommandClient, meta
+from hooks.cli.connection.cluster import CommandClient, if_readable, meta
 from hooks.cli.inspection import remedies
-from hooks.cli.inspection.finding import Finding, not_checked, ok, warn
+from hooks.cli.inspection.finding import Finding, ok, read_for_check, warn
 from hooks.cli.inspection.rbac import GROUPS_OF_ALL, SYSTEM_NAMESPACES, Grant, Grantee, Rbac, read_rbac
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.component.model.kinds import BLUEPRINT_KIND
 from hooks.component.model.names import GROUP
@@ -39,11 +38,11 @@ async def check_teams(
     cluster: CommandClient, default_account: str, operator: tuple[str, str], components: Sequence[Raw]
 ) -> list[Finding]:
     """Reads the setup of a cluster, and describes it."""
-    rbac, quotas = await read_rbac(cluster), await cluster.list_items("/api/v1/resourcequotas", slim=True)
-    if isinstance(rbac, KubeFailure):
-        return [not_checked("the separation of teams", rbac)._replace(topic=TOPIC)]
-    readable = quotas if isinstance(quotas, list) else ()
-    return describe_teams(TeamSetup(default_account, Grantee.account(*operator), rbac, components, readable))
+    rbac = await read_for_check(read_rbac(cluster), "the separation of teams")
+    if isinstance(rbac, Finding):
+        return [rbac._replace(topic=TOPIC)]
+    quotas = await if_readable(cluster.list_items("/api/v1/resourcequotas", slim=True))
+    return describe_teams(TeamSetup(default_account, Grantee.account(*operator), rbac, components, quotas or ()))
 
 
 def describe_teams(setup: TeamSetup) -> list[Finding]:

@@ -7,13 +7,13 @@ keep the controllers, and only the command `finalizers` deletes them.
 
 from collections.abc import Iterable, Sequence
 
-from hooks.cli.connection.cluster import METACONTROLLER_API, CommandClient, meta
+from hooks.cli.connection.cluster import METACONTROLLER_API, CommandClient, is_absent, meta
 from hooks.cli.installation.operators import OperatorChart
 from hooks.cli.installation.releases import api
 from hooks.cli.installation.webhooks import called_service
 from hooks.cli.objects.object_client import CommandError
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.kube_types.tool_keys import HELM_RELEASE, MANAGED_BY, TOOL_KEYS
 
 CONTROLLERS = f"{METACONTROLLER_API}/compositecontrollers"
@@ -39,7 +39,7 @@ async def read_controllers(cluster: CommandClient, chart: OperatorChart) -> list
 async def has_lost_service(cluster: CommandClient, controller: Raw) -> bool:
     """Whether a controller calls a Service that certainly does not exist, as it does after an uninstallation."""
     service = called_service(controller)
-    return service is not None and await cluster.get_path(service.api_path) is None
+    return service is not None and await is_absent(cluster.get_path(service.api_path))
 
 
 async def delete_controllers(cluster: CommandClient, controllers: Sequence[Raw]) -> None:
@@ -76,9 +76,11 @@ async def adopt_controllers(cluster: CommandClient, controllers: Iterable[Raw], 
     for controller in controllers:
         name = meta(controller)["name"]
         change = {"metadata": metadata, "spec": {"resyncPeriodSeconds": None}}
-        result = await cluster.patch_path(f"{CONTROLLERS}/{name}", change, api.MANAGER)
-        if isinstance(result, KubeFailure):
-            raise CommandError(f"cannot adopt the CompositeController {name}: {result.text}. Run the command again")
+        try:
+            await cluster.patch_path(f"{CONTROLLERS}/{name}", change, api.MANAGER)
+        except RequestFailed as error:
+            cause = f"cannot adopt the CompositeController {name}: {error}"
+            raise CommandError(f"{cause}. Run the command again") from None
 
 
 async def _remove_cleanup_finalizer(cluster: CommandClient, controller: Raw) -> None:

@@ -7,7 +7,7 @@ from hooks.cli.connection.cluster import CommandClient, meta, path_name
 from hooks.cli.installation.operators import OperatorChart
 from hooks.common.advice import Subject
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 
 
 class Workload(NamedTuple):
@@ -71,15 +71,23 @@ class Workload(NamedTuple):
         return f"{self.kind} {self.namespaced_name}"
 
 
-async def list_workloads(cluster: CommandClient) -> list[Workload] | KubeFailure | None:
+async def list_workloads(cluster: CommandClient) -> list[Workload] | None:
     """Returns all workloads, or None if the API server does not serve these kinds, as in local mode."""
     found: list[Workload] = []
     for kind in ("Deployment", "StatefulSet"):
         items = await cluster.list_items(f"/apis/apps/v1/{kind.lower()}s")
-        if not isinstance(items, list):
-            return items
+        if items is None:
+            return None
         found += [Workload(kind, item) for item in items]
     return found
+
+
+async def survey_workloads(cluster: CommandClient) -> list[Workload] | KubeFailure | None:
+    """Lists the workloads for checks, each of which reports in its own way if that has failed."""
+    try:
+        return await list_workloads(cluster)
+    except RequestFailed as error:
+        return error.failure
 
 
 def find_predecessors(chart: OperatorChart, workloads: list[Workload]) -> list[Workload]:

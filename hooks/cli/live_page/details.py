@@ -14,8 +14,8 @@ from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.facts import Fact
 from hooks.cli.objects.keys import AnyKey, without_cluster
 from hooks.cli.objects.object_client import CommandError, ObjectClient
-from hooks.cli.objects.views import ObjectView
 from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.times import format_time
 
 GONE = "Unknown, because the object was not found."
@@ -37,9 +37,12 @@ async def read_details(board: Board, component: str, object_id: str = "") -> Raw
     # `why` takes only the operators' objects. It reaches the others through their Component, which also knows
     # why an object will be deleted.
     dropped_by = row.dropped_by if object_id else None
-    obj = await reader.get_view(row.listed_by or dropped_by or without_cluster(row.key))
-    if not isinstance(obj, ObjectView):
-        return _unknown(f"Unknown: {obj.text}" if obj else GONE) | about
+    try:
+        obj = await reader.get_view(row.listed_by or dropped_by or without_cluster(row.key))
+    except RequestFailed as error:
+        return _unknown(f"Unknown: {error}") | about
+    if obj is None:
+        return _unknown(GONE) | about
     diagnoses = await diagnose_objects(reader, [obj])
     details = _unknown("") | about
     if row.component and not object_id:

@@ -12,7 +12,7 @@ from hooks.cli.live_page.informer import RETRY_DELAY, Informer, retry_delays
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import list_first
 
 NO_CRDS_MESSAGE = "neither operator is installed in this cluster: check the context, or install an operator"
@@ -103,8 +103,9 @@ class Mirror:
             await self._clock.sleep(delay)
 
     async def _find_missing_crds(self, api: str) -> None:
-        found = await self.cluster.get_path(api)
-        if isinstance(found, KubeFailure):
+        try:
+            found = await self.cluster.get_path(api)
+        except RequestFailed:
             return
         served = {dig(resource, "name") for resource in dig(found, "resources") or ()}
         informers = {informer for informer in self._objects if informer.api == api}

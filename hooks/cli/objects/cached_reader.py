@@ -1,19 +1,22 @@
-"""Reads objects of any kind for one command, each at most once. A failed read never counts as an absent object."""
+"""Reads objects of any kind for one command, each at most once. A failed read raises again, and is not repeated."""
 
 import asyncio
 from collections import Counter
+from contextlib import suppress
+from functools import partial
 from typing import NamedTuple
 
 from hooks.aruba.model.keys import cloud_key
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.schedules.model import SCHEDULE, has_schedules
-from hooks.cli.connection.cluster import meta, path_if_served
+from hooks.cli.connection.answers import Answers
+from hooks.cli.connection.cluster import is_absent, meta, path_if_served
 from hooks.cli.objects.object_client import ObjectClient
 from hooks.cli.objects.views import ObjectView, parse_object
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.component.model.keys import component_key
 from hooks.component.model.resources import COMPONENT
 from hooks.kube.rest import METADATA_LIST, METADATA_ONLY
@@ -53,9 +56,9 @@ class CachedReader:
     def __init__(self, objects: ObjectClient) -> None:
         self.objects = objects
         self._cluster = objects.cluster
-        self._resources: ApiResources | KubeFailure | None = None
-        self._lists: dict[Key, ListResult] = {}
-        self._gets: dict[Key, Raw | KubeFailure | None] = {}
+        self._resources: Answers[ApiResources] = Answers()
+        self._lists: Answers[dict[Key, Raw] | None] = Answers()
+        self._gets: Answers[Raw | None] = Answers()
         self._request_counts: Counter[Key] = Counter()
         self._related: dict[Key, dict[str, list[Raw]]] = {}
         self._listings: dict[str, ObjectListing] = {}
@@ -84,50 +87,54 @@ class CachedReader:
 
     async def _list_operator(self, collections: list[Key], version: str) -> dict[str, ListResult]:
         """Lists the kinds of one operator. Checks a 403 against discovery, because it can mean that no CRD exists."""
-        found = await asyncio.gather(*map(self.list_collection, collections))
+        found = await asyncio.gather(*map(self._list_kind, collections))
         is_forbidden = all(isinstance(items, KubeFailure) and items.permanent for items in found)
-        if is_forbidden and await self._cluster.get_path(f"/apis/{version}") is None:
+        if is_forbidden and await is_absent(self._cluster.get_path(f"/apis/{version}")):
             return {}
         return {key.kind: items for key, items in zip(collections, found, strict=True)}
 
-    async def list_collection(self, collection: Key) -> ListResult:
-        """Returns the objects of a kind in the key's namespace. The key has no name."""
-        if collection not in self._lists:
-            path = await self._resolve_path(collection)
-            headers = {"Accept": METADATA_LIST} if _is_metadata_only(collection) else None
-            self._request_counts[collection._replace(namespace="")] += 1
-            items = await self._cluster.list_items(path, headers=headers, slim=True) if isinstance(path, str) else path
-            self._lists[collection] = _by_key(collection, items) if isinstance(items, list) else items
-        return self._lists[collection]
+    async def _list_kind(self, collection: Key) -> ListResult:
+        try:
+            return await self.list_collection(collection)
+        except RequestFailed as error:
+            return error.failure
 
-    async def get(self, key: Key) -> Raw | KubeFailure | None:
+    async def list_collection(self, collection: Key) -> dict[Key, Raw] | None:
+        """Returns the objects of a kind in the key's namespace, or None if it is not served. The key has no name."""
+        return await self._lists.get(collection, partial(self._list, collection))
+
+    async def _list(self, collection: Key) -> dict[Key, Raw] | None:
+        self._request_counts[collection._replace(namespace="")] += 1
+        path = await self._resolve_path(collection)
+        headers = {"Accept": METADATA_LIST} if _is_metadata_only(collection) else None
+        items = await self._cluster.list_items(path, headers=headers, slim=True) if path else None
+        return None if items is None else _by_key(collection, items)
+
+    async def get(self, key: Key) -> Raw | None:
         """Returns an object, or None if it is certain not to exist."""
-        if key in self._gets:
-            return self._gets[key]
+        return await self._gets.get(key, partial(self._get, key))
+
+    async def _get(self, key: Key) -> Raw | None:
         collection, everywhere = key._replace(name=""), key._replace(namespace="", name="")
         self._request_counts[collection] += 1
         for scope, limit in ((everywhere, MAX_NAMESPACED_REQUESTS), (collection, MAX_SINGLE_GETS)):
             # A list of Secrets would show the annotations of all, in which kubectl repeats the content.
-            should_list = scope in self._lists or (self._request_counts[scope] > limit and key.kind != "Secret")
-            if should_list and not isinstance(items := await self.list_collection(scope), KubeFailure):
-                return None if items is None else items.get(key)
+            if scope in self._lists or (self._request_counts[scope] > limit and key.kind != "Secret"):
+                with suppress(RequestFailed):
+                    return (await self.list_collection(scope) or {}).get(key)
         self._request_counts[everywhere] += bool(key.namespace)
         path = await self._resolve_path(key) if key.name else None
         headers = METADATA_ONLY if _is_metadata_only(key) else None
-        found = await self._cluster.get_path(path, headers) if isinstance(path, str) else path
-        self._gets[key] = found
-        return found
+        return await self._cluster.get_path(path, headers) if path else None
 
-    async def get_view(self, key: Key) -> ObjectView | KubeFailure | None:
+    async def get_view(self, key: Key) -> ObjectView | None:
         """Returns an object of one of the two operators."""
         raw = await self.get(key)
-        return parse_object(self.objects.catalog, key, raw) if isinstance(raw, dict) else raw
+        return None if raw is None else parse_object(self.objects.catalog, key, raw)
 
-    async def list_related(self, collection: Key, raw: Raw) -> list[Raw] | KubeFailure:
+    async def list_related(self, collection: Key, raw: Raw) -> list[Raw]:
         """Returns the objects of a collection that this one owns, or the Events about it."""
         items = await self.list_collection(collection)
-        if isinstance(items, KubeFailure):
-            return items
         if collection not in self._related:
             index = self._related[collection] = {}
             for item in (items or {}).values():
@@ -135,16 +142,14 @@ class CachedReader:
                     index.setdefault(dig(other, "uid") or "", []).append(item)
         return self._related[collection].get(meta(raw).get("uid") or "none", [])
 
-    async def _resolve_path(self, key: Key) -> str | KubeFailure | None:
+    async def _resolve_path(self, key: Key) -> str | None:
         """Returns None if the kind is not served, or if no object can have this name."""
         if self.objects.supports(key):
             try:
                 return self.objects.path(key)
             except ValueError:
                 return None
-        resources = self._resources = self._resources or await self._cluster.resources(fresh=True)
-        if isinstance(resources, KubeFailure):
-            return resources
+        resources = await self._resources.get("kinds", partial(self._cluster.resources, fresh=True))
         resource = resources.find(key.group, key.kind)
         namespace = key.namespace if resource and resource.namespaced else ""
         return path_if_served(resources, key.group, resource, namespace, key.name or None)

@@ -1,6 +1,7 @@
 """Finds what would delete an object again after an undelete, and the step that cancels its deletion."""
 
 from hooks.aruba.model.remedies import advise_undelete
+from hooks.cli.connection.cluster import if_readable
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.inventory import inventory_of
 from hooks.cli.objects.keys import is_component
@@ -15,7 +16,7 @@ from hooks.component.model.remedies import UNDELETE
 async def find_deleter(reader: CachedReader, obj: ObjectView) -> ObjectView:
     """Returns the highest Component or else the highest owner that is being deleted, or else the object itself."""
     deleting, current = [obj], obj
-    while current.owner is not None and isinstance(owner := await reader.get_view(current.owner), ObjectView):
+    while current.owner is not None and (owner := await if_readable(reader.get_view(current.owner))):
         current = owner
         deleting += [owner] * owner.deleting
     for member in deleting:
@@ -44,16 +45,18 @@ async def advise_cancellation(reader: CachedReader, deleter: ObjectView) -> tupl
 
 async def is_namespace_deleting(reader: CachedReader, obj: ObjectView) -> bool:
     """Whether the object cannot be created again. A Namespace that cannot be read is assumed to remain."""
-    found = await reader.get(Key("", "Namespace", "", obj.key.namespace))
-    return isinstance(found, dict) and bool(found["metadata"].get("deletionTimestamp"))
+    found = await if_readable(reader.get(Key("", "Namespace", "", obj.key.namespace)))
+    return bool(dig(found, "metadata", "deletionTimestamp"))
 
 
 async def _find_component(reader: CachedReader, obj: ObjectView) -> ObjectView | None:
     """Returns the Component that has the object in its inventory, if it can be read."""
     tool, name = obj.subject.applier
     namespace, _, name = name.rpartition("/")
-    found = await reader.get_view(component_key(namespace, name)) if tool is Tool.COMPONENT and namespace else None
-    return found if isinstance(found, ObjectView) and _find_record(found, obj.key) else None
+    if tool is not Tool.COMPONENT or not namespace:
+        return None
+    found = await if_readable(reader.get_view(component_key(namespace, name)))
+    return found if found and _find_record(found, obj.key) else None
 
 
 def _find_record(component: ObjectView, key: Key) -> Raw | None:

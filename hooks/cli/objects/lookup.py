@@ -3,6 +3,7 @@
 from argparse import Namespace
 
 from hooks.aruba.model.keys import cloud_key
+from hooks.cli.connection.cluster import if_readable
 from hooks.cli.objects.arguments import find_by_name, is_component_plugin, parse_object_names
 from hooks.cli.objects.cached_reader import CachedReader, ObjectListing
 from hooks.cli.objects.component_lookup import find_component
@@ -30,8 +31,7 @@ async def find_named_objects(
 async def _get_by_key(reader: CachedReader, key: Key) -> ObjectView | None:
     if key.kind == COMPONENT.kind:
         return parse_component(await find_component(reader.objects.cluster, [key.name], key.namespace))
-    found = await reader.get_view(key) if key.name else None
-    return found if isinstance(found, ObjectView) else None
+    return await if_readable(reader.get_view(key)) if key.name else None
 
 
 def _search(listing: ObjectListing, key: Key, unique: bool) -> list[ObjectView]:

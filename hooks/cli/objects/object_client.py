@@ -1,6 +1,6 @@
 """Reads, patches and awaits the objects of both operators. A failed request ends the command."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Awaitable, Callable, Mapping
 from typing import Self, TypeVar
 
 from hooks.aruba.model.annotations import RECONCILE_AT
@@ -17,7 +17,7 @@ from hooks.cli.objects.views import ObjectView, OwnerIndex, parse_object
 from hooks.common.advice import Advice, Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure, Patched
+from hooks.common.kube_types.results import KubeFailure, Patched, RequestFailed
 from hooks.common.times import format_precise
 from hooks.component.model import names
 from hooks.component.model.resources import COMPONENT
@@ -48,11 +48,12 @@ class CommandError(Exception):
         return type(self)(self.message.with_cause(f"{self.message.cause.removesuffix('.')}. {sentence}"))
 
 
-def require(result: Result | KubeFailure, problem: str) -> Result:
+async def require(request: Awaitable[Result], problem: str, error_type: type[CommandError] = CommandError) -> Result:
     """Returns the result of a request. A failure ends the command with `problem` and the failure's text."""
-    if isinstance(result, KubeFailure):
-        raise CommandError(f"{problem}: {result.text}")
-    return result
+    try:
+        return await request
+    except RequestFailed as error:
+        raise error_type(f"{problem}: {error}") from None
 
 
 class ObjectClient:
@@ -83,7 +84,9 @@ class ObjectClient:
             raise CommandError(f"{self.cluster.server} has no CRDs of this operator: install it, or pass --context")
         found: list[Raw] = []
         for kind, items in listed.items():
-            found += [{**item, "kind": kind} for item in require(items, f"cannot list the kind {kind}") or ()]
+            if isinstance(items, KubeFailure):
+                raise CommandError(f"cannot list the kind {kind}: {items.text}")
+            found += [{**item, "kind": kind} for item in items or ()]
         return OwnerIndex(self.catalog, found)
 
     async def get(self, key: Key) -> ObjectView | None:
@@ -91,7 +94,7 @@ class ObjectClient:
             path = self.path(key)
         except ValueError:  # a reference with a name that no object can have
             return None
-        raw = require(await self.cluster.get_path(path), f"cannot read {key}")
+        raw = await require(self.cluster.get_path(path), f"cannot read {key}")
         return None if raw is None else parse_object(self.catalog, key, raw)
 
     async def patch_metadata(self, obj: ObjectView, metadata: Callable[[ObjectView], Raw]) -> None:
@@ -104,12 +107,13 @@ class ObjectClient:
             if live is None or live.uid != obj.uid or not (desired := change(live)):
                 return
             preconditions = {"uid": obj.uid, "resourceVersion": live.raw["metadata"]["resourceVersion"]}
-            response = await self.cluster.patch_path(
-                self.path(obj.key), desired | {"metadata": desired["metadata"] | preconditions}, manager
-            )
-            if isinstance(response, KubeFailure):
+            fenced = desired | {"metadata": desired["metadata"] | preconditions}
+            try:
+                response = await self.cluster.patch_path(self.path(obj.key), fenced, manager)
+            except RequestFailed as error:
                 write = Write("patch", f"{obj.key.kind.lower()}.{obj.key.group}", obj.key.namespace)
-                raise CommandError(f"cannot change {obj.key}: {await explain_refusal(self.cluster, write, response)}")
+                cause = await explain_refusal(self.cluster, write, error.failure)
+                raise CommandError(f"cannot change {obj.key}: {cause}") from None
             if isinstance(response, Patched):
                 return
         raise CommandError(f"another program keeps changing {obj.key}: run the command again")
@@ -117,9 +121,11 @@ class ObjectClient:
     async def check_access(self, obj: ObjectView, patch: Raw) -> None:
         """Raises `CommandError` if an access policy would refuse the patch. A command asks before its first write."""
         query = {"dryRun": "All"}
-        response = await self.cluster.send("PATCH", self.path(obj.key), query=query, content=patch, media=MERGE_PATCH)
-        if isinstance(response, KubeFailure) and response.needs_grant:
-            raise CommandError(f"nothing was changed, because you cannot change {obj.key}: {response.text}")
+        try:
+            await self.cluster.send("PATCH", self.path(obj.key), query=query, content=patch, media=MERGE_PATCH)
+        except RequestFailed as error:
+            if error.failure.needs_grant:
+                raise CommandError(f"nothing was changed, because you cannot change {obj.key}: {error}") from None
 
     async def annotate(self, obj: ObjectView, annotations: Mapping[str, str | None]) -> None:
         await self.patch_metadata(obj, lambda _: {"annotations": dict(annotations)})

@@ -15,7 +15,7 @@ from hooks.cli.connection.cluster import ARUBA_API, CommandClient, path_name
 from hooks.cli.previews.manifests import CannotPlan, RefusedManifest
 from hooks.common.http import Response
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.common.text import list_first
 from hooks.kube.responses import json_body
 from hooks.kube.transport import JSON, MERGE_PATCH, path_of
@@ -60,21 +60,27 @@ async def _run_dry_runs(
 ) -> AsyncIterator[tuple[Raw, Response | str | None]]:
     """Yields each manifest with the response, the reason why it is unchecked, or None if nothing is to be deleted."""
 
-    async def try_manifest(item: Raw) -> Response | str | KubeFailure | None:
+    async def check(item: Raw) -> Response | str | None:
         key = objects.key(item)
         plural = objects.plural_of(key)
         live = objects.get(key)
         if delete and live is None:
             return None
         response = await _dry_run(cluster, plural, item, live, delete)
-        refusal = json_body(response) if isinstance(response, Response) and not response.is_success else {}
+        refusal = json_body(response) if not response.is_success else {}
         if dig(refusal, "details", "kind") == "namespaces" and key.namespace in namespaces:
             # The rules of a schema are the same in all Namespaces, and a name clash is found after them.
             moved = {**item, "metadata": {**item["metadata"], "namespace": "default"}}
             response = await _dry_run(cluster, plural, moved, None, delete)
-            if isinstance(response, Response) and response.status_code == 403:  # permissions differ by Namespace
+            if response.status_code == 403:  # permissions differ by Namespace
                 return "the permissions in a new Namespace are not known"
         return response
+
+    async def try_manifest(item: Raw) -> Response | str | KubeFailure | None:
+        try:
+            return await check(item)
+        except RequestFailed as error:
+            return error.failure
 
     for start in range(0, len(manifests), MAX_CONCURRENCY):
         batch = manifests[start : start + MAX_CONCURRENCY]
@@ -85,21 +91,17 @@ async def _run_dry_runs(
             yield item, response
 
 
-async def _dry_run(
-    cluster: CommandClient, plural: str, obj: Raw, live: Raw | None, delete: bool
-) -> Response | KubeFailure:
+async def _dry_run(cluster: CommandClient, plural: str, obj: Raw, live: Raw | None, delete: bool) -> Response:
     path = path_of(ARUBA_API, plural, obj["metadata"]["namespace"], obj["metadata"]["name"] if live else None)
     query = {"dryRun": "All", "fieldValidation": "Strict"}
     if delete:
         options = {"dryRun": ["All"]}
-        response = await cluster.request("DELETE", path, query={"dryRun": "All"}, content=options, media=JSON)
-    elif live:
+        return await cluster.request("DELETE", path, query={"dryRun": "All"}, content=options, media=JSON)
+    if live:
         patch = _with_removals(obj, {"spec": last_applied(live).get("spec")})
-        response = await cluster.request("PATCH", path, query=query, content=patch, media=MERGE_PATCH)
-    else:
-        new = {**obj, "metadata": {**obj["metadata"], "resourceVersion": ""}}  # as kubectl does for a backup
-        response = await cluster.request("POST", path, query=query, content=new, media=JSON)
-    return response
+        return await cluster.request("PATCH", path, query=query, content=patch, media=MERGE_PATCH)
+    new = {**obj, "metadata": {**obj["metadata"], "resourceVersion": ""}}  # as kubectl does for a backup
+    return await cluster.request("POST", path, query=query, content=new, media=JSON)
 
 
 def _with_removals(new: Raw, last: Raw) -> Raw:

@@ -15,14 +15,14 @@ from hooks.cli.checkout.folder import open_checkout, open_commit
 from hooks.cli.checkout.roots import Child, Roots, read_roots, with_namespace
 from hooks.cli.checkout.source_folder import SourceFolder
 from hooks.cli.checkout.sources import OwnSources, source_of
-from hooks.cli.connection.cluster import CommandClient
+from hooks.cli.connection.cluster import CommandClient, if_readable
 from hooks.cli.objects.component_lookup import component_path
 from hooks.cli.previews.manifests import CannotPlan
 from hooks.cli.usage.render import KUBE_VERSION
 from hooks.common.clock import SystemClock
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import list_first
 from hooks.component.model.component import Component, read_component
 from hooks.component.model.owners import has_owner
@@ -126,12 +126,13 @@ async def is_applied_by_component(cluster: CommandClient, checkout: CheckoutRoot
 
     A failed list only adds a note, because a user with only cloud objects need not have access to Components.
     """
-    found = await cluster.list_items(component_path(""))
-    if isinstance(found, KubeFailure):
-        own = await cluster.list_items(component_path(checkout.namespace))
-        if isinstance(own, list) and checkout.find_appliers(own):
+    try:
+        found = await cluster.list_items(component_path(""))
+    except RequestFailed as error:
+        own = await if_readable(cluster.list_items(component_path(checkout.namespace)))
+        if own and checkout.find_appliers(own):
             return True
-        notes.append(f"if a Component applies this checkout, the plan does not show what it would prune: {found.text}")
+        notes.append(f"if a Component applies this checkout, the plan does not show what it would prune: {error}")
         return False
     return bool(checkout.find_appliers(found or ()))
 

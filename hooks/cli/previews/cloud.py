@@ -25,7 +25,7 @@ from hooks.aruba.planning.simulation import FinalStatus, PlannedAction, PlanVerb
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.aruba.settings import Settings
 from hooks.cli.connection.cloud import RetryingCloud, with_key_hints
-from hooks.cli.connection.cluster import CommandClient, path_name
+from hooks.cli.connection.cluster import CommandClient, if_readable, path_name
 from hooks.cli.objects.cached_reader import MAX_NAMESPACED_REQUESTS
 from hooks.cli.output.formatting import terminal_width
 from hooks.cli.previews.admission import check_admission
@@ -50,7 +50,7 @@ from hooks.cli.previews.warnings import ObjectWarning, find_planned_warnings, re
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig, with_annotations
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.common.kube_types.tool_keys import DELETION_CONFIRMED
 from hooks.common.settings import SettingsWatcher
 from hooks.common.text import list_first
@@ -403,42 +403,48 @@ async def copy_objects(
 ) -> ShadowObjects:
     """Copies the objects of the cluster. Kinds that are not installed yet have none."""
     served = await cluster.served_kinds(catalog)
-    found = await _list_objects(served, cluster, "")
-    if isinstance(found, KubeFailure) and found.code == 403:
-        found = await _list_related_namespaces(served, cluster, manifests)
-        note("you cannot list the cloud objects of all Namespaces, so objects that depend on these may be missing")
-    if isinstance(found, KubeFailure):
-        raise CannotPlan(found.text)
+    try:
+        found = await _list_visible(served, cluster, manifests, note)
+    except RequestFailed as error:
+        raise CannotPlan(error.failure.text) from None
     namespaces = {str(item["metadata"].get("namespace")) for item in (*found, *manifests)}
-    listed = await cluster.list_items("/api/v1/namespaces") if len(namespaces) > MAX_NAMESPACED_REQUESTS else None
-    if isinstance(listed, list):
+    is_many = len(namespaces) > MAX_NAMESPACED_REQUESTS
+    listed = await if_readable(cluster.list_items("/api/v1/namespaces")) if is_many else None
+    if listed is not None:
         return ShadowObjects(catalog, found, {path_name(raw): raw for raw in listed})
-    by_name = {name: await cluster.get_path(f"/api/v1/namespaces/{name}") for name in sorted(namespaces)}
-    return ShadowObjects(catalog, found, {name: raw for name, raw in by_name.items() if isinstance(raw, dict)})
+    by_name = {name: await if_readable(cluster.get_path(f"/api/v1/namespaces/{name}")) for name in sorted(namespaces)}
+    return ShadowObjects(catalog, found, {name: raw for name, raw in by_name.items() if raw is not None})
 
 
-async def _list_objects(catalog: Catalog, cluster: CommandClient, namespace: str) -> list[Raw] | KubeFailure:
+async def _list_visible(
+    catalog: Catalog, cluster: CommandClient, manifests: list[Raw], note: Callable[[str], None]
+) -> list[Raw]:
+    try:
+        return await _list_objects(catalog, cluster, "")
+    except RequestFailed as error:
+        if error.failure.code != 403:
+            raise
+    note("you cannot list the cloud objects of all Namespaces, so objects that depend on these may be missing")
+    return await _list_related_namespaces(catalog, cluster, manifests)
+
+
+async def _list_objects(catalog: Catalog, cluster: CommandClient, namespace: str) -> list[Raw]:
     found: list[Raw] = []
     for name, items in (await cluster.list_kinds(catalog, namespace, slim=True)).items():
         if isinstance(items, KubeFailure):
-            return items._replace(text=f"{name}: {items.text}")
+            raise RequestFailed(items._replace(text=f"{name}: {items.text}"))
         found += [{"apiVersion": API_VERSION, "kind": name, **item} for item in items or ()]
     return found
 
 
-async def _list_related_namespaces(
-    catalog: Catalog, cluster: CommandClient, manifests: list[Raw]
-) -> list[Raw] | KubeFailure:
+async def _list_related_namespaces(catalog: Catalog, cluster: CommandClient, manifests: list[Raw]) -> list[Raw]:
     """Lists the Namespaces of the manifests, and all that objects refer to. Otherwise targets would seem missing."""
     found: list[Raw] = []
     listed: set[str] = set()
     while pending := _named_namespaces(catalog, [*manifests, *found]) - listed:
         namespace = min(pending)
-        items = await _list_objects(catalog, cluster, namespace)
-        if isinstance(items, KubeFailure):
-            return items
+        found += await _list_objects(catalog, cluster, namespace)
         listed.add(namespace)
-        found += items
     return found
 
 

@@ -6,7 +6,7 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.phases import Phase
 from hooks.aruba.planning import FinalStatus, ShadowObjects
-from hooks.cli.connection.cluster import CommandClient, path_name
+from hooks.cli.connection.cluster import CommandClient, if_readable, path_name
 from hooks.cli.installation.operators import ARUBA
 from hooks.cli.installation.setup.detection import PART_OF
 from hooks.common.advice import Message
@@ -17,9 +17,8 @@ from hooks.common.text import list_first
 
 async def is_confirm_deletion_installed(cluster: CommandClient) -> bool:
     """Says whether the operator is known to have the setting `confirm-deletion`. Its Secret is not read."""
-    config_maps = await cluster.list_items("/api/v1/configmaps", f"{PART_OF}={ARUBA.name}")
-    found = config_maps if isinstance(config_maps, list) else ()
-    return any(dig(item, "data", "confirm-deletion") == "true" for item in found)
+    config_maps = await if_readable(cluster.list_items("/api/v1/configmaps", f"{PART_OF}={ARUBA.name}"))
+    return any(dig(item, "data", "confirm-deletion") == "true" for item in config_maps or ())
 
 
 def copy_confirmations(deleted: Iterable[Raw], objects: ShadowObjects) -> None:

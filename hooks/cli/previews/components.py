@@ -31,7 +31,7 @@ from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.settings import SettingsWatcher
 from hooks.common.text import list_first
 from hooks.component.engine.act.deletion_preview import PreviewAccess
@@ -200,10 +200,12 @@ async def find_planned_edits(cluster: CommandClient, plans: Sequence[ComponentPl
     """Returns the live edits of each Component. Those of an object that the plan writes are reverted by that write."""
     finder, edits = LiveEditFinder(cluster), {}
     for plan in (plan for plan in plans if plan.possible and not plan.is_leaving):
-        raw = await cluster.get_path(component_path(plan.name.namespace, plan.name.name))
-        if isinstance(raw, KubeFailure):
-            edits[plan.name] = LiveEdits(unread=(f"Live edits are unknown: {raw.text}",))
-        elif raw:
+        try:
+            raw = await cluster.get_path(component_path(plan.name.namespace, plan.name.name))
+        except RequestFailed as error:
+            edits[plan.name] = LiveEdits(unread=(f"Live edits are unknown: {error}",))
+            continue
+        if raw:
             found = await finder.find(raw, plan.unchanged)
             edits[plan.name] = found.reverted_by({change.key for change in plan.changes})
     return edits

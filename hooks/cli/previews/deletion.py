@@ -2,13 +2,13 @@
 
 from collections.abc import Iterable, Sequence
 
-from hooks.cli.connection.cluster import CommandClient
+from hooks.cli.connection.cluster import CommandClient, if_readable
 from hooks.cli.objects.object_client import CommandError, require
 from hooks.common.advice import Message, Subject
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
 from hooks.common.kube_types.objects import dig
-from hooks.common.kube_types.results import KubeFailure, or_failure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import MAX_LISTED, list_first
 from hooks.component.engine.act.deletion_checks import describe_foreign_instance
 from hooks.component.engine.act.deletion_preview import (
@@ -31,24 +31,24 @@ from hooks.kube import KubeClient
 UNDESCRIBED = "whether it holds data is unknown, because you cannot read its CRD"
 
 
-async def open_access(cluster: CommandClient) -> PreviewAccess | KubeFailure:
+async def open_access(cluster: CommandClient) -> PreviewAccess:
     client = KubeClient(cluster.client, cluster.clock, SAP_OPERATOR_NAME)
     client.is_preview = True
-    resources = await client.resources()
-    return resources if isinstance(resources, KubeFailure) else PreviewAccess(resources, client)
+    return PreviewAccess(await client.resources(), client)
 
 
 async def preview_deletions(cluster: CommandClient, request: DeletionRequest) -> DeletionPreview:
     """Raises `CommandError` if a temporary failure hides which objects have data, or what depends on them."""
     if dig(request.component.raw, "spec", "kubeConfig"):
         return preview_from_records(request, IN_OTHER_CLUSTER, cluster.now())
-    access = await open_access(cluster)
-    if isinstance(access, KubeFailure):
-        if not access.permanent:
-            raise CommandError(f"cannot read the kinds of the cluster, so nothing was deleted: {access.text}")
-        return preview_from_records(request, access.text, cluster.now())
-    preview = await or_failure(preview_request(request, access, cluster.now()))
-    return require(preview, "cannot check what depends on the objects, so nothing was deleted")
+    try:
+        access = await open_access(cluster)
+    except RequestFailed as error:
+        if not error.failure.permanent:
+            raise CommandError(f"cannot read the kinds of the cluster, so nothing was deleted: {error}") from None
+        return preview_from_records(request, error.failure.text, cluster.now())
+    problem = "cannot check what depends on the objects, so nothing was deleted"
+    return await require(preview_request(request, access, cluster.now()), problem)
 
 
 async def find_obstacles(component: Component, preview: DeletionPreview) -> Message:
@@ -64,8 +64,7 @@ async def _describe_foreign_instances(component: Component, owner: OwnerId, acce
     """Names one blocking object for each CRD. If the user may not list a kind, the operator still checks it."""
 
     async def describe(items: Iterable[Item]) -> Message:
-        found = await or_failure(describe_foreign_instance(component, items, owner, *access))
-        return found if isinstance(found, Message) else Message()
+        return await if_readable(describe_foreign_instance(component, items, owner, *access)) or Message()
 
     first = await describe(component.status.inventory)
     if not first:
@@ -80,8 +79,8 @@ async def find_undescribed(keys: Iterable[Key], access: PreviewAccess) -> list[K
     custom = [key for key in keys if is_custom(key) and key[:2] not in described and key.group != GROUP]
     if not custom:
         return []
-    descriptions = await access.client.crd_annotations(KIND_DESCRIPTION, fresh=False)
-    return custom if isinstance(descriptions, KubeFailure) else []
+    descriptions = await if_readable(access.client.crd_annotations(KIND_DESCRIPTION, fresh=False))
+    return custom if descriptions is None else []
 
 
 def describe_loss(component: Component, keys: Sequence[Key]) -> Message:

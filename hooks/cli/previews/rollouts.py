@@ -11,7 +11,7 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.wire import Listing, Reading
 from hooks.aruba.planning import CloudReader, FinalStatus, ShadowObjects
-from hooks.cli.connection.cluster import ARUBA_API, CommandClient
+from hooks.cli.connection.cluster import ARUBA_API, CommandClient, if_readable
 from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.kube_types.objects import dig
 from hooks.kube.transport import path_of
@@ -54,8 +54,8 @@ async def is_overtaken(
         planned = objects.find(outcome.kind, outcome.path)
         if planned is None or not dig(planned, "status", "conflict"):
             continue
-        live = await cluster.get_path(path_of(ARUBA_API, catalog[outcome.kind].names.plural, *outcome.path.split("/")))
-        if not isinstance(live, dict):
+        path = path_of(ARUBA_API, catalog[outcome.kind].names.plural, *outcome.path.split("/"))
+        if (live := await if_readable(cluster.get_path(path))) is None:
             continue
         sent_at = create_attempt(ObjectMeta.model_validate(live["metadata"])).at
         if sent_at not in (None, create_attempt(ObjectMeta.model_validate(planned["metadata"])).at):

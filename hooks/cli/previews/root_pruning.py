@@ -8,12 +8,13 @@ from collections.abc import AsyncIterator, Container, Iterator, Sequence
 from pathlib import PurePosixPath
 from typing import NamedTuple
 
+from hooks.cli.connection.cluster import if_readable
 from hooks.cli.previews.checkout import CheckoutRoots
 from hooks.common.advice import Message, Subject, Tool
 from hooks.common.advice.subject import Applier
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, is_deleting
-from hooks.common.kube_types.results import KubeFailure, or_failure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.engine.act.deletion_preview import PreviewAccess
 from hooks.component.engine.decide.pruning.data_loss import DataLoss, find_loss
 from hooks.component.engine.observe.kinds import read_kinds
@@ -78,8 +79,8 @@ class _PruningFinder:
     async def _read_kustomizations(self) -> dict[Applier, FluxObject]:
         resources, client = self._access
         resource = resources.find(KUSTOMIZATION.group, KUSTOMIZATION.kind)
-        listed = await client.list(resource) if resource else []
-        found = [] if isinstance(listed, KubeFailure) else map(FluxObject, listed)
+        listed = await if_readable(client.list(resource)) if resource else []
+        found = map(FluxObject, listed or ())
         return {Applier(Tool.FLUX, f"{obj.key.namespace}/{obj.key.name}"): obj for obj in found}
 
     def _applies_checkout(self, kustomization: FluxObject) -> bool:
@@ -99,11 +100,11 @@ class _PruningFinder:
     async def _list_pvcs(self) -> list[Raw]:
         resources, client = self._access
         resource = resources.find(*PVC)
-        listed = await client.list(resource, metadata_only=True) if resource else []
-        if isinstance(listed, KubeFailure):
-            self._notes.append(f"the plan does not show which PVCs Flux or Argo CD prunes: {listed.text}")
+        try:
+            return await client.list(resource, metadata_only=True) if resource else []
+        except RequestFailed as error:
+            self._notes.append(f"the plan does not show which PVCs Flux or Argo CD prunes: {error}")
             return []
-        return list(listed)
 
     async def _read_missing(self, kustomization: FluxObject) -> AsyncIterator[Raw]:
         """Yields the objects of the inventory that may have data, and that the checkout lacks."""
@@ -111,19 +112,21 @@ class _PruningFinder:
         for key in sorted(kustomization.inventory or ()):
             resource = resources.find(key.group, key.kind)
             if resource and may_hold_data(key) and key[:2] != COMPONENT_KIND and self._is_missing(key):
-                live = await client.get(resource, key.namespace, key.name)
-                if isinstance(live, KubeFailure):
-                    self._notes.append(f"{kustomization.key} may prune {key}, which cannot be read: {live.text}")
-                elif live:
+                try:
+                    live = await client.get(resource, key.namespace, key.name)
+                except RequestFailed as error:
+                    self._notes.append(f"{kustomization.key} may prune {key}, which cannot be read: {error}")
+                    continue
+                if live:
                     yield live
 
     async def _describe_losses(self, objects: Sequence[Raw], inspected: Container[Applier]) -> list[ObjectChange]:
         pruned = [obj for obj in objects if not (_is_exempt(obj) or is_deleting(obj))]
-        kinds = await or_failure(read_kinds(*self._access)) if pruned else None
+        kinds = await if_readable(read_kinds(*self._access)) if pruned else None
         finder, changes = PvcFinder(OwnerId("", ""), (), *self._access), []
         for live in pruned:
             applier = _applier_of(live)
-            loss = await _read_loss(live, kinds if isinstance(kinds, Kinds) else default_kinds(), finder)
+            loss = await _read_loss(live, kinds or default_kinds(), finder)
             if not loss:
                 continue
             is_certain = applier in inspected and not self._checkout.notes  # a note names files that were left out
@@ -149,8 +152,11 @@ async def _read_loss(live: Raw, kinds: Kinds, finder: PvcFinder) -> DataLoss:
     key = Key.of(live)
     if key[:2] == CRD:  # unlike the operator, these tools also delete a CRD that has objects
         return DataLoss(unknown=True, detail="all objects of its kind are deleted with it")
-    failure = await or_failure(finder.find([live] if key.namespace and key[:2] != PVC else []))
-    return find_loss(live, kinds, OwnedPvcs(unknown=True) if failure else finder.found.get(key, NO_PVCS))
+    try:
+        await finder.find([live] if key.namespace and key[:2] != PVC else [])
+    except RequestFailed:
+        return find_loss(live, kinds, OwnedPvcs(unknown=True))
+    return find_loss(live, kinds, finder.found.get(key, NO_PVCS))
 
 
 def _plan_removed(component: Raw) -> ComponentPlan:

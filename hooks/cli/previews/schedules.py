@@ -25,7 +25,7 @@ from hooks.cli.previews.manifests import CannotPlan
 from hooks.common.advice import Message
 from hooks.common.kube_types.labels import selector_matches
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.times import format_time
 from hooks.common.webhook_api.requests import Parent
 from hooks.kube.transport import path_of
@@ -112,7 +112,6 @@ class SchedulePlanner:
     async def _plan_retention(self, schedule: Schedule, now: datetime) -> None:
         catalog, objects = self._catalog, self._objects
         facts = await observe_schedule(schedule, catalog, engine_settings(self._settings), objects)
-        assert not isinstance(facts, KubeFailure), "the objects are in memory"
         # A source that the same files create has no resource yet.
         missing = facts.source_problem if facts.source.raw is None or facts.source.deleting else ""
         problem, phase = missing or describe_short_retention(schedule), Phase.PENDING if missing else Phase.ACTIVE
@@ -138,9 +137,10 @@ class SchedulePlanner:
     async def _list_in(self, namespaces: set[str]) -> dict[str, Raw]:
         found: dict[str, Raw] = {}
         for namespace in sorted(namespaces) if namespaces and await self._are_served() else ():
-            listed = await self._cluster.list_items(path_of(ARUBA_API, SCHEDULE.plural, namespace))
-            if isinstance(listed, KubeFailure):
-                raise CannotPlan(f"{SCHEDULE.kind}: {listed.text}")
+            try:
+                listed = await self._cluster.list_items(path_of(ARUBA_API, SCHEDULE.plural, namespace))
+            except RequestFailed as error:
+                raise CannotPlan(f"{SCHEDULE.kind}: {error}") from None
             found |= {path_name(raw): raw for raw in listed or ()}
         return found
 

@@ -11,7 +11,7 @@ from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.previews.manifests import CannotPlan
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import list_first
 from hooks.component.model.redaction import is_secret
 from hooks.kube.transport import path_of
@@ -38,14 +38,17 @@ async def load_secrets(
     unknown: dict[str, list[str]] = {}
     written = objects.written_secrets()
     for name, watchers in objects.followed_secrets(keys).items():
-        live = await cluster.get_path(path_of("/api/v1", "secrets", *name))
-        if isinstance(live, KubeFailure) and not live.permanent:
-            raise CannotPlan(f"cannot read the Secret {'/'.join(name)}: {live.text}")
+        try:
+            live, is_refused = await cluster.get_path(path_of("/api/v1", "secrets", *name)), False
+        except RequestFailed as error:
+            if not error.failure.permanent:
+                raise CannotPlan(f"cannot read the Secret {'/'.join(name)}: {error}") from None
+            live, is_refused = None, True
         manifest = _merge_string_data(name, from_files[name]) if name in from_files else None
-        if live is None and manifest is None and name in written:
+        if not is_refused and live is None and manifest is None and name in written:
             objects.expect_secret(name, written[name])
             continue
-        if isinstance(live, KubeFailure):  # the digest in the status is enough to compare a value from the files
+        if is_refused:  # the digest in the status is enough to compare a value from the files
             comparable = manifest and is_cloud_secret(manifest) and objects.can_compare(watchers, manifest)
             secret = applied_secret(None, manifest) if manifest and comparable else None
             reason = "cannot tell whether a password, a key or user data changes, because you lack permission to read"

@@ -8,7 +8,7 @@ from hooks.aruba.model.keys import cloud_key
 from hooks.aruba.model.phases import API_VERSION, GROUP
 from hooks.aruba.planning import FinalStatus, PlannedAction
 from hooks.aruba.schedules.model import SCHEDULE
-from hooks.cli.connection.cluster import ARUBA_API, CommandClient
+from hooks.cli.connection.cluster import ARUBA_API, CommandClient, if_readable
 from hooks.cli.objects.views import parse_object
 from hooks.common.advice import Advice, Message
 from hooks.common.kube_types.keys import Key
@@ -72,8 +72,8 @@ async def read_cloud_objects(cluster: CommandClient, keys: Iterable[Key]) -> lis
 async def _list_in(cluster: CommandClient, plural: str, namespaces: set[str]) -> list[Raw]:
     """Lists several Namespaces with one request if the user may do so. The result may then have others too."""
     if len(namespaces) > 1:
-        everywhere = await cluster.list_items(path_of(ARUBA_API, plural, ""), slim=True)
-        if isinstance(everywhere, list):
+        everywhere = await if_readable(cluster.list_items(path_of(ARUBA_API, plural, ""), slim=True))
+        if everywhere is not None:
             return everywhere
-    lists = [await cluster.list_items(path_of(ARUBA_API, plural, name), slim=True) for name in sorted(namespaces)]
-    return [item for items in lists if isinstance(items, list) for item in items]
+    paths = (path_of(ARUBA_API, plural, name) for name in sorted(namespaces))
+    return [item for path in paths for item in await if_readable(cluster.list_items(path, slim=True)) or ()]

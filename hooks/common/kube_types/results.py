@@ -1,11 +1,14 @@
-"""Results of calls to the Kubernetes API. `kube` returns them and the engines read them (protocol §4.3)."""
+"""Results of requests to the Kubernetes API (protocol §4.3).
 
-from collections.abc import Awaitable
-from typing import NamedTuple, TypeVar
+An expected answer is a value: the object, None if there is none, or `Stale` for a lost fence. A request that fails
+raises `RequestFailed`, which is caught where the code decides on it.
+"""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
-
-_T = TypeVar("_T")
 
 
 class Patched(NamedTuple):
@@ -29,7 +32,7 @@ class StatusCause(NamedTuple):
 
 
 class KubeFailure(NamedTuple):
-    """The call failed, or its outcome is unknown. `retry_after` is the server's `Retry-After` in seconds."""
+    """Why a request has failed, or has an unknown outcome. `retry_after` is the server's `Retry-After` in seconds."""
 
     text: str
     """For people. Code decides from the other fields."""
@@ -52,13 +55,6 @@ class KubeFailure(NamedTuple):
         return self.code == 429
 
 
-def failure_of(result: Raw | Stale | KubeFailure | None) -> KubeFailure | None:
-    """Returns the failure of a write, if any. `Stale` counts as a temporary failure."""
-    if isinstance(result, Stale):
-        return KubeFailure(result.text)
-    return result if isinstance(result, KubeFailure) else None
-
-
 class RequestFailed(Exception):
     """Carries a `KubeFailure` up to the code that ends the pass, or that can do without the request."""
 
@@ -67,23 +63,11 @@ class RequestFailed(Exception):
         self.failure = failure
 
 
-def checked(result: _T | KubeFailure) -> _T:
-    """Returns the result of a request. Raises `RequestFailed` if it has failed."""
-    if isinstance(result, KubeFailure):
-        raise RequestFailed(result)
-    return result
-
-
-def none_if_refused(result: _T | KubeFailure) -> _T | None:
-    """Returns the result of a request, or None after a permanent failure. Raises `RequestFailed` after any other."""
-    if isinstance(result, KubeFailure) and result.permanent:
-        return None
-    return checked(result)
-
-
-async def or_failure(work: Awaitable[_T]) -> _T | KubeFailure:
-    """Returns the result of the work, or the failure of the request that has ended it."""
+@contextmanager
+def unless_refused() -> Iterator[None]:
+    """Ends the block quietly at a permanent failure, such as a missing permission. Any other failure passes."""
     try:
-        return await work
+        yield
     except RequestFailed as error:
-        return error.failure
+        if not error.failure.permanent:
+            raise

@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Changes, Raw
-from hooks.common.kube_types.results import KubeFailure, Patched, Stale
+from hooks.common.kube_types.results import Patched, Stale
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.webhook_api.requests import Parent
 
@@ -25,7 +25,7 @@ async def patch_metadata(
     annotations: Changes,
     labels: Changes,
     resource_version: str | None = None,
-) -> Patched | Stale | KubeFailure:
+) -> Patched | Stale:
     """Merges annotations and labels, fenced by the UID and the version in the webhook call or a later response."""
     version = resource_version or parent.metadata.resourceVersion
     if not version:
@@ -36,7 +36,7 @@ async def patch_metadata(
 
 async def patch_if_fresh(
     kube: KubePort, plural: str, parent: Parent, annotations: Changes, labels: Changes
-) -> Patched | Stale | KubeFailure | SchemaChanged:
+) -> Patched | Stale | SchemaChanged:
     """Combines `check_fresh` with `compare_content` and `patch_metadata`, usually in one request."""
     meta = {name: value or None for name, value in parent.metadata.model_dump(mode="json").items()}
     expected = {"metadata": meta, "spec": parent.spec, "status": parent.status}
@@ -54,15 +54,13 @@ async def patch_if_fresh(
 
 async def check_fresh(
     kube: KubePort, plural: str, parent: Parent, compare_content: bool = False
-) -> Stale | KubeFailure | SchemaChanged | None:
+) -> Stale | SchemaChanged | None:
     """Reads the live object and rejects the webhook call if it shows another version.
 
     `compare_content`: also compares the content, so that a forged call cannot cause a write.
     """
     meta = parent.metadata
     raw = await kube.get_object(plural, meta.namespace or "", meta.name)
-    if isinstance(raw, KubeFailure):
-        return raw
     live = (raw or {}).get("metadata", {})
     if live.get("uid") != meta.uid or bool(live.get("deletionTimestamp")) != meta.deleting:
         return Stale("the object was replaced, or its deletion has just started")

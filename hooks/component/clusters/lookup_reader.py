@@ -15,7 +15,7 @@ from hooks.common.json_depth import KEPT_DEPTH, is_too_deep
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.labels import selector_matches
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.engine.observe.live import MAX_NAMESPACE_LISTS
 from hooks.kube.interface import ClusterClient
 
@@ -62,12 +62,10 @@ class LookupReader:
         self._found: dict[_Kind, dict[Lookup, Found]] = {}
         self._listings: dict[tuple[_Kind, str], _Listing | None] = {}
 
-    async def read(
-        self, client: ClusterClient, kubeconfig: str, resource: ApiResource, lookup: Lookup
-    ) -> Found | KubeFailure:
+    async def read(self, client: ClusterClient, kubeconfig: str, resource: ApiResource, lookup: Lookup) -> Found:
         kind = kubeconfig, resource
         earlier = self._earlier.get(kind, {}).get(lookup)
-        found: Found | KubeFailure
+        found: Found
         if earlier and earlier.versions == await self._read_versions(client, kind, lookup):
             found = json.loads(earlier.text)
         elif lookup.name is not None:
@@ -75,7 +73,7 @@ class LookupReader:
         else:
             limit = MAX_LIST_ITEMS + 1
             found = await client.list(resource, selector=lookup.selector, namespace=lookup.namespace, limit=limit)
-        if not (isinstance(found, KubeFailure) or client.is_preview):  # the writes of a plan have no real versions
+        if not client.is_preview:  # the writes of a plan have no real versions
             self._found.setdefault(kind, {})[lookup] = found
         return found
 
@@ -109,10 +107,13 @@ async def _list_metadata(
     name, selector = _shared(lookup.name for lookup in lookups), _shared(lookup.selector for lookup in lookups)
     fields = {"metadata.name": name} if name else None
     limit = MAX_LIST_ITEMS + 1
-    found = await client.list(
-        resource, namespace=namespace, selector=selector, fields=fields, metadata_only=True, limit=limit
-    )
-    if isinstance(found, KubeFailure) or len(found) > MAX_LIST_ITEMS:
+    try:
+        found = await client.list(
+            resource, namespace=namespace, selector=selector, fields=fields, metadata_only=True, limit=limit
+        )
+    except RequestFailed:
+        return None
+    if len(found) > MAX_LIST_ITEMS:
         return None
     listing: _Listing = {}
     for item in found:

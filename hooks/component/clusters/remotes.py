@@ -12,7 +12,8 @@ from hooks.common.clock import Clock
 from hooks.common.deadline import own_deadline
 from hooks.common.http import AsyncClient
 from hooks.common.http.responses import MemoryAllowance
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.objects import dig
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.resources import NAMESPACES
 from hooks.kube import KubeClient
@@ -37,12 +38,13 @@ Connect = Callable[[RestConfig], AsyncClient]
 T = TypeVar("T")
 
 
-async def catch_malformed(work: Awaitable[T]) -> T | KubeFailure:
-    """Awaits work in a remote cluster, and returns a failure if a malformed response raises an exception."""
+async def catch_malformed(work: Awaitable[T]) -> T:
+    """Awaits work in a remote cluster. An exception that a malformed response causes becomes `RequestFailed`."""
     try:
         return await work
     except (ArithmeticError, AttributeError, LookupError, RecursionError, TypeError, ValueError) as fault:
-        return KubeFailure(f"the server does not answer like a Kubernetes API ({type(fault).__name__})")
+        text = f"the server does not answer like a Kubernetes API ({type(fault).__name__})"
+        raise RequestFailed(KubeFailure(text)) from None
 
 
 def no_slot_failure(server: str) -> KubeFailure:
@@ -67,21 +69,25 @@ class RemoteCluster:
         """Returns a client for one pass. Even discovery is not cached longer, because the server chooses its size."""
         return KubeClient(self._client, self._clock, SAP_OPERATOR_NAME, self._on_response, MemoryAllowance(memory))
 
-    async def cluster_id(self) -> str | KubeFailure:
-        """Returns the cluster's ID (empty without permission to read it), or a failure if the cluster is unreachable.
+    async def cluster_id(self) -> str:
+        """Returns the cluster's ID (empty without permission to read it). It fails if the cluster is unreachable.
 
         All passes share one check, which continues in the background when they stop waiting.
         """
+        if self._clock.monotonic() >= self._valid_until:
+            await self._wait_for_check()
+        if isinstance(self._check_result, KubeFailure):
+            raise RequestFailed(self._check_result)
+        return self._check_result
+
+    async def _wait_for_check(self) -> None:
         now, unreachable = self._clock.monotonic(), isinstance(self._check_result, KubeFailure)
-        if now < self._valid_until:
-            return self._check_result
         if self._check_task is None or self._check_task.done():
             self._check_task = asyncio.get_running_loop().create_task(self._read_id())
             self._wait_until = now + (CHECK_WAIT / 10 if unreachable else CHECK_WAIT)
         done, _ = await asyncio.wait({self._check_task}, timeout=max(0.0, self._wait_until - now))
         if not done and not unreachable:
             self._check_result = KubeFailure(f"the Kubernetes API did not answer within {CHECK_WAIT:.0f} s")
-        return self._check_result
 
     async def aclose(self) -> None:
         self._check_result = KubeFailure("the operator has closed the connection")
@@ -90,15 +96,14 @@ class RemoteCluster:
         await self._client.aclose()
 
     async def _read_id(self) -> None:
-        with own_deadline(self._clock, CHECK_TIMEOUT):
-            found = await catch_malformed(self.new_client(CHECK_MEMORY).get(NAMESPACES, "", "kube-system"))
-        match found:
-            case {"metadata": {"uid": str(uid)}} if uid.isprintable():
-                self._check_result = uid[:64]
-            case KubeFailure(permanent=False) as failure:
-                self._check_result = failure
-            case _:
-                self._check_result = ""
+        try:
+            with own_deadline(self._clock, CHECK_TIMEOUT):
+                found = await catch_malformed(self.new_client(CHECK_MEMORY).get(NAMESPACES, "", "kube-system"))
+        except RequestFailed as error:
+            self._check_result = "" if error.failure.permanent else error.failure
+        else:
+            uid = dig(found, "metadata", "uid")
+            self._check_result = uid[:64] if isinstance(uid, str) and uid.isprintable() else ""
         self._valid_until = self._clock.monotonic() + (CHECK_TTL if isinstance(self._check_result, str) else CHECK_WAIT)
 
     def _on_response(self, verb: str, _resource: str, status: int, _seconds: float) -> None:

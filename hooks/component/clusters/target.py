@@ -11,12 +11,12 @@ from typing import NamedTuple, TypeVar
 from pydantic import ValidationError
 
 from hooks.common.advice import Message
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, or_failure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.clusters.remotes import RemoteCluster, RemoteClusterCache, catch_malformed
 from hooks.component.engine.read.location import ClusterLocation, is_cluster_secret
 from hooks.component.model import remedies
 from hooks.component.model.component import Component
-from hooks.component.model.faults import Fault, FaultCause, FaultError, format_value, refused, require
+from hooks.component.model.faults import Fault, FaultCause, FaultError, format_value, refused
 from hooks.component.model.gojson import checksum
 from hooks.component.model.names import LOCAL, OBJECT_NAME
 from hooks.component.model.options import Options
@@ -48,11 +48,13 @@ class TargetCluster(NamedTuple):
         server = self.location.server
         if server == LOCAL:
             return await work
-        result = await catch_malformed(or_failure(work))
-        if isinstance(result, KubeFailure) and not result.permanent and not result.throttled:
-            text = f"cannot continue in cluster {server}: {result.text}"
-            raise FaultError(Fault(FaultCause.CLUSTER_UNAVAILABLE, text, code=result.code))
-        return checked(result)
+        try:
+            return await catch_malformed(work)
+        except RequestFailed as error:
+            if error.failure.permanent or error.failure.throttled:
+                raise
+            text = f"cannot continue in cluster {server}: {error}"
+            raise FaultError(Fault(FaultCause.CLUSTER_UNAVAILABLE, text, code=error.failure.code)) from None
 
 
 class _ClusterFields(ApiModel):
@@ -83,16 +85,17 @@ class ClusterResolver(NamedTuple):
         except ValidationError:
             raise FaultError(refused(component.fault)) from None
         account = spec.serviceAccountName or self.options().default_service_account
-        require(check_service_account(account))
+        if fault := check_service_account(account):
+            raise FaultError(fault)
         user = f"system:serviceaccount:{component.namespace}:{account}"
         local = self.own_client.impersonating(user) if account else self.own_client
         if spec.kubeConfig is None:
-            cluster_id = checked(await self.kube.cluster_id())
+            cluster_id = await self.kube.cluster_id()
             return TargetCluster(local, local, ClusterLocation(LOCAL, cluster_id), {})
         if not self.options().remote_clusters:
             raise FaultError(refused(f"spec.kubeConfig is set, but {_NO_REMOTE_CLUSTERS}"))
         ref = spec.kubeConfig.secretRef
-        text, uid = require(await read_kubeconfig(component.namespace, ref, self.own_client))
+        text, uid = await read_kubeconfig(component.namespace, ref, self.own_client)
         component.redactor.learn_kubeconfig(text)
         target = await self._resolve_remote(text, component.namespace, ref.name, local)
         if spec.kubeConfig.clusterGoesWithSecret:
@@ -107,7 +110,10 @@ class ClusterResolver(NamedTuple):
             return False
         if not (config and config.clusterGoesWithSecret and is_cluster_secret(component, config.secretRef.name)):
             return False
-        return await self.own_client.get(SECRET, component.namespace, config.secretRef.name) is None
+        try:
+            return await self.own_client.get(SECRET, component.namespace, config.secretRef.name) is None
+        except RequestFailed:
+            return False
 
     async def connect(self, kubeconfig: str, namespace: str) -> RemoteCluster:
         """Returns the connections for the kubeconfig of a user. Raises `KubeconfigError`."""
@@ -128,11 +134,12 @@ class ClusterResolver(NamedTuple):
             text = f"cannot use {secret} of spec.kubeConfig: {str(fault).removeprefix('kubeconfig: ')}"
             advice = (remedies.MINIFY_KUBECONFIG.advise(),) if isinstance(fault, KubeconfigTooLarge) else ()
             raise FaultError(refused(Message(text, advice))) from None
-        cluster_id = await remote.cluster_id()
-        if isinstance(cluster_id, KubeFailure):
-            if cluster_id.throttled:
-                raise RequestFailed(cluster_id)
-            text = f"cluster {remote.server} is not available: {cluster_id.text}. Check the cluster and {secret}"
-            raise FaultError(Fault(FaultCause.CLUSTER_UNAVAILABLE, text, code=cluster_id.code))
+        try:
+            cluster_id = await remote.cluster_id()
+        except RequestFailed as error:
+            if error.failure.throttled:
+                raise
+            text = f"cluster {remote.server} is not available: {error}. Check the cluster and {secret}"
+            raise FaultError(Fault(FaultCause.CLUSTER_UNAVAILABLE, text, code=error.failure.code)) from None
         digests = {"spec.kubeConfig": checksum(kubeconfig.encode())}
         return TargetCluster(remote.new_client(), local, ClusterLocation(remote.server, cluster_id), digests)

@@ -11,7 +11,7 @@ from itertools import chain
 from math import inf
 
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale
 from hooks.common.reconcile.requeue import retry_kubernetes
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
@@ -21,7 +21,7 @@ from hooks.common.webhook_api.requests import CustomizeCall, Parent, SyncCall
 from hooks.component.controllers.search import ComponentSearch, SourceName
 from hooks.component.controllers.wake_labels import LabelWriter, retry_delay
 from hooks.component.controllers.wakeups.sources import outdated_users
-from hooks.component.engine.observe.concurrency import gather_or_fail
+from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.model.keys import component_key_of
 from hooks.component.model.names import API_VERSION
@@ -105,7 +105,7 @@ class BlueprintController:
             # A deletion increments the generation.
             is_new = (parent.status or {}).get("observedGeneration") != parent.metadata.generation
             if is_new:
-                await self.labels.wake(components, (parent.metadata.uid, "deleting"))
+                await self.labels.wake_if_possible(components, (parent.metadata.uid, "deleting"))
             advice = f"Delete them, or give them another source; the next check is in {BLOCKED_INTERVAL:.0f} s"
             message = f"Deletion blocked: this Blueprint is the source of the Components {list_first(users)}. {advice}"
             self._warn(parent, "DeletionBlocked", message)
@@ -124,26 +124,29 @@ class BlueprintController:
         outdated = outdated_users(
             users, ("artifact", "revision"), revision_of(meta.generation), just_changed=_is_edited(parent)
         )
-        failure = await self.labels.wake(outdated, (meta.uid, meta.generation))
-        return retry_delay(failure) if failure else inf
+        try:
+            await self.labels.wake(outdated, (meta.uid, meta.generation))
+        except RequestFailed as error:
+            return retry_delay(error.failure)
+        return inf
 
     async def _find_all_users(self, parent: Parent, versions: list[Raw]) -> list[Raw]:
         """Returns the users of the Blueprint, then those of its versions: a Component changes its spec first."""
         users = await self.search.find_source_users(_source_name(parent), consistent=True)
         ids = (_id_of(version, parent) for version in versions)
-        others = await gather_or_fail(self.search.find_version_users(version) for version in ids)
+        others = await run_concurrently(self.search.find_version_users(version) for version in ids)
         return list({component_key_of(raw): raw for raw in chain(users, *others)}.values())
 
     async def _list_versions(self, parent: Parent) -> list[Raw]:
         """Returns the metadata of the Blueprint's versions."""
         _, namespace, name = _source_name(parent)
         fields = {"spec.blueprint": name}
-        found = checked(await self.client.search(BLUEPRINT_VERSION, namespace=namespace, fields=fields))
+        found = await self.client.search(BLUEPRINT_VERSION, namespace=namespace, fields=fields)
         return [version for version in found if is_version_of(version["metadata"]["name"], name)]
 
     async def _delete_versions(self, versions: Iterable[Raw]) -> None:
         for version in versions:
-            result = checked(await self.client.delete(BLUEPRINT_VERSION, version))
+            result = await self.client.delete(BLUEPRINT_VERSION, version)
             if isinstance(result, Stale):
                 text = f"BlueprintVersion {version['metadata']['name']} has changed: {result.text}"
                 raise RequestFailed(KubeFailure(text))

@@ -25,7 +25,7 @@ async def wake_config_users(
         return
     children = (obj for key, obj in objects.items() if key[:2] == COMPONENT_KIND and key in earlier)
     users = [child.body for child in children if not written.keys().isdisjoint(_config_of(child))]
-    await ports.labels.wake(users, sorted(written.items()))
+    await ports.labels.wake_if_possible(users, sorted(written.items()))
 
 
 def _applied_digests(inventory: Iterable[Item]) -> dict[Key, str]:

@@ -4,7 +4,7 @@ The answer names only the object. If it stayed, the next commit that removes the
 """
 
 from hooks.common.kube_types.confirmed_data import is_list
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.pruning.keep_or_delete import token_subject
 from hooks.component.engine.report.outcome import Outcome
@@ -30,5 +30,5 @@ async def withdraw_consents(component: Component, outcome: Outcome, ports: Ports
     annotations = {CONFIRM: ",".join(remaining) if has_consent else None}
     change = {"metadata": {"annotations": annotations, "resourceVersion": component.raw["metadata"]["resourceVersion"]}}
     result = await ports.client.patch(COMPONENT, component.raw, change)
-    if isinstance(checked(result), Stale):
+    if isinstance(result, Stale):
         raise RequestFailed(KubeFailure("the Component has changed during the pass"))

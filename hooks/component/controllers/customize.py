@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from datetime import datetime
 
 from hooks.common.deadline import own_deadline
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.webhook_api.controller import decorated_plurals
 from hooks.common.webhook_api.replies import CustomizeReply, RelatedRule
 from hooks.common.webhook_api.requests import CustomizeCall, SyncCall
@@ -62,9 +62,10 @@ async def _rules_for_dependents(component: Component, ports: Ports) -> list[Rela
     watched = ports.options().watched
     if not watched:
         return []
-    cluster_id = await ports.kube.cluster_id()
-    served = await ports.client.resources()
-    if isinstance(cluster_id, KubeFailure) or isinstance(served, KubeFailure):
+    try:
+        cluster_id = await ports.kube.cluster_id()
+        served = await ports.client.resources()
+    except RequestFailed:
         return []
     kinds = [kind for kind in served if "watch" in kind.verbs and f"{kind.plural}.{kind.group}".rstrip(".") in watched]
     selector = {"matchLabels": {OWNER_ID: owner_id(cluster_id, component.namespace, component.name).label}}

@@ -10,11 +10,11 @@ from cachetools import LRUCache, TTLCache
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, or_failure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import MAX_LISTED, list_first
 from hooks.component.controllers.search import ComponentSearch
 from hooks.component.engine.decide.applying.not_waiting import advise_passing_dependency
-from hooks.component.engine.observe.concurrency import gather_or_fail
+from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.report.outcome import NextPass, Outcome, Progress, deletion_pending, failed, retrying
 from hooks.component.model.component import Component
 from hooks.component.model.dependencies import (
@@ -131,7 +131,7 @@ class DependencyChecker:
         if not await self._are_all_dependers(dependers, component.raw):
             return None
         for depender in dependers[:MAX_SINGLE_READS]:
-            live = checked(await self._kube.get_shared(COMPONENT.plural, depender.namespace, depender.name))
+            live = await self._kube.get_shared(COMPONENT.plural, depender.namespace, depender.name)
             if live and name in dependency_names(live):
                 return graph
             graph.remove_dependency(depender, name)
@@ -141,8 +141,11 @@ class DependencyChecker:
         """Says whether the labels show that there is no further depender. Without the label, that is unknown."""
         if HAS_DEPENDERS not in (component["metadata"].get("labels") or {}):
             return False
-        labelled = await or_failure(self._search.find_dependers(component))
-        return not isinstance(labelled, KubeFailure) and set(map(component_key_of, labelled)) <= set(known)
+        try:
+            labelled = await self._search.find_dependers(component)
+        except RequestFailed:
+            return False
+        return set(map(component_key_of, labelled)) <= set(known)
 
     def _listing_for(self, component: Raw) -> GraphListing:
         scope = self._search.dependency_scope(component["metadata"]["namespace"])
@@ -167,19 +170,19 @@ class DependencyChecker:
         return find_cycle(start, edges)
 
     async def _get_all(self, names: list[Key]) -> LiveDependencies:
-        found = await gather_or_fail(
+        found = await run_concurrently(
             self._kube.get_shared(COMPONENT.plural, name.namespace, name.name) for name in names
         )
         return dict(zip(names, found, strict=True))
 
     async def _read_graph(self, listing: GraphListing) -> DependencyGraph:
-        graph = await or_failure(self._list_graph(listing.scope))
+        try:
+            listing.graph = await self._list_graph(listing.scope)
+        except RequestFailed:
+            listing.graph.deleting.clear()  # so that no deletion relies on the older listing
+            raise
         listing.listed_at = self._kube.monotonic()
-        if isinstance(graph, KubeFailure):
-            listing.graph.deleting.clear()  # it must not seem as recent as this attempt
-            raise RequestFailed(graph)
-        listing.graph = graph
-        return graph
+        return listing.graph
 
 
 def check_dependencies(component: Component, live: LiveDependencies, artifact: Artifact | None) -> Outcome | None:

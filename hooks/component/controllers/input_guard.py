@@ -9,10 +9,12 @@ checked whenever the status changes. The status records the inputs, so that thei
 An input that cannot be labelled is still used, because stopping the Component would not keep anybody from editing it.
 """
 
+from contextlib import suppress
+
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig, is_deleting, list_at
-from hooks.common.kube_types.results import KubeFailure, checked, none_if_refused, or_failure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, unless_refused
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.wake_labels import labels_of
 from hooks.component.engine.decide.handover.takers import peer_summary
@@ -65,9 +67,11 @@ class InputGuard:
         """Brings the remaining labels up to date. Returns the pass's new status with the record of the inputs."""
         if self._component.deleting or self._is_at_rest(status):
             return status
-        needed = await or_failure(self._label_needed_and_unlabel_others())
-        if isinstance(needed, KubeFailure):
-            self.failure = needed
+        try:
+            needed = await follow_inputs(self._named, self._read_and_label)
+            await self._unlabel(self._recorded - needed)
+        except RequestFailed as error:
+            self.failure = error.failure
             needed = {*self._recorded, *self._named, *self._seen}
         others = {name: value for name, value in status.items() if name != _RECORD}
         if not needed:
@@ -76,27 +80,22 @@ class InputGuard:
         names = tuple(f"{key.kind}/{key.namespace}/{key.name}" for key in sorted(needed))
         return others | {_RECORD: GuardedInputs(objects=names, complete=is_complete).model_dump(mode="json")}
 
-    async def release(self) -> KubeFailure | None:
-        """Removes the labels that only this Component has needed. Returns a failure that is worth a retry."""
-        failure = await or_failure(self._unlabel(self._recorded | self._named))
-        return failure if failure and not failure.permanent else None
+    async def release(self) -> None:
+        """Removes the labels that only this Component has needed. Only a failure that is worth a retry is raised."""
+        with unless_refused():
+            await self._unlabel(self._recorded | self._named)
 
     def _is_at_rest(self, status: Raw) -> bool:
         is_unchanged = status == self._component.raw.get("status")
         return is_unchanged and bool(self._named) and self.failure is None and bool(dig(status, _RECORD, "complete"))
-
-    async def _label_needed_and_unlabel_others(self) -> set[Key]:
-        needed = await follow_inputs(self._named, self._read_and_label)
-        await self._unlabel(self._recorded - needed)
-        return needed
 
     async def _on_read(self, resource: ApiResource, namespace: str, name: str, live: Raw | None) -> Raw | None:
         key = Key(resource.group, resource.kind, namespace, name)
         if key not in self._named:
             return live
         self._seen[key] = live = await self._label(resource, live)
-        # `update` meets a failure again, and handles it.
-        await or_failure(follow_inputs(inputs_behind(key, live) - self._recorded, self._read_and_label))
+        with suppress(RequestFailed):  # `update` meets the failure again, and handles it
+            await follow_inputs(inputs_behind(key, live) - self._recorded, self._read_and_label)
         return live
 
     async def _read_and_label(self, key: Key) -> Raw | None:
@@ -109,10 +108,12 @@ class InputGuard:
         """Returns the object as it is after the write."""
         if live is None or PRIVILEGED_INPUT in labels_of(live):
             return live
-        result = await self._set_label(resource, Key.of(live), "true")
-        if isinstance(result, KubeFailure):
-            self.failure = result
-            self._warn(Key.of(live), result)
+        try:
+            result = await self._set_label(resource, Key.of(live), "true")
+        except RequestFailed as error:
+            self.failure = error.failure
+            self._warn(Key.of(live), error.failure)
+            return live
         return result if isinstance(result, dict) else live
 
     def _warn(self, key: Key, failure: KubeFailure) -> None:
@@ -130,11 +131,12 @@ class InputGuard:
             keys = await self._without_inputs_of_others(keys)
         for key in sorted(keys):
             if resource := await self._find_kind(key):
-                none_if_refused(await self._set_label(resource, key, None))
+                with unless_refused():
+                    await self._set_label(resource, key, None)
 
     async def _without_inputs_of_others(self, keys: set[Key]) -> set[Key]:
         """Asks the live specs, so that two Components that drop an input together do not leave it to each other."""
-        listed = checked(await self._ports.kube.list_objects(COMPONENT.plural, ""))
+        listed = await self._ports.kube.list_objects(COMPONENT.plural, "")
         own_name = component_key_of(self._component.raw)
         others = [raw["inputs"] for raw in listed if component_key_of(raw) != own_name and not is_deleting(raw)]
         keys = keys.difference(*(inputs["named"] for inputs in others))
@@ -145,7 +147,7 @@ class InputGuard:
 
     async def _read(self, key: Key) -> Raw | None:
         resource = await self._find_kind(key)
-        return resource and checked(await self._client.get(resource, key.namespace, key.name))
+        return resource and await self._client.get(resource, key.namespace, key.name)
 
     async def _set_label(self, resource: ApiResource, key: Key, value: str | None) -> WriteResult:
         target = {"metadata": {"namespace": key.namespace, "name": key.name}}
@@ -153,7 +155,7 @@ class InputGuard:
         return await self._client.as_manager(INPUT_MANAGER).patch(resource, target, change)
 
     async def _find_kind(self, key: Key) -> ApiResource | None:
-        return checked(await self._client.resources()).find(key.group, key.kind)
+        return (await self._client.resources()).find(key.group, key.kind)
 
 
 def _recorded_inputs(component: Raw) -> set[Key]:

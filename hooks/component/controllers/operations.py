@@ -9,7 +9,7 @@ from functools import partial
 from typing import Any, TypeVar
 
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, or_failure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.clusters.remotes import no_slot_failure
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.dependencies import LiveDependencies, check_dependencies
@@ -46,7 +46,7 @@ from hooks.component.engine.report.outcome import (
 from hooks.component.model.component import Component
 from hooks.component.model.dependencies import is_held_by_dependency
 from hooks.component.model.digest import component_digest
-from hooks.component.model.faults import Fault, FaultError, or_fault, refused
+from hooks.component.model.faults import Fault, FaultError, refused
 from hooks.component.model.names import ROLLBACK
 from hooks.component.model.remedies import MANIFEST_EDITS
 from hooks.component.model.status import PendingChange, SourceStatus
@@ -60,11 +60,14 @@ _WorkResult = TypeVar("_WorkResult", bound=Outcome | None)
 async def hand_over(component: Component, target: TargetCluster, ports: Ports) -> Outcome | None:
     """Ends the work of a Component whose objects another Component has taken over."""
     check = check_handed_over(component, target, ports)
-    handed_over = await or_failure(_run_in_cluster(check, component, target, ports))
-    if handed_over is None:
-        return None
-    await wake_parent_after_handover(component, ports)
-    return checked(handed_over)
+    try:
+        handed_over = await _run_in_cluster(check, component, target, ports)
+    except RequestFailed:
+        await wake_parent_after_handover(component, ports)  # the stored status may already show the hand-over
+        raise
+    if handed_over is not None:
+        await wake_parent_after_handover(component, ports)
+    return handed_over
 
 
 async def restore(component: Component, stored: Release, target: TargetCluster, ports: Ports) -> Outcome:
@@ -140,10 +143,10 @@ async def release(
     """
     polls_lookups = False
 
-    async def render(cache_key: str, job: RenderJob, ask: ResolveQuery) -> RenderResult | KubeFailure:
+    async def render(cache_key: str, job: RenderJob, ask: ResolveQuery) -> RenderResult:
         nonlocal polls_lookups
         result = await ports.steps.render(cache_key, job, ask)
-        polls_lookups |= isinstance(result, RenderResult) and needs_polling(result, component)
+        polls_lookups |= needs_polling(result, component)
         return result
 
     noting_ports = ports._replace(steps=ports.steps._replace(render=render))
@@ -192,7 +195,10 @@ async def _render_and_apply(
     if component.fault:
         rendered = refused(component.fault)
     else:
-        rendered = await or_fault(render_or_ask(component, inputs, stored, target, ports))
+        try:
+            rendered = await render_or_ask(component, inputs, stored, target, ports)
+        except FaultError as error:
+            rendered = error.fault
     apply = partial(_apply_render, component, rendered, inputs, stored, target, ports)
     if not (component.has_gate or component.status.gate or holder):
         return await apply()

@@ -1,10 +1,11 @@
 """The outcomes of a child Component that depend on what its parent does with the same commit."""
 
+from contextlib import suppress
 from datetime import timedelta
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.handover.progress import is_dropped
 from hooks.component.engine.decide.other_components.parents import (
@@ -37,8 +38,10 @@ async def wait_for_parent(component: Component, ports: Ports) -> Outcome | Key |
         return None
     if is_dropped(component.raw) or ports.client.is_preview:
         return None
-    parent = await ports.kube.get_shared(COMPONENT.plural, name.namespace, name.name)
-    if parent is None or isinstance(parent, KubeFailure):
+    parent = None
+    with suppress(RequestFailed):
+        parent = await ports.kube.get_shared(COMPONENT.plural, name.namespace, name.name)
+    if parent is None:
         return None
     if is_held_by_parent(component.raw, parent, status.lastAttemptedDigest):
         return name
@@ -66,9 +69,9 @@ async def wake_parent_after_handover(component: Component, ports: Ports) -> None
     reason = ready_reason(component.raw)
     if name is None or reason not in (Reason.HANDED_OVER, Reason.PARTLY_HANDED_OVER):
         return
-    parent = await ports.kube.get_shared(COMPONENT.plural, name.namespace, name.name)
-    if parent is not None and not isinstance(parent, KubeFailure):
-        await ports.labels.wake([parent], (component.uid, reason))
+    with suppress(RequestFailed):
+        if parent := await ports.kube.get_shared(COMPONENT.plural, name.namespace, name.name):
+            await ports.labels.wake([parent], (component.uid, reason))
 
 
 def explain_dropped(component: Component, outcome: Outcome) -> Outcome:

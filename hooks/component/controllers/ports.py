@@ -6,7 +6,6 @@ from typing import NamedTuple
 from cachetools import LRUCache
 
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.results import KubeFailure
 from hooks.component.clusters.lookup_reader import LookupResults
 from hooks.component.clusters.target import ClusterResolver, TargetCluster
 from hooks.component.controllers.dependencies import DependencyChecker, LiveDependencies, Subscribe
@@ -43,7 +42,7 @@ class PassSteps(NamedTuple):
     read_dependencies: ReadDependencies
     resolve_cluster: Callable[[Component], Awaitable[TargetCluster]]
     resolve_source: Callable[[str, ComponentSpec, SourceStatus | None, SourceStatus | None], Awaitable[ResolveResult]]
-    render: Callable[[str, RenderJob, ResolveQuery], Awaitable[RenderResult | KubeFailure]]
+    render: Callable[[str, RenderJob, ResolveQuery], Awaitable[RenderResult]]
     store_revision: Callable[[Component, StoredManifests, dict[str, str], Revision], Awaitable[StoredRevision]]
     new_listener: Callable[[Component, TargetCluster], PassListener | None]
 

@@ -19,7 +19,7 @@ failed request is a `RequestFailed`: `backoff` retries a temporary failure, and 
 """
 
 from hooks.common.advice import Message
-from hooks.common.kube_types.results import RequestFailed, checked, or_failure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers import operations
 from hooks.component.controllers.consents import withdraw_consents
@@ -30,7 +30,7 @@ from hooks.component.controllers.parents import explain_dropped
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.restore import needs_restore, with_former_cluster
 from hooks.component.controllers.rollback.history import trim_history
-from hooks.component.controllers.rollback.roll_back import wants_rollback
+from hooks.component.controllers.rollback.roll_back import FetchResult, wants_rollback
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.handover.progress import is_dropped
 from hooks.component.engine.report.outcome import (
@@ -47,7 +47,7 @@ from hooks.component.engine.report.outcome import (
     with_stale_source,
 )
 from hooks.component.model.component import Component
-from hooks.component.model.faults import FaultError, or_fault
+from hooks.component.model.faults import FaultError
 from hooks.component.model.status import State
 from hooks.component.sources.registry import source_objects
 from hooks.component.sources.source import Fetch
@@ -110,8 +110,14 @@ async def _roll_back_or_release(
     component: Component, dependencies: LiveDependencies, stored: Release, target: TargetCluster, ports: Ports
 ) -> Outcome:
     """Fetches the source, and runs the operations that depend on what it contains."""
-    # While the source fails, these are the files of the last version, as long as they are available.
-    inputs = await or_failure(or_fault(fetch_inputs(component, target, ports)))
+    inputs: FetchResult
+    try:
+        # While the source fails, these are the files of the last version, as long as they are available.
+        inputs = await fetch_inputs(component, target, ports)
+    except FaultError as error:
+        inputs = error.fault
+    except RequestFailed as error:
+        inputs = error.failure
 
     # A rollback continues while the source is unavailable. An edit of the spec or of the annotation ends it, and so do
     # new inputs that render something other than the rejected manifests (`is_superseded`).
@@ -119,8 +125,10 @@ async def _roll_back_or_release(
         rolled_back = await operations.roll_back(component, inputs, stored, target, ports)
         if rolled_back is not None:
             return _with_source(rolled_back, component, inputs) if isinstance(inputs, Inputs) else rolled_back
+    if isinstance(inputs, KubeFailure):
+        raise RequestFailed(inputs)
     if not isinstance(inputs, Inputs):
-        return not_started(checked(inputs))  # `checked` raises the failure of a request
+        return not_started(inputs)
 
     awaited = await operations.wait(component, inputs, dependencies, stored, target, ports)
     if isinstance(awaited, Outcome):

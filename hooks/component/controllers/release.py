@@ -13,7 +13,7 @@ from functools import partial
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import checked, or_failure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.chart_tests import handle_test_request
 from hooks.component.controllers.config_users import wake_config_users
@@ -44,7 +44,7 @@ from hooks.component.engine.report.outcome import (
 )
 from hooks.component.model.component import Component
 from hooks.component.model.digest import digest
-from hooks.component.model.faults import FaultError, require
+from hooks.component.model.faults import FaultError
 from hooks.component.model.helm import DELETE_EVENTS
 from hooks.component.model.owners import is_foreign
 from hooks.component.model.status import HOOKS_PENDING, HookResult, Operation, OperationStage, State
@@ -78,11 +78,14 @@ async def roll_out(
 
     writer = ReleaseWriter(component, desired, release, ports)
     try:
-        result = await or_failure(_store_run_and_finish(component, desired, rollout, writer))
+        outcome = await _store_run_and_finish(component, desired, rollout, writer)
     except FaultError as error:
-        result = not_started(error.fault)
-    await offers.wake_givers()  # also after a failure, because objects may have been taken over before it
-    outcome = checked(result).with_sentences(after=describe_warnings(desired.rendered.warnings))
+        outcome = not_started(error.fault)
+    except RequestFailed:
+        await offers.wake_givers()  # objects may have been taken over before the failure
+        raise
+    await offers.wake_givers()
+    outcome = outcome.with_sentences(after=describe_warnings(desired.rendered.warnings))
     if (inventory := outcome.changes.inventory) is None:
         return outcome
 
@@ -198,7 +201,7 @@ async def _store_with_hooks(component: Component, desired: Desired, writer: Rele
     hooks = list({digest(hook.body): hook.body for group in desired.hooks.values() for hook in group}.values())
     delete_namespaces = sorted({hook.key.namespace for event in DELETE_EVENTS for hook in desired.hooks.get(event, ())})
     uses_lookup = any(query[0] in ("object", "list") for query in desired.rendered.queries)
-    packed = require(pack_hooks(hooks)) if delete_namespaces or (hooks and uses_lookup) else None
+    packed = pack_hooks(hooks) if delete_namespaces or (hooks and uses_lookup) else None
     is_unnamed = operation.storedHooks in (None, HOOKS_PENDING)
     changes = {"storedHooks": packed and digest_of(packed), "deleteHooksIn": tuple(delete_namespaces)}
     operation = operation.model_copy(update=changes)

@@ -7,7 +7,6 @@ from collections.abc import Sequence
 from contextlib import suppress
 
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.results import checked
 from hooks.common.text import MAX_LISTED, list_first
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
@@ -21,7 +20,7 @@ from hooks.component.engine.read.helm_hooks import SplitManifests, read_objects
 from hooks.component.engine.read.validation import read_defaults
 from hooks.component.engine.report.outcome import Outcome, StatusChanges
 from hooks.component.model.component import Component
-from hooks.component.model.faults import FaultError, require
+from hooks.component.model.faults import Fault, FaultError
 from hooks.component.model.kinds import RUN_KINDS
 from hooks.component.model.messages import join_messages
 from hooks.component.model.status import HookResult, Item, Phase, StoredRelease
@@ -93,16 +92,16 @@ async def _read_dependents(
     assert component.spec is not None, "the caller has checked the spec"
     version = component.status.operation.version if component.status.operation else ""
     defaults = read_defaults(component.spec, component.namespace, version, component.annotations, component.advisor)
-    resources = checked(await target.client.resources())
+    resources = await target.client.resources()
     found: dict[Key, Dependent] = {}
     for digest, is_unwritten in ((stored.target, False), (stored.applied, True)):
         keys = {item.key for item in missing if (item.phase is Phase.SCHEDULED_FOR_APPLICATION) == is_unwritten}
         manifests = await ports.releases.read_manifests(component, release, digest) if keys else None
-        if manifests is None:
+        if manifests is None or isinstance(defaults, Fault):
             continue
         with suppress(FaultError):  # the caller names the objects that have no usable manifest
-            own = require(defaults)._replace(namespace=manifests.namespace, stored=True)
+            own = defaults._replace(namespace=manifests.namespace, stored=True)
             parts = SplitManifests(manifests.objects, [])
-            objects = require(read_objects(parts, manifests.crds or (), bool(component.spec.skipCrds), own, resources))
+            objects = read_objects(parts, manifests.crds or (), bool(component.spec.skipCrds), own, resources)
             found |= {obj.key: obj for obj in objects if obj.key in keys}
     return {key: obj for key, obj in found.items() if not obj.unmanaged}

@@ -10,7 +10,6 @@ from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, is_deleting
-from hooks.common.kube_types.results import checked, failure_of
 from hooks.common.times import format_time
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
@@ -24,6 +23,7 @@ from hooks.component.engine.report.outcome import RESTARTING, Outcome, StatusCha
 from hooks.component.model.annotations import applied_digest
 from hooks.component.model.component import Component
 from hooks.component.model.descriptions import may_hold_data
+from hooks.component.model.faults import fail_if_stale
 from hooks.component.model.names import LOCAL, ROLLBACK
 from hooks.component.model.owners import OwnerId, is_owned_by, owner_id
 from hooks.component.model.policies import DeletePolicy
@@ -111,7 +111,7 @@ async def _take_objects(
     others = ((resources.find(*key[:2]), obj) for key, obj in live.items() if not is_owned_by(obj, owner))
     patch = {"metadata": owner.metadata}
     for result in await run_concurrently(target.client.patch(kind, obj, patch) for kind, obj in others if kind):
-        checked(failure_of(result))
+        fail_if_stale(result)
 
 
 def _restored_item(item: Item, live: Raw, ports: Ports) -> Item:

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from hooks.common.kube_types.objects import Raw
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.rollback.history import add_revision, kept_revisions
-from hooks.component.engine.observe.concurrency import gather_or_fail
+from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.model.component import Component
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.revisions import valid_entries
@@ -29,7 +29,7 @@ async def restore_history(component: Component, record: ReleaseRecord, ports: Po
     expected = kept_revisions(_in_order_of_use(recorded, record), policy.history if policy else 1)
     history = tuple(entry for entry in expected if _is_intact(entry, secrets))
     unused = secrets.keys() - {entry.secret for entry in history}
-    await gather_or_fail(ports.history.remove(component, name) for name in sorted(unused))
+    await run_concurrently(ports.history.remove(component, name) for name in sorted(unused))
     if loss := _describe_loss(expected, history, record):
         ports.kube.record_event(component.raw, COMPONENT.kind, True, "HistoryLost", loss)
     return history

@@ -11,7 +11,7 @@ from cachetools import TTLCache
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, or_failure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.common.reconcile.requeue import retry_kubernetes
 from hooks.common.text import list_first
 from hooks.common.webhook_api.controller import finalizer_name
@@ -26,7 +26,7 @@ from hooks.component.engine.act.forecast import forecast_writes
 from hooks.component.engine.conversion.hook_records import convert_hook_records
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.component import Component, UnreadableComponent, read_component
-from hooks.component.model.faults import FaultError
+from hooks.component.model.faults import FaultError, fail_if_stale
 from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME
 from hooks.component.model.owners import owner_id
 from hooks.component.model.resources import COMPONENT
@@ -79,11 +79,12 @@ class SapTakeover:
                 return failure
         cache_key = meta["uid"], meta.get("generation"), status.get("processingDigest"), status.get("state")
         if self._resource is COMPONENT and cache_key not in self._forecasted:
-            text = await _forecast_message(read_component(live), self._ports, self._recorder)
-            if isinstance(text, KubeFailure) and text.throttled:
-                return self._retry(call, text, OBSERVING.retry_after)
-            if isinstance(text, KubeFailure):
-                text = f"Cannot tell what would change: {text.text}"
+            try:
+                text = await _forecast_message(read_component(live), self._ports, self._recorder)
+            except RequestFailed as error:
+                if error.failure.throttled:
+                    return self._retry(call, error.failure, OBSERVING.retry_after)
+                text = f"Cannot tell what would change: {error}"
             else:
                 self._forecasted[cache_key] = None
             self._ports.kube.record_event(live, COMPONENT.kind, text != NO_CHANGES, "Observing", text)
@@ -91,9 +92,10 @@ class SapTakeover:
 
     async def _read_live(self, call: SyncCall) -> Raw | RetryLater:
         meta = call.parent.metadata
-        live = await self._ports.client.get(self._resource, meta.namespace or "", meta.name)
-        if isinstance(live, KubeFailure):
-            return self._retry(call, live, 5)
+        try:
+            live = await self._ports.client.get(self._resource, meta.namespace or "", meta.name)
+        except RequestFailed as error:
+            return self._retry(call, error.failure, 5)
         return live if live and live["metadata"]["uid"] == meta.uid else RetryLater(1, "the object is gone")
 
     def _retry(self, call: SyncCall, failure: KubeFailure, default_wait: float) -> RetryLater:
@@ -106,23 +108,27 @@ class SapTakeover:
             return None
         remaining = [name for name in meta["finalizers"] if name != finalizer]
         change = {"metadata": {"finalizers": remaining, "resourceVersion": meta["resourceVersion"]}}
-        result = await self._ports.client.patch(self._resource, live, change)
-        return None if isinstance(result, dict) else RetryLater(2, f"cannot remove {finalizer}: {result.text}")
+        try:
+            fail_if_stale(await self._ports.client.patch(self._resource, live, change))
+        except RequestFailed as error:
+            return RetryLater(2, f"cannot remove {finalizer}: {error}")
+        return None
 
 
-async def _forecast_message(
-    component: Component | UnreadableComponent, ports: Ports, recorder: Recorder
-) -> str | KubeFailure:
+async def _forecast_message(component: Component | UnreadableComponent, ports: Ports, recorder: Recorder) -> str:
     """Describes what the mode `manage` would do once the dependencies are ready, with secrets redacted."""
     if isinstance(component, UnreadableComponent):
         return f"Would stop: {component.text}"
-    async with recorder.redactor.redact_exceptions(component):
+    message: str | KubeFailure
+    async with recorder.redactor.redact_exceptions(component):  # it takes each exception for a bug
         try:
-            message = await or_failure(_describe_pass(component, ports))
+            message = await _describe_pass(component, ports)
         except FaultError as error:
             message = f"Would stop: {error}"
+        except RequestFailed as error:
+            message = error.failure
     if isinstance(message, KubeFailure):
-        return message._replace(text=await recorder.redactor.redact(component, message.text))
+        raise RequestFailed(message._replace(text=await recorder.redactor.redact(component, message.text)))
     return message if message == NO_CHANGES else await recorder.redactor.redact(component, message)
 
 
@@ -149,7 +155,7 @@ async def _describe_changes(target: TargetCluster, component: Component, ports: 
             parts.append(f"start revision {(component.status.revision or 0) + 1}")
         if hooks := pending_hooks(component, desired):
             parts.append(f"run the hooks {list_first(hooks)}")
-    cluster_id = checked(await ports.kube.cluster_id())
+    cluster_id = await ports.kube.cluster_id()
     owner = owner_id(cluster_id, component.namespace, component.name)
     verbs = await forecast_writes(component, objects, owner, target.client)
     for verb in sorted(set(verbs.values())):

@@ -12,8 +12,7 @@ from typing import NamedTuple
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig, is_deleting
-from hooks.common.kube_types.results import checked
-from hooks.component.engine.observe.concurrency import gather_or_fail
+from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.model.component import Component, read_component
 from hooks.component.model.dependencies import DependencyGraph, dependency_names, short_id
 from hooks.component.model.keys import component_key_of, has_valid_name
@@ -56,7 +55,7 @@ class ComponentSearch(NamedTuple):
             found = await self.kube.list_objects(COMPONENT.plural, "")
         else:
             found = await self.kube.list_in_namespace(COMPONENT.plural, scope, "")
-        return DependencyGraph(checked(found), scope == ALL_NAMESPACES)
+        return DependencyGraph(found, scope == ALL_NAMESPACES)
 
     async def find_dependers(self, dependency: Raw, unseen: str = "") -> list[Raw]:
         """Returns the labelled Components that depend on this one; with `unseen`, those without that label value."""
@@ -74,8 +73,7 @@ class ComponentSearch(NamedTuple):
         """Returns the candidates in the dependency scope of `origin`, in a state that is not older than `origin`."""
         meta = origin["metadata"]
         scope, since = self.dependency_scope(meta["namespace"]), meta["resourceVersion"]
-        found = await self.client.search(COMPONENT, selector=selector, namespace=scope, since=since, summary=_summary)
-        return list(checked(found))
+        return await self.client.search(COMPONENT, selector=selector, namespace=scope, since=since, summary=_summary)
 
     async def find_source_users(self, source: SourceName, *, consistent: bool = False) -> list[Raw]:
         """Returns the Components whose spec names this source. A `consistent` search misses none."""
@@ -92,7 +90,7 @@ class ComponentSearch(NamedTuple):
         if source.field in SELECTABLE_NAMESPACES and not consistent:
             implicit, explicit = (by_name | {f"{path}.namespace": value} for value in ("", source.namespace))
             queries = [(source.namespace, implicit), (ALL_NAMESPACES, explicit)]
-        lists = await gather_or_fail(
+        lists = await run_concurrently(
             read(COMPONENT, namespace=namespace, fields=fields, summary=_summary) for namespace, fields in queries
         )
         users = {component_key_of(raw): raw for found in lists for raw in found if names_source(raw)}
@@ -102,14 +100,14 @@ class ComponentSearch(NamedTuple):
         """Returns the Components whose status names this version of a Blueprint."""
         path = ("status", "sourceRef", "artifact", "url")
         fields = {".".join(path): version.url}
-        found = checked(await self.client.search(COMPONENT, fields=fields, summary=_summary))
+        found = await self.client.search(COMPONENT, fields=fields, summary=_summary)
         return [raw for raw in found if dig(raw, *path) == version.url and not is_deleting(raw)]
 
     async def find_owner(self, key: Key, claimed: Key) -> Component | None:
         """Returns the whole Component that an object claims as its owner, if its inventory has the object."""
         if not has_valid_name(claimed):
             return None
-        raw = checked(await self.client.get_cached(COMPONENT, claimed.namespace, claimed.name))
+        raw = await self.client.get_cached(COMPONENT, claimed.namespace, claimed.name)
         found = None if raw is None else read_component(raw)
         if not isinstance(found, Component):
             return None

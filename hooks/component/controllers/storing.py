@@ -6,8 +6,9 @@ make it stop. A pass that changes none of this writes nothing.
 
 import asyncio
 from collections.abc import Iterable
+from contextlib import suppress
 
-from hooks.common.kube_types.results import RequestFailed, checked, or_failure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.controllers.desired.notes import may_store_notes
 from hooks.component.controllers.desired.own_objects import looks_up_own_secret
 from hooks.component.controllers.desired.rendering import Desired
@@ -92,7 +93,8 @@ class ReleaseWriter:
     async def store_finished(self, operation: Operation) -> None:
         """Notes that the operation has finished. If that fails, the next pass does it."""
         if self._stored_operation != operation:
-            await or_failure(self.store(operation))
+            with suppress(RequestFailed):
+                await self.store(operation)
 
     async def _store(self, operation: Operation) -> None:
         component, release, last = self._component, self._release, self._component.status.operation
@@ -133,7 +135,7 @@ class ReleaseWriter:
 
     async def _pack_record(self, operation: Operation) -> bytes:
         component, desired, old = self._component, self._desired, self._release.record
-        cluster = checked(await self._ports.kube.cluster_id())
+        cluster = await self._ports.kube.cluster_id()
         lasting = _lasting_operation(operation)
         # Many revisions change nothing that is rendered, and are not worth a write.
         is_same = old is not None and (old.uid, old.operation) == (component.uid, lasting)

@@ -7,7 +7,7 @@ Around the pass, this module reads the live Component, keeps the Leases and labe
 
 from contextlib import suppress
 
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, or_failure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.webhook_api.replies import FinalizeReply, Reply, RetryLater, SyncReply
 from hooks.common.webhook_api.requests import Parent, SyncCall
 from hooks.component.controllers.backoff import BackoffTracker
@@ -63,7 +63,10 @@ async def _run_pass(
     guard = InputGuard(component, ports)
     result = await _reconcile_redacted(call, component, guard.labelling_ports(), recorder, watch.subscribe)
     if result is DELETED:
-        result = await guard.release() or DELETED
+        try:
+            await guard.release()
+        except RequestFailed as error:
+            result = error.failure
     outcome = _to_outcome(call.parent, result, recorder, backoff)
     if isinstance(outcome, RetryLater):
         return outcome
@@ -82,10 +85,11 @@ async def _read_live(
 ) -> Component | UnreadableComponent | RetryLater:
     """Reads the live Component. The call may show a stale copy, without the inventory that was stored last."""
     meta = parent.metadata
-    raw = await ports.client.get(COMPONENT, meta.namespace or "", meta.name)
-    if isinstance(raw, KubeFailure):
-        recorder.counters.count_error(raw)
-        return backoff.record_failure(parent, raw)
+    try:
+        raw = await ports.client.get(COMPONENT, meta.namespace or "", meta.name)
+    except RequestFailed as error:
+        recorder.counters.count_error(error.failure)
+        return backoff.record_failure(parent, error.failure)
     if raw is None or raw["metadata"]["uid"] != meta.uid:
         return RetryLater(1, "the Component of this call does not exist any more")
     if bool(raw["metadata"].get("deletionTimestamp")) != meta.deleting:
@@ -104,7 +108,10 @@ async def _reconcile_redacted(
             # A deletion needs no Secrets, but an API error can quote a live object or a Helm hook.
             with suppress(FaultError, RequestFailed):
                 await load_secrets(component, ports)
-        result = await or_failure(reconcile_component(component, ports, subscribe, deletes=call.finalizing))
+        try:
+            result: Result = await reconcile_component(component, ports, subscribe, deletes=call.finalizing)
+        except RequestFailed as error:
+            result = error.failure
     return await recorder.redactor.redact_result(component, result)
 
 

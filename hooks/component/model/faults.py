@@ -1,16 +1,15 @@
 """`Fault` says why a pass cannot continue. The controllers raise it as `FaultError`, and catch it where the pass ends.
 
-Sources and validators return a fault instead, because caches keep it and the commands list it. `require` raises such a
-fault, as `checked` raises the failure of a request.
+Sources, and the checks that the commands call too, return a fault instead, because caches keep it and commands list it.
 """
 
 import json
-from collections.abc import Awaitable
 from enum import Enum, auto
 from typing import NamedTuple, TypeVar
 
 from hooks.common.advice import Advice, Message
 from hooks.common.kube_types.keys import Key
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale
 from hooks.common.text import MAX_LISTED, one_line
 from hooks.component.model.messages import as_message, sentences
 
@@ -58,19 +57,11 @@ class FaultError(Exception):
         self.fault = fault
 
 
-def require(result: _T | Fault) -> _T:
-    """Returns the result of a check or a read. Raises `FaultError` if it is a fault."""
-    if isinstance(result, Fault):
-        raise FaultError(result)
+def fail_if_stale(result: _T | Stale) -> _T:
+    """Returns the result of a write that must happen. A lost fence counts as a temporary failure."""
+    if isinstance(result, Stale):
+        raise RequestFailed(KubeFailure(result.text))
     return result
-
-
-async def or_fault(work: Awaitable[_T]) -> _T | Fault:
-    """Returns the result of the work, or the fault that has ended it."""
-    try:
-        return await work
-    except FaultError as error:
-        return error.fault
 
 
 def missing(text: str) -> Fault:

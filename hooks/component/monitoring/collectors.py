@@ -11,6 +11,7 @@ from prometheus_client.registry import Collector
 from hooks.common.deadline import own_deadline
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.clusters.remotes import RemoteClusterCache
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.resources import COMPONENT
@@ -86,9 +87,11 @@ class StateCollector(Collector):
         now = self._client.transport.time.monotonic
         async with self._lock:
             if now() >= self._valid_until:
-                with own_deadline(self._client.transport.time, TIMEOUT):
-                    found = await self._client.list(COMPONENT, summary=_summarize)
-                self._summaries = found if isinstance(found, list) else None
+                try:
+                    with own_deadline(self._client.transport.time, TIMEOUT):
+                        self._summaries = await self._client.list(COMPONENT, summary=_summarize)
+                except RequestFailed:
+                    self._summaries = None
                 self._valid_until = now() + LISTING_TTL
 
     def collect(self) -> Iterator[Metric]:

@@ -14,13 +14,14 @@ from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.merging import merge_applied
 from hooks.common.kube_types.objects import Raw, dict_at, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.times import format_time
 from hooks.component.engine.read.manifest import Manifest
 from hooks.component.importing.fields import explain_flux_field
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.model.component import Component, read_component
 from hooks.component.model.diff import LAST_APPLIED, comparable_content
+from hooks.component.model.faults import fail_if_stale
 from hooks.component.model.keys import component_key_of
 from hooks.component.model.resources import BLUEPRINT, COMPONENT, NAMESPACES
 from hooks.component.model.spec import ComponentSpec, SourceRef
@@ -49,9 +50,10 @@ async def overlay_manifest(manifest: Manifest, namespace: str, own: OperatorObje
     """Applies an object to the simulated cluster. Returns None if the cluster does not have its kind."""
     resource = SUPPORTED_KINDS.get((manifest.group, manifest.kind))
     if resource is None:
-        served = await own.resources()
-        if isinstance(served, KubeFailure):
-            raise NoPlanError(served.text)
+        try:
+            served = await own.resources()
+        except RequestFailed as error:
+            raise NoPlanError(error.failure.text) from None
         resource = served.find(manifest.group, manifest.kind, manifest.version)
     if resource is None:
         return None
@@ -66,15 +68,18 @@ async def overlay_manifest(manifest: Manifest, namespace: str, own: OperatorObje
 async def _overlay_other(resource: ApiResource, obj: Raw, own: OperatorObjects) -> Applied:
     """Merges the manifest into the live object much as `kubectl apply` does. A dry run adds the defaults."""
     key = Key.of(obj)
-    live = await own.real.get(resource, key.namespace, key.name)
-    if not isinstance(live, dict):
+    live = None
+    with suppress(RequestFailed):
+        live = await own.real.get(resource, key.namespace, key.name)
+    if live is None:
         return Applied(None, obj | {"metadata": _as_created(obj, own)})
     is_built_in = "." not in resource.group or resource.group.endswith(".k8s.io")
     merged = merge_applied(live, obj, _last_applied(live), merges_lists=is_built_in)
     if comparable_content(merged) == comparable_content(live):
         return Applied(live, live)
-    with_defaults = await own.real.replace(resource, merged)
-    return Applied(live, with_defaults if isinstance(with_defaults, dict) else merged)
+    with suppress(RequestFailed):
+        merged = fail_if_stale(await own.real.replace(resource, merged))
+    return Applied(live, merged)
 
 
 async def _overlay_input(resource: ApiResource, obj: Raw, own: OperatorObjects) -> Applied:
@@ -147,9 +152,10 @@ async def _validate_spec(resource: ApiResource, obj: Raw, own: OperatorObjects) 
     live = await own.get(resource, key.namespace, key.name)
     method, path, obj = ("PUT", f"{path}/{key.name}", live | {"spec": obj["spec"]}) if live else ("POST", path, obj)
     strict = {"fieldValidation": "Strict"}
-    response = await own.transport.request(method, path, resource="", query=strict, content=obj)
-    if isinstance(response, KubeFailure):
-        raise NoPlanError(response.text)
+    try:
+        response = await own.transport.request(method, path, resource="", query=strict, content=obj)
+    except RequestFailed as error:
+        raise NoPlanError(error.failure.text) from None
     if response.status_code in (400, 422):
         raise RefusedError(f"{key}: {to_failure(response).text}")
     return dict((json_body(response) if response.is_success else obj)["spec"])

@@ -12,7 +12,7 @@ from hooks.common.advice import Message
 from hooks.common.clock import SystemClock
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import or_failure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.times import format_time
 from hooks.component.clusters.target import check_service_account
 from hooks.component.controllers.desired.completeness import refuse_unread_files
@@ -32,7 +32,7 @@ from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.model.component import Component, read_component
 from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.digest import component_digest
-from hooks.component.model.faults import Fault, FaultCause, invalid, refused
+from hooks.component.model.faults import Fault, FaultCause, FaultError, invalid, refused
 from hooks.component.model.health_checks import own_rules
 from hooks.component.model.helm import (
     DELETE_EVENTS,
@@ -55,7 +55,7 @@ from hooks.component.render.job import Answer, Query, health_check_job
 from hooks.component.render.process import RenderResult
 from hooks.component.render.renderer import Renderer
 from hooks.component.render.sops.ciphertext_check import check_objects_decrypted
-from hooks.component.sources.blueprints import BlueprintFiles, read_all_files
+from hooks.component.sources.blueprints import read_all_files
 from hooks.component.sources.http import check_repository
 from hooks.component.sources.secrets import ReferencedData, check_provider, read_secrets
 from hooks.component.sources.source import source_status
@@ -110,8 +110,8 @@ class OfflineComponent(NamedTuple):
         if result.fault:
             return invalid(Message(result.fault, result.advice))
         rules = list(own_rules(self.spec).values())
-        if rules and (error := (await renderer.pool.run(health_check_job(rules, [], ""))).fault):
-            return invalid(error)
+        if rules and (problem := (await renderer.pool.run(health_check_job(rules, [], ""))).fault):
+            return invalid(problem)
         digest = self.component["status"]["processingDigest"]
         namespace = self.component["metadata"]["namespace"]
         advisor = Advisor(self.component)
@@ -121,21 +121,21 @@ class OfflineComponent(NamedTuple):
         manifests = [obj for raw in result.objects if isinstance(obj := read_manifest(raw, 0), Manifest)]
         resources, assumed = self.cluster.resources_for(manifests)
         parts = split_hooks(result.objects, chart=result.crds is not None)
-        dependents = read_objects(parts, result.crds or (), bool(self.spec.skipCrds), defaults, resources)
-        if isinstance(dependents, Fault):
-            return dependents
         operation = next_operation(ComponentStatus.model_validate(self.component["status"]))
         pre, post = operation.hook_event("pre"), operation.hook_event("post")
         later = self._later_events() if self.facts.with_later_hooks else []
         events = [pre, post, *DELETE_EVENTS, *later]
         if wants_tests(self.component):
             events.append(TEST)
-        hooks = read_hooks(parts, () if self.spec.skipHooks else events, defaults, resources)
-        if isinstance(hooks, Fault):
-            return hooks
-        hook_objects = {hook.key: hook for group in hooks.values() for hook in group}
-        if fault := self._check_objects(result, dependents, hooks, defaults):
-            return fault
+        try:
+            dependents = read_objects(parts, result.crds or (), bool(self.spec.skipCrds), defaults, resources)
+            hooks = read_hooks(parts, () if self.spec.skipHooks else events, defaults, resources)
+            if fault := self._check_objects(result, dependents, hooks, defaults):
+                return fault
+            if any(map(hooks.get, DELETE_EVENTS)):  # then a Secret must have room for the hooks
+                pack_hooks([hook.body for hook in _by_key(hooks).values()])
+        except FaultError as error:
+            return error.fault
         advice = "is unknown, and is assumed to be namespaced: add its CRD with -f"
         notes = [
             f"{obj.kind} in {obj.api_version} {advice}"
@@ -147,7 +147,7 @@ class OfflineComponent(NamedTuple):
         objects = [_tidy_manifest(obj.body) for obj in _in_apply_order(dependents, hooks, pre, (post, *later))]
         chart_crds = {obj.key for obj in dependents if obj.is_chart_crd}
         kept_hooks = {hook.key for event in (pre, post) for hook in hooks.get(event, ()) if _stays(hook)}
-        return Preview(objects, notes, frozenset(chart_crds | (hook_objects.keys() - kept_hooks)))
+        return Preview(objects, notes, frozenset(chart_crds | (_by_key(hooks).keys() - kept_hooks)))
 
     def _later_events(self) -> list[str]:
         events = ["pre-upgrade", "post-upgrade"]
@@ -170,17 +170,7 @@ class OfflineComponent(NamedTuple):
         written = (obj.key for group in (dependents, *hooks.values()) for obj in group if not obj.unmanaged)
         if fault := refuse_damaged_text(result.warnings, written, defaults.namespace):
             return fault
-        return self._check_sizes(dependents, hooks)
-
-    def _check_sizes(self, dependents: Sequence[Dependent], hooks: HooksByEvent) -> Fault | None:
-        """The status must have room for the records, and a Secret for the hooks of a chart with delete hooks."""
-        distinct = {hook.key: hook for group in hooks.values() for hook in group}.values()
-        if fault := check_status_size(self.component, (), (*dependents, *distinct)):
-            return fault
-        if not any(hooks.get(event) for event in DELETE_EVENTS):
-            return None
-        packed = pack_hooks([hook.body for hook in distinct])
-        return packed if isinstance(packed, Fault) else None
+        return check_status_size(self.component, (), (*dependents, *_by_key(hooks).values()))
 
     async def render(self, renderer: Renderer) -> RenderResult:
         """Returns the objects before validation. The digest does not cover the files: use a new Renderer for others."""
@@ -188,9 +178,7 @@ class OfflineComponent(NamedTuple):
             job = build_job(self.component, self.files, self.secrets, self.facts.now)
         except BadInput as fault:
             return RenderResult([], str(fault))
-        result = await renderer.render(self.component["metadata"]["uid"], job, self._answer)
-        assert isinstance(result, RenderResult), "no answer is a failure of Kubernetes"
-        return result
+        return await renderer.render(self.component["metadata"]["uid"], job, self._answer)
 
     async def _answer(self, query: Query) -> Answer:
         try:
@@ -279,11 +267,18 @@ async def _blueprint_files(spec: ComponentSpec, namespace: str, cluster: Offline
         field = ".".join(("spec", *map(str, error.errors()[0]["loc"][:1])))
         raise BadInput(f"{field} of {name} is not valid: each path must map to a string") from None
     arguments = ref.namespace or namespace, ref.name, content, namespace, cluster, Unpacker(SystemClock())
-    files = await or_failure(read_all_files(*arguments))
-    if not isinstance(files, BlueprintFiles):
-        absent = isinstance(files, Fault) and files.cause is FaultCause.MISSING
+    try:
+        files = await read_all_files(*arguments)
+    except RequestFailed as error:
+        raise BadInput(error.failure.text) from None
+    if isinstance(files, Fault):
+        absent = files.cause is FaultCause.MISSING
         raise BadInput(files.text + " (this command reads Secrets only from -f)" * absent)
     return files.files
+
+
+def _by_key(hooks: HooksByEvent) -> dict[Key, Dependent]:
+    return {hook.key: hook for group in hooks.values() for hook in group}
 
 
 def _stays(hook: Dependent) -> bool:

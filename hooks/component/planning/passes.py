@@ -9,7 +9,7 @@ from hooks.common.advice import Message
 from hooks.common.deadline import own_deadline
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, with_annotations
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, or_failure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.times import format_time
 from hooks.component.controllers.deletion.finalize import delete_inventory
 from hooks.component.controllers.dependencies import LiveDependencies
@@ -317,20 +317,19 @@ class ComponentPasses:
     async def _read_unless_taken(self, item: Item, target: ShadowCluster) -> Raw | None:
         """Returns the object as the plan has left it, unless it is gone or another Component has it."""
         component = read_component(self.raw)
-        served = await target.resources()
-        resource = None if isinstance(served, KubeFailure) else served.find(item.group, item.kind)
-        if resource is None or not isinstance(component, Component):
+        try:
+            resource = (await target.resources()).find(item.group, item.kind)
+            if resource is None or not isinstance(component, Component):
+                return None
+            live = await target.get(resource, item.namespace, item.name)
+            owner = await read_owner(component, self._context.kube)
+        except RequestFailed:
             return None
-        live = await target.get(resource, item.namespace, item.name)
-        owner = await or_failure(read_owner(component, self._context.kube))
-        if not isinstance(live, dict) or isinstance(owner, KubeFailure) or is_foreign(live, owner):
-            return None
-        return live
+        return None if live is None or is_foreign(live, owner) else live
 
     async def _read_kinds(self, target: ShadowCluster) -> Kinds:
         try:
-            served = checked(await target.resources())
-            return await read_kinds(served, target)
+            return await read_kinds(await target.resources(), target)
         except RequestFailed:
             return default_kinds()
 

@@ -16,7 +16,7 @@ from hooks.common.http import AsyncClient
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, RequestFailed
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.telemetry.log import create_logger
 from hooks.common.text import list_first
 from hooks.component.clusters.remotes import Connect, RemoteClusterCache
@@ -145,10 +145,10 @@ class ComponentPlanner:
 
     async def open_cluster(self) -> tuple[ApiResources, ClusterClient]:
         """Returns what is needed to read the cluster as it is, without the planned writes. Raises `NoPlanError`."""
-        resources = await self._client.real.resources()
-        if isinstance(resources, KubeFailure):
-            raise NoPlanError(resources.text)
-        return resources, self._client.real
+        try:
+            return await self._client.real.resources(), self._client.real
+        except RequestFailed as error:
+            raise NoPlanError(error.failure.text) from None
 
     async def plan(
         self,

@@ -3,13 +3,14 @@
 from base64 import b64encode
 from collections import defaultdict
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, or_failure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.clusters.target import ClusterResolver, TargetCluster
 from hooks.component.controllers.dependencies import ListGraph
 from hooks.component.controllers.ports import PrepareStored
@@ -40,7 +41,7 @@ from hooks.component.sources.blueprint_archive import STILL_UNPACKING
 from hooks.component.sources.resolve import SourceResolver
 from hooks.component.sources.source import ResolveResult, source_from_files
 from hooks.component.stored.manifests import StoredManifests
-from hooks.kube.interface import ClusterClient, ListResult, WriteResult
+from hooks.kube.interface import ClusterClient, WriteResult
 
 CONNECT_ATTEMPTS = 3
 """A pass waits only a moment for another cluster, and this machine may be far from it."""
@@ -104,15 +105,15 @@ class OperatorObjects(ShadowCluster):
         super().__init__(real, self.states[LOCAL], redactor)
 
     async def get(self, resource: ApiResource, namespace: str, name: str) -> Raw | None:
-        found = await super().get(resource, namespace, name)
-        if not isinstance(found, KubeFailure):
-            return found
-        if found.permanent and name == KEY_SECRET:
-            self.has_fake_key = True
-            return {"data": {"key": b64encode(bytes(KEY_BYTES)).decode()}}
-        if found.permanent and resource == BLUEPRINT_VERSION:
-            return None
-        raise NoPlanError(f"cannot read {Key('', resource.kind, namespace, name)}: {found.text}")
+        try:
+            return await super().get(resource, namespace, name)
+        except RequestFailed as error:
+            if error.failure.permanent and name == KEY_SECRET:
+                self.has_fake_key = True
+                return {"data": {"key": b64encode(bytes(KEY_BYTES)).decode()}}
+            if error.failure.permanent and resource == BLUEPRINT_VERSION:
+                return None
+            raise NoPlanError(f"cannot read {Key('', resource.kind, namespace, name)}: {error}") from None
 
     async def apply(self, resource: ApiResource, obj: Raw) -> WriteResult:
         self.state.objects[Key.of(obj)] = obj
@@ -137,7 +138,7 @@ class PlannedKube:
         self.monotonic = real.monotonic
         self.get_namespace = real.get_namespace
 
-    async def cluster_id(self) -> str | KubeFailure:
+    async def cluster_id(self) -> str:
         return self.known_cluster_id or await self._real.cluster_id()
 
     def now(self) -> datetime:
@@ -149,16 +150,20 @@ class PlannedKube:
     async def get_shared(self, plural: str, namespace: str, name: str) -> Raw | None:
         return await self._own.get(COMPONENT, namespace, name)
 
-    async def list_objects(self, plural: str, selector: str) -> list[Raw] | KubeFailure:
+    async def list_objects(self, plural: str, selector: str) -> list[Raw]:
         """The operator may list all Components, so a refusal of the user's list must not appear as its failure."""
-        found = await self._own.list(COMPONENT, selector=selector)
-        if not isinstance(found, KubeFailure) or found.code != 403:
-            return found
-        lists = [await self.list_in_namespace(plural, name, selector) for name in sorted(self.namespaces)]
-        readable = [items for items in lists if not isinstance(items, KubeFailure)]
-        return [raw for items in readable for raw in items] if readable else found
+        try:
+            return await self._own.list(COMPONENT, selector=selector)
+        except RequestFailed as error:
+            readable = []
+            for name in sorted(self.namespaces) if error.failure.code == 403 else ():
+                with suppress(RequestFailed):
+                    readable.append(await self.list_in_namespace(plural, name, selector))
+            if not readable:
+                raise
+            return [raw for items in readable for raw in items]
 
-    async def list_in_namespace(self, plural: str, namespace: str, selector: str) -> ListResult:
+    async def list_in_namespace(self, plural: str, namespace: str, selector: str) -> list[Raw]:
         return await self._own.list(COMPONENT, selector=selector, namespace=namespace)
 
 
@@ -188,8 +193,10 @@ class ReleaseSecrets(ShadowCluster):
 
     async def get(self, resource: ApiResource, namespace: str, name: str) -> Raw | None:
         planned = self.state.objects.get(Key(resource.group, resource.kind, namespace, name))
-        found = planned or await self.real.get(resource, namespace, name)
-        return None if isinstance(found, KubeFailure) else found
+        try:
+            return planned or await self.real.get(resource, namespace, name)
+        except RequestFailed:
+            return None
 
     async def replace(self, resource: ApiResource, obj: Raw) -> WriteResult:
         self.state.objects[Key.of(obj)] = obj
@@ -243,8 +250,11 @@ class PlannedSteps:
 
     async def _with_shadows(self, target: TargetCluster) -> TargetCluster:
         own, server = self.own, target.location.server
-        if own.observed.target is None and isinstance(refusal := await target.client.version(), KubeFailure):
-            raise NoPlanError(f"cannot use the permissions of the Component: {refusal.text}")
+        if own.observed.target is None:
+            try:
+                await target.client.version()
+            except RequestFailed as error:
+                raise NoPlanError(f"cannot use the permissions of the Component: {error}") from None
         shadow, local = (
             ShadowCluster(own.real if client is own else client, own.states[cluster], own.redactor)
             for client, cluster in ((target.client, server), (target.local_client, LOCAL))
@@ -265,17 +275,19 @@ class PlannedSteps:
             refusal = self.sources.check_allowed(namespace, spec)
             return refusal or source_from_files(artifact, local.files)
         while True:
-            found = await or_failure(self.sources.resolve(namespace, spec, keep))
+            try:
+                found = await self.sources.resolve(namespace, spec, keep)
+            except RequestFailed as error:
+                if error.failure is STILL_UNPACKING:
+                    continue
+                raise
             if isinstance(found, Fault) and found.cause is FaultCause.SOURCE_UNREACHABLE:
                 step = "If the source is reachable only from the cluster, pass a local copy in --files"
                 chart = await self.planned_sources.find_chart(namespace, spec, is_fetched=True)
                 return await self._download_or_raise(chart, namespace, spec, NoPlanError(f"{found.text}. {step}"))
             is_downloading = isinstance(found, Fault) and found.cause is FaultCause.DOWNLOADING
-            if is_downloading or found is STILL_UNPACKING:
-                continue
-            if isinstance(found, KubeFailure):
-                raise RequestFailed(found)
-            return found
+            if not is_downloading:
+                return found
 
     async def _download_or_raise(
         self, chart: ChartAddress | None, namespace: str, spec: ComponentSpec, error: Exception
@@ -296,10 +308,10 @@ class PlannedSteps:
             Artifact(url="downloaded", digest="downloaded", revision=chart.version or "downloaded"), files
         )
 
-    async def render(self, uid: str, job: RenderJob, ask: ResolveQuery) -> RenderResult | KubeFailure:
+    async def render(self, uid: str, job: RenderJob, ask: ResolveQuery) -> RenderResult:
         """Notes the last result, and whether the templates use random functions."""
         result = await self.renderer.render(uid, job, ask)
-        if isinstance(result, RenderResult) and job.decoy is None:
+        if job.decoy is None:
             self.own.observed.uses_random |= ("seed",) in result.queries
             self.own.observed.rendered = result
         return result

@@ -7,7 +7,7 @@ from functools import partial
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, or_failure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import list_first
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.inputs import load_secrets
@@ -78,9 +78,11 @@ class ReachedRun(ComponentRun):
         target = await self._context.ports.clusters.resolve(component)
         if target.client is self._context.own:
             return target
-        answer = await target.client.version()
-        is_forbidden = isinstance(answer, KubeFailure) and answer.code == 403
-        return target if is_forbidden else None
+        try:
+            await target.client.version()
+        except RequestFailed as error:
+            return target if error.failure.code == 403 else None
+        return None
 
     def _report_stops(self, planned: ComponentPlan, outcome: Outcome) -> None:
         if self._uses_own_login and outcome.error_code == 403:  # the operator may have that permission
@@ -211,7 +213,8 @@ class RollbackRun(ReachedRun):
         if operation is None or operation.rollback is None:
             return None
         try:
-            await or_failure(validate_stored(component, operation, self._stored, PrivateState(), self._target))
+            with suppress(RequestFailed):
+                await validate_stored(component, operation, self._stored, PrivateState(), self._target)
         except FaultError as error:
             if error.fault.cause is FaultCause.REFUSED:
                 return error.fault.message

@@ -6,7 +6,7 @@ from hooks.common.advice import Message
 from hooks.common.deadline import own_deadline
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, or_failure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import list_first
 from hooks.component.controllers.desired.own_objects import lookups_of
 from hooks.component.engine.act.deletion_preview import PreviewAccess, preview_snapshot
@@ -184,9 +184,10 @@ class ComponentRun(ComponentPasses):
         written = {write.key: write.after for write in self.writes if write.after}  # a rename is among them
         needed = (item for key, item in self._records.items() if not item.since and key not in live)
         dependents = {item.key: Dependent.of_record(item, written.get(item.key)) for item in needed}
-        owner = await or_failure(read_owner(component, self._context.kube))
-        if isinstance(owner, KubeFailure):
-            raise NoPlanError(owner.text)
+        try:
+            owner = await read_owner(component, self._context.kube)
+        except RequestFailed as error:
+            raise NoPlanError(error.failure.text) from None
         component = component._replace(default_prune=self._context.ports.options().prune)
         snapshot = Snapshot(dependents, written | live, owner, self.is_deleted, (), self._context.kube.now())
         return snapshot._replace(policies=delete_policies(component, kinds), waits=waits_for_readiness(self.raw))
@@ -202,7 +203,7 @@ class ComponentRun(ComponentPasses):
         keys = {*remaining, *self._deleted}
         records = [item for key, item in self._items.items() if key in keys]
         try:
-            access = PreviewAccess(checked(await target.resources()), target)
+            access = PreviewAccess(await target.resources(), target)
             snapshot = _as_if_confirmed(snapshot, records, remaining)
             preview = await preview_snapshot(records, snapshot, access, kept=self._context.kept)
         except RequestFailed as error:

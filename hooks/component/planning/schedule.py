@@ -12,7 +12,7 @@ from contextlib import suppress
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig, is_deleting
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.common.text import list_first
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.handover.progress import is_dropped
@@ -65,9 +65,10 @@ class Schedule:
     async def list_live(self) -> dict[Key, Raw]:
         """Returns the Components in the cluster, as far as the user may list them. Children are found in any case."""
         if self._live is None:
-            found = await self._own.real.list(COMPONENT)
-            if isinstance(found, KubeFailure):
-                found = await self._list_own_namespaces(found)
+            try:
+                found = await self._own.real.list(COMPONENT)
+            except RequestFailed as error:
+                found = await self._list_own_namespaces(error.failure)
             self._live = {component_key_of(raw): raw for raw in found if not is_deleting(raw)}
             for name, raw in self._live.items():
                 for key in inputs_of(raw):
@@ -78,9 +79,8 @@ class Schedule:
         found: list[Raw] = []
         listed = []
         for namespace in sorted(self._context.kube.namespaces) if failure.code == 403 else ():
-            items = await self._own.real.list(COMPONENT, namespace=namespace)
-            if not isinstance(items, KubeFailure):
-                found += items
+            with suppress(RequestFailed):
+                found += await self._own.real.list(COMPONENT, namespace=namespace)
                 listed.append(namespace)
         cause = f"you cannot list those outside {list_first(listed)}" if listed else failure.text
         self.notes.append(f"the change may also reach Components that the plan does not show: {cause}")

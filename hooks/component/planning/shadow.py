@@ -1,5 +1,6 @@
 """Simulates a cluster for a plan: writes are dry runs, and later reads see their results."""
 
+import builtins
 import json
 import re
 from collections import defaultdict
@@ -14,26 +15,17 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.labels import selector_matches
 from hooks.common.kube_types.merging import merge_applied
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure, Stale
-from hooks.component.engine.act.dry_run import try_removing_reclaimed
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale
+from hooks.component.engine.act.dry_run import has_removed_version, try_removing_reclaimed
 from hooks.component.engine.act.stored_versions import is_kind_empty, is_refused_for_stored_version
 from hooks.component.engine.decide.fields.exclusive_fields import find_displaced
-from hooks.component.engine.decide.fields.managed_fields import REMOVED_VERSION_ERROR
+from hooks.component.model.faults import fail_if_stale
 from hooks.component.model.kinds import COMPONENT_KIND, CRD
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.redaction import Redactor
 from hooks.component.planning.offline_cluster import VERBS
 from hooks.kube.discovery import ROOTS
-from hooks.kube.interface import (
-    ABSENT_VERSION,
-    HELD_BY_PREDECESSOR,
-    ClusterClient,
-    ListQuery,
-    ListResult,
-    Patch,
-    ReadResult,
-    WriteResult,
-)
+from hooks.kube.interface import ABSENT_VERSION, HELD_BY_PREDECESSOR, ClusterClient, ListQuery, Patch, WriteResult
 
 Send = Callable[[ApiResource, Raw], Awaitable[WriteResult]]
 PLANNED = "planned"
@@ -107,25 +99,21 @@ class ShadowCluster:
         real = self.real.as_itself()
         return self if real.transport is self.transport else ShadowCluster(real, self.state, self.redactor)
 
-    async def resources(self, fresh: bool = False) -> ApiResources | KubeFailure:
+    async def resources(self, fresh: bool = False) -> ApiResources:
         served = await self.real.resources(fresh)
-        if isinstance(served, KubeFailure):
-            return served
         new = [kind for kind in self.state.defined_kinds() if not served.find(kind.group, kind.kind, kind.version)]
         return ApiResources([*served.all_versions(), *new], served.unavailable)
 
-    async def get(self, resource: ApiResource, namespace: str, name: str) -> ReadResult:
+    async def get(self, resource: ApiResource, namespace: str, name: str) -> Raw | None:
         key = Key(resource.group, resource.kind, namespace, name)
         return self.state.objects[key] if key in self.state.objects else await self._get_real(resource, key)
 
-    async def list(self, resource: ApiResource, **query: Unpack[ListQuery]) -> ListResult:
+    async def list(self, resource: ApiResource, **query: Unpack[ListQuery]) -> builtins.list[Raw]:
         planned = self.state.objects.of_kind[resource.group, resource.kind]
         summary, limit = query.pop("summary", None), query.get("limit")
         query["limit"] = limit and limit + len(planned)
         served = await self._served_version(resource)
         found = await self.real.list(served, **query) if served else []
-        if isinstance(found, KubeFailure):
-            return found
         self.redactor.learn(found)
         present = ((key, obj) for key, obj in planned.items() if obj)
         namespace, selector = query.get("namespace", ""), query.get("selector", "")
@@ -134,11 +122,11 @@ class ShadowCluster:
         try:
             written = [obj for obj in in_scope if selector_matches(selector, obj)]
         except ValueError as error:  # the API server has not seen the selector if only the plan has this kind
-            return KubeFailure(str(error), permanent=True)
+            raise RequestFailed(KubeFailure(str(error), permanent=True)) from None
         found = sorted([*(obj for obj in found if Key.of(obj) not in planned), *written], key=Key.of)
         return [summary(obj) for obj in found] if summary else found
 
-    async def list_with_status(self, resource: ApiResource, selector: str) -> ListResult:
+    async def list_with_status(self, resource: ApiResource, selector: str) -> builtins.list[Raw]:
         return await self.list(resource, selector=selector)
 
     async def apply(self, resource: ApiResource, obj: Raw) -> WriteResult:
@@ -149,9 +137,12 @@ class ShadowCluster:
         return await self._simulate_write(self.real.create, resource, body)
 
     async def try_create(self, resource: ApiResource, obj: Raw) -> WriteResult:
-        result = await self.real.try_create(resource, obj)
-        explanation = isinstance(result, KubeFailure) and await self._explain_refusal(resource, result)
-        return obj if explanation else result
+        try:
+            return await self.real.try_create(resource, obj)
+        except RequestFailed as error:
+            if not await self._explain_refusal(resource, error.failure):
+                raise
+            return obj
 
     async def replace(self, resource: ApiResource, obj: Raw) -> WriteResult:
         return await self._simulate_write(self.real.replace, resource, obj)
@@ -189,17 +180,19 @@ class ShadowCluster:
     async def _before_adoption(self, resource: ApiResource, obj: Raw) -> Raw:
         """Returns the whole object, because the engine may have read only its metadata."""
         key = Key.of(obj)
-        found = await self.get(resource, key.namespace, key.name)
-        return found if isinstance(found, dict) else obj
+        try:
+            return await self.get(resource, key.namespace, key.name) or obj
+        except RequestFailed:
+            return obj
 
     async def delete(self, resource: ApiResource, obj: Raw, orphan: bool = False) -> WriteResult | None:
         key = Key.of(obj)
         before = await self.get(resource, key.namespace, key.name)
-        if not isinstance(before, dict):
-            return before
+        if before is None:
+            return None
         if key not in self.state.objects:
             result = await self._send_delete(resource, obj)
-            if isinstance(result, Stale | KubeFailure):
+            if isinstance(result, Stale):
                 return result
         self.state.deleted.add(key)
         self._record_write(ShadowWrite(key, before, None, orphan))
@@ -216,13 +209,14 @@ class ShadowCluster:
 
     async def _served_version(self, resource: ApiResource) -> ApiResource | None:
         """Returns the kind in a version that the API server already has, if possible in this one."""
-        served = await self.real.resources()
-        if isinstance(served, KubeFailure):
+        try:
+            served = await self.real.resources()
+        except RequestFailed:
             return resource
         group, version, kind = resource[:3]
         return resource if served.find(group, kind, version) else served.find(group, kind)
 
-    async def _get_real(self, resource: ApiResource, key: Key) -> Raw | KubeFailure | None:
+    async def _get_real(self, resource: ApiResource, key: Key) -> Raw | None:
         served = await self._served_version(resource)
         found = await self.real.get(served, key.namespace, key.name) if served else None
         self.redactor.learn(found)
@@ -230,23 +224,24 @@ class ShadowCluster:
 
     async def _simulate_write(self, send: Send, resource: ApiResource, obj: Raw) -> WriteResult:
         key, is_create = Key.of(obj), obj["metadata"].get("resourceVersion") == ABSENT_VERSION
-        stored = await self._get_real(resource, key)
-        if isinstance(stored, KubeFailure) and not is_create:
-            return stored
-        stored = stored if isinstance(stored, dict) else None
+        try:
+            stored = await self._get_real(resource, key)
+        except RequestFailed:
+            if not is_create:
+                raise
+            stored = None
         before, body = self.state.objects.get(key, stored), _with_metadata(obj, resourceVersion=None)
         if is_create and before:
             return Stale(f"{key} exists")
-        if stored is None:
-            result = await (send if is_create else self.real.create)(resource, body)
-        elif key in self.state.deleted:
-            result = await self._create_again(resource, body, stored)
-        else:
-            version = stored["metadata"]["resourceVersion"]
-            result = await send(resource, _with_metadata(obj, resourceVersion=version))
-        if is_refused_for_stored_version(result) and await is_kind_empty(body, self.real):
-            self.state.unchecked[key], result = "the operator first removes an unused version from its status", body
-        if not isinstance(result, dict):
+        try:
+            result = await self._send_dry_run(send, resource, body, stored, is_create)
+        except RequestFailed as error:
+            if is_refused_for_stored_version(error.failure) and await is_kind_empty(body, self.real):
+                explanation = "the operator first removes an unused version from its status"
+            elif not (explanation := await self._explain_refusal(resource, error.failure)):
+                raise
+            self.state.unchecked[key], result = explanation, body
+        if isinstance(result, Stale):
             if not (explanation := await self._explain_refusal(resource, result)):
                 return result
             self.state.unchecked[key], result = explanation, body
@@ -258,18 +253,35 @@ class ShadowCluster:
         self._record_write(ShadowWrite(key, before, result))
         return result
 
+    async def _send_dry_run(
+        self, send: Send, resource: ApiResource, body: Raw, stored: Raw | None, is_create: bool
+    ) -> WriteResult:
+        """Sends the request that fits what the real cluster has, which is `stored`."""
+        if stored is None:
+            return await (send if is_create else self.real.create)(resource, body)
+        if Key.of(body) in self.state.deleted:
+            return await self._create_again(resource, body, stored)
+        return await send(resource, _with_metadata(body, resourceVersion=stored["metadata"]["resourceVersion"]))
+
     async def _apply(self, resource: ApiResource, obj: Raw) -> WriteResult:
-        result = await self.real.apply(resource, obj)
         remaining = self.state.managers.get(Key.of(obj))
-        if remaining is not None and isinstance(result, KubeFailure):
-            stored = await self._get_real(resource, Key.of(obj))
-            has_displaced = isinstance(stored, dict) and find_displaced(obj, stored)
-            if REMOVED_VERSION_ERROR in result.server_message or has_displaced:
-                self.state.unchecked[Key.of(obj)] = "its managedFields must change first, so a replacement was tried"
-                return await self.real.replace(resource, obj)
+        try:
+            result = await self.real.apply(resource, obj)
+        except RequestFailed as error:
+            if remaining is None or not (has_removed_version(error.failure) or await self._displaces(resource, obj)):
+                raise
+            self.state.unchecked[Key.of(obj)] = "its managedFields must change first, so a replacement was tried"
+            return await self.real.replace(resource, obj)
         if remaining is None or not isinstance(result, dict):
             return result
         return await try_removing_reclaimed(result, remaining, resource, self.real)
+
+    async def _displaces(self, resource: ApiResource, obj: Raw) -> bool:
+        try:
+            stored = await self._get_real(resource, Key.of(obj))
+        except RequestFailed:
+            return False
+        return bool(stored and find_displaced(obj, stored))
 
     async def _create_again(self, resource: ApiResource, obj: Raw, stored: Raw) -> WriteResult:
         """Tries to create an object that still exists. The API server says so only after all its other checks.
@@ -281,8 +293,9 @@ class ShadowCluster:
             return result
         name = obj["metadata"]["name"]
         temp_name = f"{name[:40].rstrip('.-')}-dry-run"
-        result = await self.real.create(resource, _with_metadata(obj, name=temp_name))
-        if not isinstance(result, dict):
+        try:
+            result = fail_if_stale(await self.real.create(resource, _with_metadata(obj, name=temp_name)))
+        except RequestFailed:
             self.state.unchecked[Key.of(obj)] = f"the old {resource.kind} still exists"
             return obj
         text = json.dumps(result).replace(temp_name, name)  # a Job has its name and UID in its selector and labels

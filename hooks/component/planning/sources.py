@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.parsing.documents import read_map
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.text import list_first
@@ -163,10 +163,11 @@ class PlannedSources:
         """An object that cannot be read counts as missing. Resolving the source reports the cause."""
         if key not in self._live:
             real = self._own.real
-            resources = await real.resources()
-            resource = None if isinstance(resources, KubeFailure) else resources.find(key.group, key.kind)
-            found = await real.get(resource, key.namespace, key.name) if resource else None
-            self._live[key] = found if isinstance(found, dict) else None
+            try:
+                resource = (await real.resources()).find(key.group, key.kind)
+                self._live[key] = resource and await real.get(resource, key.namespace, key.name)
+            except RequestFailed:
+                self._live[key] = None
         return _Versions(self._live[key], self._own.state.objects.get(key, self._live[key]))
 
 

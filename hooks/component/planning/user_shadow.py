@@ -9,7 +9,7 @@ from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.merging import merge_applied
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale
 from hooks.component.model.redaction import Redactor
 from hooks.component.planning.shadow import ShadowCluster, ShadowState
 from hooks.kube.interface import ClusterClient, WriteResult
@@ -19,10 +19,8 @@ _RBAC_DENIAL = re.compile(r'User "[^"]+" cannot \w+ resource|is attempting to gr
 """Only these words of the API server tell a missing permission from a quota or an admission policy."""
 
 
-def lacks_permission(result: object) -> bool:
-    if not isinstance(result, KubeFailure) or result.code != 403:
-        return False
-    return _RBAC_DENIAL.search(result.server_message) is not None
+def lacks_permission(failure: KubeFailure) -> bool:
+    return failure.code == 403 and _RBAC_DENIAL.search(failure.server_message) is not None
 
 
 class UserShadow(ShadowCluster):
@@ -36,21 +34,31 @@ class UserShadow(ShadowCluster):
         self._unread = unread
 
     async def _send_patch(self, resource: ApiResource, obj: Raw, change: Raw) -> WriteResult:
-        result = await super()._send_patch(resource, obj, change)
-        return merge_applied(obj, change) if lacks_permission(result) else result
+        try:
+            return await super()._send_patch(resource, obj, change)
+        except RequestFailed as error:
+            if not lacks_permission(error.failure):
+                raise
+            return dict(merge_applied(obj, change))
 
     async def _send_delete(self, resource: ApiResource, obj: Raw) -> WriteResult | None:
-        result = await super()._send_delete(resource, obj)
-        return None if lacks_permission(result) else result
+        try:
+            return await super()._send_delete(resource, obj)
+        except RequestFailed as error:
+            if not lacks_permission(error.failure):
+                raise
+            return None
 
-    async def _get_real(self, resource: ApiResource, key: Key) -> Raw | KubeFailure | None:
-        found = await super()._get_real(resource, key)
-        if self._unread is None or not lacks_permission(found):
-            return found
+    async def _get_real(self, resource: ApiResource, key: Key) -> Raw | None:
+        try:
+            return await super()._get_real(resource, key)
+        except RequestFailed as error:
+            if self._unread is None or not lacks_permission(error.failure):
+                raise
         self._unread.add(key)
         return None
 
     async def _explain_refusal(self, resource: ApiResource, result: Stale | KubeFailure) -> str:
-        if lacks_permission(result):
+        if isinstance(result, KubeFailure) and lacks_permission(result):
             return NO_DRY_RUN
         return await super()._explain_refusal(resource, result)

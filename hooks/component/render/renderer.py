@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from cachetools import TTLCache
 
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.component.render.generated.calls import plain_table
 from hooks.component.render.job import (
     RESOURCES,
@@ -43,7 +43,7 @@ _CLUSTER_QUERIES = ("object", "list")
 _SOURCE_QUERIES = ("files", "named")
 """The answers to these queries cannot change within one version of the Component."""
 
-ResolveQuery = Callable[[Query], Awaitable[Answer | KubeFailure]]
+ResolveQuery = Callable[[Query], Awaitable[Answer]]
 
 
 class _CacheEntry(NamedTuple):
@@ -77,7 +77,7 @@ class _AnswerCache:
     def __init__(self, ask: ResolveQuery) -> None:
         self._ask = ask
         self._lookups = self._size = 0
-        self._pending: dict[Query, asyncio.Future[Answer | KubeFailure]] = {}
+        self._pending: dict[Query, asyncio.Future[Answer]] = {}
         self.failure: KubeFailure | None = None
         self.by_query: dict[Query, Answer] = {}
         self.digests: dict[Query, bytes] = {}
@@ -95,9 +95,11 @@ class _AnswerCache:
         if query not in self.by_query and not self.ended:
             if query not in self._pending:
                 self._pending[query] = asyncio.ensure_future(self._ask(query))
-            answer = await asyncio.shield(self._pending[query])
+            try:
+                self._add(query, await asyncio.shield(self._pending[query]))
+            except RequestFailed as error:  # the worker must get a reply, so `Renderer` raises it later
+                self.failure = error.failure
             del self._pending[query]
-            self._add(query, answer)
         return None if self.over_limit else self.by_query.get(query)
 
     async def are_unchanged(self, cached: _CacheEntry) -> bool:
@@ -126,10 +128,7 @@ class _AnswerCache:
         for request in self._pending.values():
             request.cancel()
 
-    def _add(self, query: Query, answer: Answer | KubeFailure) -> None:
-        if isinstance(answer, KubeFailure):
-            self.failure = answer
-            return
+    def _add(self, query: Query, answer: Answer) -> None:
         self.by_query[query] = answer
         self._lookups += query[0] in _CLUSTER_QUERIES
         if query[0] not in _SOURCE_QUERIES:
@@ -148,7 +147,7 @@ class Renderer:
             cache_bytes, IDLE_TTL, lambda: asyncio.get_running_loop().time(), _entry_size
         )
 
-    async def render(self, uid: str, job: RenderJob, ask: ResolveQuery) -> RenderResult | KubeFailure:
+    async def render(self, uid: str, job: RenderJob, ask: ResolveQuery) -> RenderResult:
         """Returns the objects of the Component with this UID. Later passes get the same ones: do not modify them."""
         version = job.digest, job.revision, job.takeover, job.test_hooks, job.found_values, job.created
         cached = self._cache.get(uid)
@@ -158,24 +157,25 @@ class Renderer:
                 self._cache[uid] = cached  # restarts its TTL
                 return earlier
             result = await self._run_until_answered(job, answers)
-        if isinstance(result, RenderResult):
-            self.renders += 1
-            self.refusals += bool(result.fault)
-            used = {query: answers.digest_for(result, query) for query in result.queries if query in answers.digests}
-            cached = _CacheEntry(version, used, result, job.calls, _operation_of(job, result))
-            if _entry_size(cached) <= self._cache.maxsize:
-                self._cache[uid] = cached
+        self.renders += 1
+        self.refusals += bool(result.fault)
+        used = {query: answers.digest_for(result, query) for query in result.queries if query in answers.digests}
+        cached = _CacheEntry(version, used, result, job.calls, _operation_of(job, result))
+        if _entry_size(cached) <= self._cache.maxsize:
+            self._cache[uid] = cached
         return result
 
-    async def _run_until_answered(self, job: RenderJob, answers: _AnswerCache) -> RenderResult | KubeFailure:
+    async def _run_until_answered(self, job: RenderJob, answers: _AnswerCache) -> RenderResult:
         while not answers.ended:
             result = await self.pool.run(job._replace(answers=answers.by_query), answers.get)
             if answers.by_query.keys() >= set(result.queries) and not answers.over_limit:
                 return result
             for query in result.queries:
                 await answers.get(query)
+        if answers.failure:
+            raise RequestFailed(answers.failure)
         text = f"the templates make more than {MAX_LOOKUPS} lookups, or read more than {MAX_ANSWER_BYTES >> 20} MiB"
-        return answers.failure or RenderResult([], f"{text}: look up fewer objects", expires=job.now + FAILURE_TTL)
+        return RenderResult([], f"{text}: look up fewer objects", expires=job.now + FAILURE_TTL)
 
 
 def _operation_of(job: RenderJob, result: RenderResult) -> tuple[object, ...]:

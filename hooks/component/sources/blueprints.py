@@ -11,10 +11,10 @@ from typing import NamedTuple
 
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.archive import MAX_ENTRIES, MAX_PATH_LENGTH, Files, find_path_conflict
 from hooks.component.model.blueprint import BlueprintSpec, BlueprintVersionSpec
-from hooks.component.model.faults import Fault, FaultCause, missing, refused
+from hooks.component.model.faults import Fault, FaultCause, fail_if_stale, missing, refused
 from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION
 from hooks.component.model.spec import ObjectRef, SourceRef
 from hooks.component.model.status import Artifact, SourceStatus
@@ -70,7 +70,7 @@ class BlueprintSource(Source):
     async def read_current(self, request: SourceRequest, last: SourceStatus | None) -> ResolveResult:
         """Returns the Blueprint's current files, and stores their version if the settings allow it."""
         access = request.access
-        live = checked(await access.client.get(BLUEPRINT, self.namespace, self.name))
+        live = await access.client.get(BLUEPRINT, self.namespace, self.name)
         if live is None:
             return missing(f"{self} does not exist: create it, or change spec.sourceRef")
         if live["metadata"].get("deletionTimestamp"):
@@ -140,7 +140,7 @@ async def read_all_files(
 
 async def _read_version(version: BlueprintVersionId, client: ClusterClient) -> BlueprintSpec | None:
     """Returns the files of a BlueprintVersion; None if it does not exist, or if somebody changed it."""
-    found = checked(await client.get(BLUEPRINT_VERSION, version.namespace, version.object_name))
+    found = await client.get(BLUEPRINT_VERSION, version.namespace, version.object_name)
     if found is None:
         return None
     content = BlueprintSpec.model_validate(found.get("spec") or {})
@@ -166,14 +166,15 @@ async def _store_version(
     meta = {"namespace": version.namespace, "name": version.object_name}
     snapshot: dict[str, object] = {"apiVersion": BLUEPRINT_VERSION.api_version, "kind": BLUEPRINT_VERSION.kind}
     snapshot |= {"metadata": meta, "spec": spec.model_dump(exclude_none=True)}
-    result = await client.apply(BLUEPRINT_VERSION, snapshot)
-    if not isinstance(result, KubeFailure | Stale):
-        return None
-    name = f"Blueprint {version.namespace}/{version.blueprint}"
-    if isinstance(result, KubeFailure) and TOO_LARGE_ERROR.search(result.server_message):
-        return refused(f"{name} is too large to store a copy of this version: use several Blueprints ({result.text})")
-    text = f"cannot store a copy of this version of {name}: {result.text}"
-    raise RequestFailed(result._replace(text=text) if isinstance(result, KubeFailure) else KubeFailure(text))
+    try:
+        fail_if_stale(await client.apply(BLUEPRINT_VERSION, snapshot))
+    except RequestFailed as error:
+        name = f"Blueprint {version.namespace}/{version.blueprint}"
+        if TOO_LARGE_ERROR.search(error.failure.server_message):
+            return refused(f"{name} is too large to store a copy of this version: use several Blueprints ({error})")
+        text = f"cannot store a copy of this version of {name}: {error}"
+        raise RequestFailed(error.failure._replace(text=text)) from None
+    return None
 
 
 def decode_files(spec: BlueprintSpec, archived: Files | None = None) -> dict[str, str | bytes] | str:

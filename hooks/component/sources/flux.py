@@ -11,7 +11,7 @@ from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure, checked
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import one_line
 from hooks.component.model.faults import missing, refused
 from hooks.component.model.kinds import FLUX_SOURCE_GROUP
@@ -78,7 +78,7 @@ class FluxSource(Source):
 
     async def find_kind(self, client: ClusterClient, fresh: bool = False) -> ApiResource | None:
         """Returns the kind in the version that the cluster prefers; None if it is not installed."""
-        resources = checked(await client.resources(fresh))
+        resources = await client.resources(fresh)
         found = resources.find(GROUP, self.kind)
         return found if found or fresh else await self.find_kind(client, fresh=True)
 
@@ -93,11 +93,13 @@ class FluxSource(Source):
         if resource is None:
             flux = "Flux 2.7 or later" if self.kind == EXTERNAL_ARTIFACT else "Flux"
             return missing(f"the cluster has no kind {self.kind} in {GROUP}: install {flux}, or change spec.sourceRef")
-        live = await request.access.client.get(resource, self.namespace, self.name)
-        if isinstance(live, KubeFailure) and not fresh and not live.throttled:
+        try:
+            live = await request.access.client.get(resource, self.namespace, self.name)
+        except RequestFailed as error:
+            if fresh or error.failure.throttled:
+                raise
             # The kind, or this version of it, may have been removed a moment ago.
             return await self.read_current(request, last, fresh=True)
-        live = checked(live)
         if live is None:
             return missing(f"{self} does not exist: create it, or change spec.sourceRef")
         return read_version(self, live, last)

@@ -1,14 +1,14 @@
 """Finds the source of a Component, whatever its type is."""
 
 from collections.abc import Callable, Iterable
+from contextlib import suppress
 from copy import copy
 from typing import Self
 
 from hooks.common.clock import Clock
 from hooks.common.deadline import own_deadline
 from hooks.common.http import AsyncClient
-from hooks.common.kube_types.api_resources import ApiResource
-from hooks.common.kube_types.results import or_failure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.webhook_api.replies import RelatedRule
 from hooks.component.model.faults import Fault, FaultCause, refused
 from hooks.component.model.spec import ComponentSpec, SourceRef
@@ -91,9 +91,10 @@ class SourceResolver:
         source = find_source(namespace, ref)
         if not (source and (target := source.object_key)):
             return []
-        with own_deadline(self._clock, DISCOVERY_TIMEOUT):
-            kind = await or_failure(source.find_kind(self._access.client))
-        if not isinstance(kind, ApiResource):
+        kind = None
+        with own_deadline(self._clock, DISCOVERY_TIMEOUT), suppress(RequestFailed):
+            kind = await source.find_kind(self._access.client)
+        if kind is None:
             return []
         names = [target.name]
         return [RelatedRule(apiVersion=kind.api_version, resource=kind.plural, namespace=target.namespace, names=names)]
@@ -127,7 +128,9 @@ async def _fall_back_to_last(
     source: Source, request: SourceRequest, last: SourceStatus | None, failing: FailingSource
 ) -> FetchedSource | Fault:
     """Returns the last version, if its files can still be had. It keeps its digest, so it is no new revision."""
-    found = await or_failure(_resolve_previous(source, request, last))
+    found = None
+    with suppress(RequestFailed):
+        found = await _resolve_previous(source, request, last)
     if not isinstance(found, FetchedSource) or found.status.artifact is None:
         return failing.fault
     revision = found.status.artifact.revision or ""

@@ -15,7 +15,6 @@ from hashlib import sha256
 
 from pydantic import TypeAdapter
 
-from hooks.common.kube_types.results import checked
 from hooks.component.model.faults import Fault, missing, refused
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.sources.blueprint_versions import name_stem
@@ -53,7 +52,7 @@ async def read_secret_files(
             f"{owner} keeps files in a Secret (spec.secretFilesDigest), which only Components in its Namespace may "
             f"use: deploy the files to the Namespace {component_namespace}"
         )
-    live = checked(await client.get(SECRET, namespace, name))
+    live = await client.get(SECRET, namespace, name)
     secret, advice = f"Secret {namespace}/{name} with files of {owner}", "restore it, or run deploy again"
     if live is None:
         return missing(f"{secret} does not exist: {advice}")

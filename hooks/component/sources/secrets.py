@@ -7,9 +7,8 @@ from typing import NamedTuple, Protocol
 
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, checked
 from hooks.common.parsing.text import decode_text
-from hooks.component.model.faults import Fault, missing, refused
+from hooks.component.model.faults import Fault, FaultError, missing, refused
 from hooks.component.model.gojson import checksum, go_digest
 from hooks.component.model.spec import ComponentSpec, SecretKeyRef, VariablesRef
 
@@ -44,7 +43,7 @@ class ReferencedData(NamedTuple):
 class ObjectGetter(Protocol):
     """The API server, or the files of an offline render."""
 
-    async def get(self, resource: ApiResource, namespace: str, name: str, /) -> Raw | KubeFailure | None: ...
+    async def get(self, resource: ApiResource, namespace: str, name: str, /) -> Raw | None: ...
 
 
 def check_provider(spec: ComponentSpec) -> Fault | None:
@@ -62,7 +61,7 @@ async def read_secrets(namespace: str, spec: ComponentSpec, client: ObjectGetter
     for field, (kind, name) in _references(spec):
         if (kind, name) in data:
             continue
-        live = checked(await client.get(KINDS[kind], namespace, name))
+        live = await client.get(KINDS[kind], namespace, name)
         if live is None:
             return missing(f"{kind} {namespace}/{name} does not exist: create it, or change {field}")
         data[kind, name] = _as_secret_data(live) if kind == CONFIG_MAP.kind else live.get("data") or {}
@@ -76,17 +75,17 @@ def _as_secret_data(config_map: Raw) -> dict[str, str]:
     return encoded | dict(config_map.get("binaryData") or {})
 
 
-async def read_kubeconfig(namespace: str, ref: SecretKeyRef, client: ObjectGetter) -> tuple[str, str] | Fault:
+async def read_kubeconfig(namespace: str, ref: SecretKeyRef, client: ObjectGetter) -> tuple[str, str]:
     """Returns the text of the kubeconfig, and the UID of its Secret."""
     secret, field = f"Secret {namespace}/{ref.name}", "spec.kubeConfig.secretRef"
-    live = checked(await client.get(SECRET, namespace, ref.name))
+    live = await client.get(SECRET, namespace, ref.name)
     if live is None:
-        return missing(f"{secret} does not exist: create it, or change {field}")
+        raise FaultError(missing(f"{secret} does not exist: create it, or change {field}"))
     data, wanted = live.get("data") or {}, (ref.key,) if ref.key else KUBECONFIG_KEYS
     for key in wanted:
         if key in data:
             return decode_text(b64decode(data[key] or "")), live.get("metadata", {}).get("uid", "")
-    return missing(f"{secret} has no key {' or '.join(wanted)}: add it, or change {field}.key")
+    raise FaultError(missing(f"{secret} has no key {' or '.join(wanted)}: add it, or change {field}.key"))
 
 
 def referenced_objects(spec: ComponentSpec) -> set[KindAndName]:

@@ -34,7 +34,7 @@ from typing import Any, NamedTuple
 from pydantic import BaseModel
 
 from hooks.common.kube_types.objects import Raw, dict_at
-from hooks.component.model.faults import Fault, invalid
+from hooks.component.model.faults import FaultError, invalid
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.status import Item, Operation
 from hooks.component.render.generated.calls import NO_CALLS, CallTable, plain_table, read_table
@@ -142,13 +142,14 @@ def digest_of(part: bytes) -> str:
     return sha256(part).hexdigest()
 
 
-def pack_hooks(hooks: Sequence[Raw]) -> bytes | Fault:
+def pack_hooks(hooks: Sequence[Raw]) -> bytes:
     packed = zlib.compress(json.dumps(hooks).encode())
     if len(packed) > MAX_HOOK_BYTES:
-        return invalid(
+        text = (
             f"the hooks take {len(packed) >> 10} KiB when compressed, but the limit is {MAX_HOOK_BYTES >> 10} KiB: "
             "disable some hooks in the values, or set spec.skipHooks"
         )
+        raise FaultError(invalid(text))
     return packed
 
 

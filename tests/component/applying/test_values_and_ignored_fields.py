@@ -12,7 +12,7 @@ from hooks.component.controllers.health_checks import TOO_COSTLY, HealthChecker
 from hooks.component.engine.decide.fields.ignored_fields import with_live_values
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.component import read_component
-from hooks.component.model.faults import or_fault
+from hooks.component.model.faults import FaultError
 from hooks.component.model.names import DRIFT, SAP_OPERATOR_NAME  # the latter is also our field manager
 from hooks.component.model.policies import UpdatePolicy
 from hooks.component.render.process import RenderResult
@@ -265,5 +265,7 @@ async def test_a_health_expression_that_has_timed_out_does_not_run_again_at_once
     parsed = read_component(
         {"metadata": {"namespace": "a", "uid": "b"}, "spec": {"sourceRef": {}} | health_check(current="true")}
     )
-    messages = [(await or_fault(health.build_check(parsed, live={}))).text for _ in range(2)]
-    assert (messages, len(jobs)) == ([TOO_COSTLY] * 2, 1)
+    for _ in range(2):
+        with pytest.raises(FaultError) as raised:
+            await health.build_check(parsed, live={})
+        assert (raised.value.fault.text, len(jobs)) == (TOO_COSTLY, 1)

@@ -16,7 +16,6 @@ from hooks.cli.bundles.apply import apply_bundle, read_live
 from hooks.cli.bundles.bundle import PackedFiles, build_bundle
 from hooks.cli.commands.deploy.waiting import wait_for_component
 from hooks.cli.connection.cluster import CommandClient
-from hooks.common.kube_types.results import or_failure
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.sources import blueprints
 from hooks.component.sources.blueprint_archive import GUARD_PATH, STILL_UNPACKING  # the latter asks for a retry
@@ -26,6 +25,7 @@ from tests.support.component.commands import Commands
 from tests.support.component.rollbacks import config_map_text
 from tests.support.component.running import running_user
 from tests.support.component.user import config_map
+from tests.support.failures import raised_failure
 from tests.support.time import LoopClock
 
 LARGE_FILE = {"large.txt": b"<" * 250_000}
@@ -84,7 +84,7 @@ async def test_an_archive_is_unpacked_once_for_all_passes_and_components(monkeyp
     monkeypatch.setattr(Unpacker, "_run_steps", unpack_slowly)
     files = {"a.yaml": b"{apiVersion: v1, kind: ConfigMap, metadata: {name: {{ name }} } }", **LARGE_FILE}
     built = build_bundle("app", PackedFiles("templates", files), {})
-    assert await or_failure(read_files(BlueprintSpec(**built.blueprint))) is STILL_UNPACKING
+    assert await raised_failure(read_files(BlueprintSpec(**built.blueprint))) is STILL_UNPACKING
     unpacked.clear()
     async with running_user() as user:
         blueprint, component = built.objects("default")

@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.connection.kubeconfigs import ClusterAccess, resolve_access
 from hooks.common.clock import Clock, SystemClock
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.kube import KubeconfigError
 from tests.fakes.kubernetes.real_kubectl import KUBECTL
 from tests.process.connections.certificates import CA, SERVER, Certificate
@@ -69,10 +69,10 @@ class Workstation(NamedTuple):
         """Sends one request as a command does. Returns the error, or an empty text."""
         try:
             async with self.access().client("test", lean=lean) as client:
-                result = await CommandClient(client, SystemClock()).get("/version")
-        except KubeconfigError as error:
+                await CommandClient(client, SystemClock()).get_path("/version")
+        except (KubeconfigError, RequestFailed) as error:
             return str(error)
-        return result.text if isinstance(result, KubeFailure) else ""
+        return ""
 
     def call_with_kubectl(self) -> str:
         """Sends one request with kubectl. Returns the error, or an empty text."""

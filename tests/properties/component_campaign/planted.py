@@ -7,7 +7,6 @@ from typing import Any
 from hooks.component.controllers.stores.cascade import Propagation
 from hooks.component.engine.decide.pruning.keep_or_delete import Deletion, Verdict
 from hooks.component.engine.report.outcome import StatusChanges
-from hooks.component.model.faults import Fault
 from hooks.component.model.status import OperationStage
 from tests.properties.driver.planted import PlantedFault, always, wrong_result
 
@@ -15,7 +14,7 @@ STILL_WANTED = "deleted .*, which is still wanted"
 
 
 def _without_moved(found: Any, *_: Any) -> Any:
-    return found if isinstance(found, Fault) else tuple(item for item in found if not item.unmanaged)
+    return tuple(item for item in found if not item.unmanaged)
 
 
 def _propagation_from_finalizer(_result: Any, _self: Any, component: Any, *_: Any) -> Propagation:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Awaitable, Iterable
 
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.engine.reconcile import reconcile
@@ -10,8 +11,8 @@ from hooks.aruba.model.annotations import DELETE_POLICY, OWNER_LABEL, PROTECTION
 from hooks.aruba.model.ports import Ports
 from hooks.common.deadline import Deadline, until
 from hooks.common.kube_types.objects import Changes, FencedObject
-from hooks.common.kube_types.results import KubeFailure, Patched, Stale
-from hooks.common.reconcile.ports import KubePort
+from hooks.common.kube_types.results import KubeFailure, Patched, RequestFailed, Stale
+from hooks.common.reconcile.ports import KubePort, Result
 from hooks.common.webhook_api.replies import FinalizeReply, Reply, RetryLater
 from hooks.common.webhook_api.requests import Parent, Related, SyncCall
 from tests.properties.exploration import run_without_loop
@@ -25,15 +26,28 @@ NO_FAULTS = CallResults()
 class FakeKubernetes(Port, KubePort):
     """The Kubernetes API. A write to the subject creates a new version of it."""
 
-    def _failure(self, call_type: str) -> Stale | KubeFailure | None:
-        if (result := self._result(call_type)) == "ok":
-            return None
-        return Stale("another version") if result == "stale" else KubeFailure("no", permanent=result == "forbidden")
+    def _call(self, call_type: str) -> str:
+        """Returns "ok" or "stale", and raises for any other result of this type of call."""
+        if (result := self._result(call_type)) not in ("ok", "stale"):
+            raise RequestFailed(KubeFailure("no", permanent=result == "forbidden"))
+        return result
+
+    async def gather(self, calls: Iterable[Awaitable[Result]]) -> list[Result]:
+        """Makes all calls, as the real client does, but without an event loop."""
+        results, failures = [], []
+        for call in calls:
+            try:
+                results.append(await call)
+            except RequestFailed as error:
+                failures.append(error)
+        if failures:
+            raise failures[0]
+        return results
 
     async def patch_metadata(self, target: FencedObject, annotations: Changes, labels: Changes, *_: object) -> object:
         subject, name = self._state.subject, target.name
-        if failure := self._failure("kube_patch"):
-            return failure
+        if self._call("kube_patch") == "stale":
+            return Stale("another version")
         if name in self._state.others:
             other = self._state.others[name]["metadata"]
             other["annotations"] = {**(other.get("annotations") or {}), **annotations}
@@ -46,17 +60,15 @@ class FakeKubernetes(Port, KubePort):
         self._state.bump_version()
         return Patched(_copy(subject))
 
-    async def get_object(self, plural: str, namespace: str, name: str, *_: object) -> Object | KubeFailure | None:
-        if failure := self._failure("kube_get"):
-            return failure
+    async def get_object(self, plural: str, namespace: str, name: str, *_: object) -> Object | None:
+        self._call("kube_get")
         subject = self._state.subject
         if subject is not None and subject["metadata"]["name"] == name:
             return _copy(subject)
         return self._state.others.get(name)
 
-    async def list_objects(self, plural: str, selector: str) -> list[Object] | KubeFailure:
-        if failure := self._failure("kube_related"):
-            return failure
+    async def list_objects(self, plural: str, selector: str) -> list[Object]:
+        self._call("kube_related")
         kinds = [kind.names.kind for kind in CATALOG if kind.names.plural == plural]
         found = [item for item in self._state.others.values() if item["kind"] in kinds]
         return [_copy(item) for item in found if _matches_selector(item, selector)]
@@ -70,14 +82,16 @@ class FakeKubernetes(Port, KubePort):
     async def set_finalizers(self, *_: object, **__: object) -> None:
         raise AssertionError("no object of the search comes from the Go operator")
 
-    async def get_namespace(self, name: str) -> Object | KubeFailure | None:
-        return self._failure("kube_related") or {"metadata": {"name": name}}
+    async def get_namespace(self, name: str) -> Object | None:
+        self._call("kube_related")
+        return {"metadata": {"name": name}}
 
     async def cluster_id(self) -> str:
         return "cluster"
 
-    async def is_crd_deleting(self, plural: str) -> bool | KubeFailure:
-        return self._failure("kube_related") or False
+    async def is_crd_deleting(self, plural: str) -> bool:
+        self._call("kube_related")
+        return False
 
     def record_event(self, *_: object, **__: object) -> None:
         """Ignores events, which do not matter for the search."""

@@ -4,6 +4,7 @@ from datetime import UTC, datetime
 
 from hooks.cli.installation.operators import ARUBA  # the Helm charts of the two operators
 from hooks.cli.installation.releases.helm import Release
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 
 EXPORT = ["install", "--export", "--registry", "registry.example/team"]
 HOOKS_SERVICE = {
@@ -18,7 +19,7 @@ OWNED_BY_HELM = {
 
 
 class FakeCluster:
-    """Returns the entry of `objects` whose key ends the path. Access reviews succeed for `allowed` users."""
+    """Returns or raises the entry of `objects` whose key ends the path. Access reviews succeed for `allowed` users."""
 
     server = "https://cluster.example"
 
@@ -26,7 +27,10 @@ class FakeCluster:
         self.objects, self.allowed = dict(objects), allowed
 
     async def get_path(self, path):
-        return next((item for end, item in self.objects.items() if path.endswith(end)), None)
+        found = next((item for end, item in self.objects.items() if path.endswith(end)), None)
+        if isinstance(found, KubeFailure):
+            raise RequestFailed(found)
+        return found
 
     async def list_items(self, path, selector="", headers=None, slim=False):
         return await self.get_path(path)

@@ -9,7 +9,7 @@ from hooks.aruba.kinds import discover
 from hooks.cli.connection.cluster import ARUBA_API, CommandClient, path_name
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from tests.support.manifests import vpc
 from tests.support.time import LoopClock
 from tests.unit.cli.installed import InstalledCluster, api_error
@@ -27,8 +27,10 @@ async def test_missing_objects_are_none_and_other_errors_are_failures() -> None:
         cluster = CommandClient(client, LoopClock())
         assert await cluster.get_path("/missing") is None
         assert await cluster.list_items("/missing") is None
-        assert isinstance(await cluster.get_path("/refused"), KubeFailure)
-        assert isinstance(await cluster.list_items("/refused"), KubeFailure)
+        with pytest.raises(RequestFailed):
+            await cluster.get_path("/refused")
+        with pytest.raises(RequestFailed):
+            await cluster.list_items("/refused")
         assert await cluster.list_items("/listed") == [{}, {}]
         assert await cluster.list_items("/odd") == []
 
@@ -67,7 +69,8 @@ async def test_a_failure_on_a_later_page_does_not_give_a_partial_list(httpx2_moc
     httpx2_mock.add_response(json={"items": [vpc()], "metadata": {"continue": "next"}})
     httpx2_mock.add_response(status_code=410)
     async with AsyncClient(base_url="http://kube.test") as client:
-        assert isinstance(await CommandClient(client, LoopClock()).list_items(f"{ARUBA_API}/vpcs"), KubeFailure)
+        with pytest.raises(RequestFailed):
+            await CommandClient(client, LoopClock()).list_items(f"{ARUBA_API}/vpcs")
 
 
 @pytest.mark.parametrize("code", [401, 403, 503, NO_RESPONSE])
@@ -75,12 +78,15 @@ async def test_a_failed_request_does_not_mean_that_a_kind_is_not_served(code) ->
     cluster = StoredCluster()
     cluster.respond("/apis", code)
     assert list(await cluster.api.served_kinds(discover())) == list(discover())
-    assert isinstance(await cluster.api.post("/apis/reviews", {}), KubeFailure)
+    with pytest.raises(RequestFailed):
+        await cluster.api.post("/apis/reviews", {})
 
 
 async def test_the_login_page_of_a_proxy_is_not_an_empty_list_or_object(httpx2_mock: HTTPXMock) -> None:
     httpx2_mock.add_response(text="<html>", is_reusable=True)
     async with AsyncClient(base_url="http://kube.test") as client:
         cluster = CommandClient(client, LoopClock())
-        assert isinstance(await cluster.list_items(f"{ARUBA_API}/vpcs"), KubeFailure)
-        assert isinstance(await cluster.get(f"{ARUBA_API}/namespaces/default/vpcs/main"), KubeFailure)
+        with pytest.raises(RequestFailed):
+            await cluster.list_items(f"{ARUBA_API}/vpcs")
+        with pytest.raises(RequestFailed):
+            await cluster.get_path(f"{ARUBA_API}/namespaces/default/vpcs/main")

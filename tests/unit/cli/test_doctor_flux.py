@@ -10,7 +10,7 @@ from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.inspection.finding import Finding, Level
 from hooks.cli.inspection.flux_access import check_flux_access
 from hooks.cli.inspection.network_policies import Connection, admits
-from hooks.cli.installation.workloads import Workload, list_workloads
+from hooks.cli.installation.workloads import Workload, survey_workloads
 from hooks.component.manifests.flux_policy import NAMESPACE_LABEL, flux_policy
 from hooks.component.names import FLUX_API_VERSION
 from tests.support.component.flux_installation import ANY_NAMESPACE, flux_policies, network_policy, source_controller
@@ -123,7 +123,7 @@ async def check(*policies: dict, operator: Workload | None = OPERATOR, paths: di
     }
     async with server.http_client() as client:
         cluster = CommandClient(client, LoopClock())
-        return await check_flux_access(cluster, await list_workloads(cluster), operator)
+        return await check_flux_access(cluster, await survey_workloads(cluster), operator)
 
 
 async def test_the_default_policies_of_flux_block_the_operator_until_ours_is_added():

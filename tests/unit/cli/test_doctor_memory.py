@@ -6,7 +6,7 @@ from hooks.cli.inspection.memory import SAMPLE_SIZE, check_memory
 from hooks.cli.installation.operators import ARUBA
 from hooks.cli.installation.setup import OperatorSetup  # how an operator was installed
 from hooks.cli.installation.workloads import Workload
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from tests.unit.cli.installed import metacontroller as metacontroller_workload
 
 # A CompositeController that refers to a Secret.
@@ -24,7 +24,9 @@ class ClusterWithSecrets:
         self.reads += 1
         if path.endswith(f"?limit={SAMPLE_SIZE}"):
             return {"metadata": {"continue": "more"}, "items": [{}] * SAMPLE_SIZE}
-        return self.failure or {"data": {"release": "x" * (80_000 if "/z/" in path else 10)}}  # 60 kB in base64
+        if self.failure:
+            raise RequestFailed(self.failure)
+        return {"data": {"release": "x" * (80_000 if "/z/" in path else 10)}}  # 60 kB in base64
 
     async def list_items(self, path, headers=None, slim=False):
         if path.endswith("/secrets"):

@@ -68,6 +68,14 @@ async def test_the_record_of_restrictions_is_removed_only_if_the_user_changes_on
     assert (RESTRICTIONS in cluster.get(CRD, ARUBA.main_kind)["metadata"]["annotations"]) == is_kept
 
 
+async def test_a_record_of_restrictions_that_cannot_be_removed_is_left_to_the_check_of_the_chart():
+    cluster = StoredCluster()
+    cluster.add(CRD, ARUBA.main_kind, {"annotations": {RESTRICTIONS: '{"settings": {"confirm-deletion": true}}'}})
+    cluster.respond("PATCH", 503)
+    await forget_changed_restrictions(cluster.api, ARUBA, {"settings": {"confirm-deletion": False}})
+    assert RESTRICTIONS in cluster.get(CRD, ARUBA.main_kind)["metadata"]["annotations"]
+
+
 def test_the_export_gives_the_cloud_kinds_only_to_the_listed_teams(capsys):
     assert main([*EXPORT, "--restrict-to", "blue"]) == 0
     printed = capsys.readouterr()

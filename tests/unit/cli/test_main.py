@@ -17,6 +17,7 @@ from hooks.cli.installation import operators
 from hooks.cli.usage import COMMANDS, HIDDEN_COMMANDS, module_name, usage_of
 from hooks.cli.usage.options import OPERATORS
 from hooks.cli.usage.probe import TRIAL_NAMES
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 
 
 @pytest.mark.parametrize("name", COMMANDS)
@@ -24,6 +25,15 @@ def test_every_command_has_a_module_with_arguments_and_a_run_function(name):
     module = import_module(f"hooks.cli.commands.{module_name(name)}")
     usage_of(name).add_arguments(ArgumentParser())
     assert callable(module.run)
+
+
+def test_a_failed_request_that_no_command_handles_ends_with_one_line(monkeypatch, capsys):
+    def run(_args):
+        raise RequestFailed(KubeFailure("the Kubernetes API answered 503"))
+
+    monkeypatch.setattr("hooks.cli.commands.completion.run", run)
+    assert main(["completion", "bash"]) == 1
+    assert capsys.readouterr() == ("", "completion: the Kubernetes API answered 503\n")
 
 
 @pytest.mark.sweep

@@ -8,14 +8,15 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import RECONCILE_AT, SUSPEND
 from hooks.aruba.model.keys import cloud_key
 from hooks.cli.components.owned_objects import OwnedObjectReader
+from hooks.cli.connection.cluster import is_absent
 from hooks.cli.objects.cached_reader import MAX_SINGLE_GETS, CachedReader
-from hooks.cli.objects.component_lookup import annotate_component, find_component
+from hooks.cli.objects.component_lookup import annotate_component, find_component, poll_component
 from hooks.cli.objects.object_client import ACCESS_FAILURE_GRACE, CommandError, ObjectClient, is_reconciled
 from hooks.cli.objects.views import parse_component
 from hooks.common.http import Response
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.model import names
 from hooks.component.model.component import read_component
 from tests.unit.cli.stored_cluster import DELETING, NO_RESPONSE, StoredCluster, new_object
@@ -201,23 +202,43 @@ def test_only_the_status_of_the_requested_pass_counts_as_reconciled(change, expe
 
 
 async def read_job_in_all_ways(cluster):
+    """Returns the result or the exception of each way."""
     reader = OwnedObjectReader(cluster.api)
-    cached = await CachedReader(cluster.objects).get(JOB)
-    return [await reader.read_metadata(JOB, "v1"), await reader.read(JOB, "v1"), cached]
+    reads = reader.read_metadata(JOB, "v1"), reader.read(JOB, "v1"), CachedReader(cluster.objects).get(JOB)
+    return await asyncio.gather(*reads, return_exceptions=True)
 
 
 @pytest.mark.parametrize(("path", "code"), [("/jobs", 403), ("/jobs", 503), ("/apis$", 503)])
 async def test_a_dependent_that_cannot_be_read_does_not_count_as_missing(cluster, path, code):
     assert await read_job_in_all_ways(cluster) == [None, None, None]
     cluster.respond(path, code)
-    assert [result.code for result in await read_job_in_all_ways(cluster)] == [code, code, code]
+    assert [result.failure.code for result in await read_job_in_all_ways(cluster)] == [code, code, code]
     assert await OwnedObjectReader(cluster.api).list_kind(JOB[:2], "default") is None
 
 
 async def test_a_dependent_whose_api_group_is_unavailable_does_not_count_as_missing(cluster):
     cluster.unavailable_groups = {"batch"}
     for result in await read_job_in_all_ways(cluster):
-        assert isinstance(result, KubeFailure)
+        assert isinstance(result, RequestFailed)
+
+
+async def test_a_failed_read_is_not_repeated_and_never_counts_as_missing(cluster):
+    reader = CachedReader(cluster.objects)
+    cluster.respond("/jobs", 503)
+    assert not await is_absent(reader.get(JOB))
+    cluster.end_faults()
+    assert not await is_absent(reader.get(JOB))
+    assert await is_absent(CachedReader(cluster.objects).get(JOB))
+
+
+async def test_a_wait_outlasts_only_a_temporary_failure(cluster):
+    component = read_component(cluster.add("Component", "polled"))
+    cluster.respond("/components", 503)
+    assert await poll_component(cluster.api, component) is None
+    cluster.end_faults()
+    cluster.respond("/components", 403)
+    with pytest.raises(CommandError, match="cannot follow the Component"):
+        await poll_component(cluster.api, component)
 
 
 @pytest.mark.parametrize("response", [(403, None), (200, {"items": []})], ids=["forbidden", "without the owner label"])

@@ -5,7 +5,7 @@ import pytest
 from hooks.cli.connection.cluster import CommandClient
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Response
-from hooks.common.kube_types.results import KubeFailure, Patched
+from hooks.common.kube_types.results import Patched, RequestFailed
 from hooks.component.planning.shadow import dry_run_client
 from hooks.kube import KubeClient
 from tests.support.time import LoopClock
@@ -46,12 +46,13 @@ async def test_a_write_is_repeated_with_its_body_after_the_requested_wait(retry_
 )
 async def test_the_refusal_is_reported_after_ten_tries_or_when_the_time_would_run_out(retry_after, status, tries):
     server = BusyServer(100, retry_after, status)
-    failure = await server.connect().get_path("/a")
-    assert (failure.code, len(server.requests)) == (status, tries)
+    with pytest.raises(RequestFailed) as raised:
+        await server.connect().get_path("/a")
+    assert (raised.value.failure.code, len(server.requests)) == (status, tries)
 
 
 async def test_discovery_is_repeated():
-    assert not isinstance(await BusyServer().connect().resources(fresh=True), KubeFailure)
+    assert not (await BusyServer().connect().resources(fresh=True)).unavailable
 
 
 async def test_a_watch_is_repeated():
@@ -71,7 +72,7 @@ async def test_a_request_of_the_cheaper_client_is_repeated_without_the_general_c
     refusal = b"HTTP/1.1 429 Too Many Requests\r\nRetry-After: 0\r\nContent-Length: 0\r\n\r\n"
     monkeypatch.delattr(AsyncClient, "request")
     async with answering(refusal, OK + b'Content-Length: 8\r\n\r\n{"a": 1}') as (client, _):
-        assert await CommandClient(client, SystemClock()).get("/a") == {"a": 1}
+        assert await CommandClient(client, SystemClock()).get_path("/a") == {"a": 1}
 
 
 async def test_the_client_of_a_plan_remembers_only_the_version_and_the_kinds_that_each_user_has_read():

@@ -14,7 +14,7 @@ from hooks.cli.installation.operators import CHARTS
 from hooks.cli.installation.releases import helm
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.tool_keys import FLUX_RELEASE, HELM_RELEASE
-from tests.unit.cli.stored_cluster import CRD, PVC, SERVER, StoredCluster, add_controller, new_object
+from tests.unit.cli.stored_cluster import CRD, NO_RESPONSE, PVC, SERVER, StoredCluster, add_controller, new_object
 
 ARUBA = CHARTS["aruba"]
 COMPONENT = CHARTS["component"]
@@ -211,6 +211,13 @@ def test_only_the_webhooks_are_deleted_before_helm_runs(cluster):
     cluster.add_release(ARUBA, new_object("ConfigMap", "settings"))
     assert cluster.run_uninstall() == 0
     assert len(cluster.delete_options) == 1
+
+
+def test_helm_also_runs_if_the_webhooks_can_be_neither_deleted_nor_read(cluster):
+    cluster.add_release(ARUBA)
+    cluster.respond(f"/deployments/{ARUBA.name}$", NO_RESPONSE)
+    assert cluster.run_uninstall() == 0
+    assert cluster.releases == {}
 
 
 def test_a_release_of_flux_in_another_namespace_does_not_contradict_the_given_namespace(cluster):

@@ -3,8 +3,8 @@
 import asyncio
 
 from hooks.common.deadline import Deadline, half_of_time_left, own_deadline, time_left, time_limit, until
-from hooks.common.kube_types.results import KubeFailure
 from hooks.kube.coalescing import BATCH_WINDOW, ReadCoalescer
+from tests.support.failures import raised_failure
 from tests.support.time import LoopClock, within
 
 CLOCK = LoopClock()
@@ -36,6 +36,8 @@ async def test_a_shared_request_has_the_latest_deadline_and_outlives_the_pass_th
         return seconds
 
     shared = ReadCoalescer(CLOCK)
-    first, second = await asyncio.gather(within(1, shared.join("a", read)), within(20, shared.join("a", read)))
-    assert isinstance(first, KubeFailure)
+    first, second = await asyncio.gather(
+        raised_failure(within(1, shared.join("a", read))), within(20, shared.join("a", read))
+    )
+    assert first.text == "the Kubernetes API did not answer within 1 s"
     assert second == 20 - BATCH_WINDOW

@@ -1,7 +1,7 @@
 """The client of the command `plan` changes nothing in the cluster."""
 
 from hooks.common.http import AsyncClient
-from hooks.common.kube_types.results import failure_of
+from hooks.common.kube_types.results import Stale
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.planning.shadow import dry_run_client
 from hooks.component.sources.secrets import CONFIG_MAP
@@ -22,6 +22,6 @@ async def test_each_write_succeeds_without_an_effect():
         await client.patch(CONFIG_MAP, existing, change),
         await client.delete(CONFIG_MAP, existing),
     ]
-    assert not any(map(failure_of, results))
+    assert not any(isinstance(result, Stale) for result in results)
     assert await cluster.get(CONFIG_MAP, "a") == existing
     assert await cluster.get(CONFIG_MAP, "new") is None

@@ -6,7 +6,7 @@ from types import SimpleNamespace
 import pytest
 
 from hooks.common.advice import Message
-from hooks.common.kube_types.results import RequestFailed, Stale, checked
+from hooks.common.kube_types.results import RequestFailed, Stale
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from hooks.common.times import format_time
 from hooks.component.clusters.target import TargetCluster
@@ -15,7 +15,7 @@ from hooks.component.controllers.stores.cascade import Propagation
 from hooks.component.engine.read.location import ClusterLocation
 from hooks.component.engine.report.outcome import DELETED, deletion_blocked
 from hooks.component.model.confirmation import Confirmation
-from hooks.component.model.faults import refused, require
+from hooks.component.model.faults import Fault, FaultError, refused
 from hooks.component.model.names import CONFIRM, DELETE_POLICY, DROPPED, HOOK, HOOK_RUN, LOCAL, RESULT_FINALIZER
 from hooks.component.model.status import Reason
 from tests.unit.component.engine.deletions import CRD, KEEP, NOW, OTHER, OURS, PROTECTED, PVC, component, live, record
@@ -63,7 +63,10 @@ class Finalization:
     def _answer_or_raise(self, request, result=None):
         async def call(*arguments, **options):
             self.options[request] = options
-            return require(checked(self.cluster.respond(request, result)))
+            answer = self.cluster.respond(request, result)
+            if isinstance(answer, Fault):
+                raise FaultError(answer)
+            return answer
 
         return call
 

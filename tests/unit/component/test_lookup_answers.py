@@ -8,6 +8,7 @@ from hooks.component.controllers.desired.lookups import QueryResolver
 from hooks.component.engine.read.location import ClusterLocation
 from hooks.component.model.names import LOCAL
 from hooks.component.render.job import LOCAL_CLUSTER
+from tests.support.failures import raised_failure
 from tests.unit.component.engine.deletions import OURS, component
 from tests.unit.component.engine.prepared_cluster import FORBIDDEN, UNAVAILABLE, PreparedCluster
 from tests.unit.component.stores.prepared_stores import PASSWORD, RELEASE_NAME, is_redacted, release_secret, secret
@@ -56,6 +57,6 @@ async def test_the_release_replaces_a_missing_secret_only_in_the_target_cluster(
 
 
 @pytest.mark.parametrize("call", ["discover", "get Secret"])
-@pytest.mark.parametrize(("failure", "answer"), [(UNAVAILABLE, UNAVAILABLE), (FORBIDDEN, (None, FORBIDDEN.text))])
-async def test_an_unreadable_secret_does_not_count_as_missing(call, failure, answer):
-    assert await look_up(PreparedCluster(LOGIN, failures={call: failure})) == answer
+async def test_an_unreadable_secret_does_not_count_as_missing(call):
+    assert await raised_failure(look_up(PreparedCluster(LOGIN, failures={call: UNAVAILABLE}))) == UNAVAILABLE
+    assert await look_up(PreparedCluster(LOGIN, failures={call: FORBIDDEN})) == (None, FORBIDDEN.text)

@@ -16,7 +16,7 @@ from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.observe.readiness import assess_readiness
 from hooks.component.engine.report.outcome import failed
 from hooks.component.model.dependencies import check_dependency_names, dependency_names
-from hooks.component.model.faults import refused, require
+from hooks.component.model.faults import Fault, FaultError, refused
 from hooks.component.model.keys import entry_of
 from hooks.component.model.names import DROPPED, HOOK
 from hooks.component.model.owners import owner_id
@@ -33,7 +33,9 @@ TAKEN = live("Secret", "login", owner=OTHER)
 
 def returning(result):
     async def call(*arguments):
-        return require(result)
+        if isinstance(result, Fault):
+            raise FaultError(result)
+        return result
 
     return call
 

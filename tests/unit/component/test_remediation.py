@@ -23,7 +23,7 @@ async def is_retried(outcome=ERROR, ready_manifests="of revision 1"):
     spec = {"rollback": {"history": 3, "retries": 1}}
     stored = component(spec=spec, status=status(operation=UPGRADE, conditions=[failing], history=history))
     ports = SimpleNamespace(clock=SimpleNamespace(now=lambda: NOW))
-    return (await remediate(stored, outcome, ports, None)).reason is Reason.RETRYING
+    return (await remediate(stored, outcome, ports)).reason is Reason.RETRYING
 
 
 async def test_a_lasting_error_is_a_failure():

@@ -8,7 +8,7 @@ import pytest
 from hooks.common.http import AsyncClient
 from hooks.component.clusters.remotes import RemoteClusterCache
 from hooks.component.clusters.target import ClusterResolver
-from hooks.component.model.faults import FaultCause, FaultError, or_fault
+from hooks.component.model.faults import FaultCause, FaultError
 from hooks.component.model.names import LOCAL
 from hooks.kube.kubeconfig import KubeconfigError
 from tests.support.component.cluster import KUBE, FakeCluster
@@ -84,9 +84,9 @@ async def test_an_unusable_account_or_kubeconfig_does_not_fall_back_to_the_opera
 
 async def test_a_cluster_that_cannot_be_identified_during_an_outage_is_not_used():
     remote = FakeCluster()
-    with inject(remote.net, KUBE, respond_with_status(500, "InternalError")):
-        fault = await or_fault(resolver(FAR, remote=remote).resolve(component(spec=REMOTE)))
-    assert fault.cause is FaultCause.CLUSTER_UNAVAILABLE
+    with inject(remote.net, KUBE, respond_with_status(500, "InternalError")), pytest.raises(FaultError) as raised:
+        await resolver(FAR, remote=remote).resolve(component(spec=REMOTE))
+    assert raised.value.fault.cause is FaultCause.CLUSTER_UNAVAILABLE
 
 
 async def test_the_setting_forbids_kubeconfigs_in_the_spec_and_in_lookups():

@@ -74,7 +74,8 @@ class FakeApi:
         if "labelSelector" in request.query_params:
             return self.list(request.query_params)
         if path not in self.objects:
-            return status(404, "NotFound", f"{path} not found", name=path.rsplit("/", 1)[-1])
+            *_, plural, name = path.split("/")
+            return status(404, "NotFound", f"{path} not found", name=name, kind=plural)
         return getattr(self, request.method.lower())(path, body)
 
     def create(self, path, body):

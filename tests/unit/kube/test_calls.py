@@ -9,6 +9,7 @@ from starlette.responses import JSONResponse, Response
 
 from hooks.common.kube_types.objects import FencedObject
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale, StatusCause
+from tests.support.failures import raised_failure
 from tests.support.time import within
 from tests.unit.kube.server import PREFIX, VPC_PATH, KubeClientHarness, never_respond, status, vpc
 
@@ -107,7 +108,7 @@ async def test_a_patch_of_a_missing_object_is_stale():
 async def test_a_422_that_is_not_about_the_uid_is_a_failure_with_the_servers_message(harness):
     causes = [{"field": "metadata.annotations", "message": "Too long"}]
     harness.api.responses = [status(422, "Invalid", "metadata.annotations: Too long", causes=causes)]
-    result = await annotate(harness, {"a": "1"})
+    result = await raised_failure(annotate(harness, {"a": "1"}))
     expected = failure(422, "metadata.annotations: Too long", "Invalid", permanent=True)
     assert result == expected._replace(causes=(StatusCause("", "metadata.annotations", "Too long"),))
 
@@ -142,19 +143,19 @@ async def test_an_error_is_a_failure_unless_the_object_is_stale_or_missing(harne
     )
     for call in calls:
         harness.api.responses = [make_response()]
-        assert await call() == expected
+        assert await raised_failure(call()) == expected
 
 
 async def test_a_200_without_an_object_is_a_failure(harness):
     harness.api.responses = [Response("", 200), Response("hello", 200), JSONResponse({"kind": "List"})]
-    assert isinstance(await annotate(harness, {"a": "1"}), KubeFailure)
-    assert isinstance(await harness.kube.get_object("vpcs", "team-blue", "net-a"), KubeFailure)
-    assert isinstance(await harness.kube.list_objects("vpcs", "a=b"), KubeFailure)
+    await raised_failure(annotate(harness, {"a": "1"}))
+    await raised_failure(harness.kube.get_object("vpcs", "team-blue", "net-a"))
+    await raised_failure(harness.kube.list_objects("vpcs", "a=b"))
 
 
 async def test_the_servers_message_becomes_one_line_of_limited_length(harness):
     harness.api.responses = [status(400, "BadRequest", "a\n\x1b[31mfake\x00" + "é" * 5000)]
-    result = await annotate(harness, {"a": "1"})
+    result = await raised_failure(annotate(harness, {"a": "1"}))
     assert result.text.startswith("the Kubernetes API answered 400: a fake é")
     assert len(result.text.encode()) <= 1024
     assert result.text.endswith("...")
@@ -175,7 +176,7 @@ async def test_a_list_reads_all_pages_of_all_namespaces(harness):
 async def test_a_list_that_fails_on_a_later_page_is_a_failure(harness):
     first = JSONResponse({"items": [vpc()], "metadata": {"continue": "t"}})
     harness.api.responses = [first, status(410, "Expired", "the list is too old")]
-    result = await harness.kube.list_objects("vpcs", "a=b")
+    result = await raised_failure(harness.kube.list_objects("vpcs", "a=b"))
     assert result == failure(410, "the list is too old", "Expired")
 
 
@@ -183,9 +184,9 @@ async def test_the_wait_for_a_small_page_ends_at_the_deadline(harness):
     # A page that is too large is read again in small pages, and only one such request runs at a time.
     large = {"items": [vpc(annotations={"a": "x" * 10**5})], "metadata": {"continue": "t"}}
     harness.api.responses = [JSONResponse(large), never_respond, JSONResponse(large)]
-    slow = asyncio.ensure_future(within(20, harness.kube.list_objects("vpcs", "")))
+    slow = asyncio.ensure_future(raised_failure(within(20, harness.kube.list_objects("vpcs", ""))))
     await asyncio.sleep(1)
-    assert isinstance(await within(0.2, harness.kube.list_objects("vpcs", "a=b")), KubeFailure)
+    await raised_failure(within(0.2, harness.kube.list_objects("vpcs", "a=b")))
     assert (len(harness.api.requests), slow.done()) == (3, False)
     await slow
 
@@ -201,28 +202,29 @@ async def test_delete_sends_the_uid_as_a_precondition(harness):
 
 async def test_a_missing_response_is_a_failure_at_the_deadline(harness):
     harness.api.responses = [never_respond]
-    result = await within(3, annotate(harness, {"a": "1"}))
+    result = await raised_failure(within(3, annotate(harness, {"a": "1"})))
     assert result == KubeFailure("the Kubernetes API did not answer within 3 s")
     assert harness.clock.monotonic() == pytest.approx(3, abs=0.1)
 
 
 async def test_nothing_is_sent_after_the_deadline(harness):
-    assert isinstance(await within(-1, annotate(harness, {"a": "1"})), KubeFailure)
+    await raised_failure(within(-1, annotate(harness, {"a": "1"})))
     assert not harness.api.requests
 
 
 async def test_an_unreachable_server_is_a_failure(harness):
     harness.net.cut("kube")  # the host refuses all requests from now on
     failure = KubeFailure("the Kubernetes API could not be reached: nobody listens at kube")
-    assert await annotate(harness, {"a": "1"}) == failure
+    assert await raised_failure(annotate(harness, {"a": "1"})) == failure
 
 
 @pytest.mark.parametrize("name", ["..", "a/../../secrets", "a%2Fb", "a?x=1", "a#", "", "A B"])
 async def test_an_invalid_name_cannot_lead_to_another_path(harness, name):
     harness.api.put(VPC_PATH, vpc())
-    assert isinstance(await harness.kube.get_object("vpcs", "team-blue", name), KubeFailure)
-    assert not name or isinstance(await harness.kube.get_object("vpcs", name, "net-a"), KubeFailure)
-    assert isinstance(await harness.kube.delete("vpcs", "team-blue", name, "u-1"), KubeFailure)
+    await raised_failure(harness.kube.get_object("vpcs", "team-blue", name))
+    if name:
+        await raised_failure(harness.kube.get_object("vpcs", name, "net-a"))
+    await raised_failure(harness.kube.delete("vpcs", "team-blue", name, "u-1"))
     assert not harness.api.requests
 
 
@@ -230,6 +232,6 @@ async def test_verb_resource_and_status_of_each_request_are_reported_to_a_callba
     harness.api.put(VPC_PATH, vpc())
     await annotate(harness, {"a": "1"})
     harness.net.cut("kube")
-    await harness.kube.get_object("vpcs", "team-blue", "net-a")
+    await raised_failure(harness.kube.get_object("vpcs", "team-blue", "net-a"))
     observed = [(verb, resource, code) for verb, resource, code, _seconds in harness.observed]
     assert observed == [("PATCH", "vpcs", 200), ("GET", "vpcs", 0)]  # 0 means no response

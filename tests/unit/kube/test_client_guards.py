@@ -6,8 +6,9 @@ import pytest
 from starlette.responses import JSONResponse
 
 from hooks.common.http import Response
-from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale
 from hooks.kube.responses import is_not_found, is_precondition_failed, to_failure
+from tests.support.failures import raised_failure
 from tests.unit.kube.server import KubeClientHarness, never_respond, status, vpc
 
 SECRET = {"metadata": {"name": "a", "namespace": "b", "uid": "u-1", "resourceVersion": "7"}, "data": {"old": "eA=="}}
@@ -20,7 +21,7 @@ def responding(*responses):
         if response is None:
             harness.api.responses.append(never_respond)
         elif isinstance(response, int):
-            harness.api.responses.append(status(response, "Failure", "injected failure", name="a"))
+            harness.api.responses.append(status(response, "Failure", "injected failure", name="a", kind="secrets"))
         else:
             harness.api.responses.append(JSONResponse(response))
     return harness
@@ -28,7 +29,7 @@ def responding(*responses):
 
 async def test_a_failed_shared_list_fails_for_each_selector():
     harness = responding(503)
-    calls = [harness.kube.list_objects("vpcs", selector) for selector in ("a=1", "a=2")]
+    calls = [raised_failure(harness.kube.list_objects("vpcs", selector)) for selector in ("a=1", "a=2")]
     assert [failure.code for failure in await asyncio.gather(*calls)] == [503, 503]
 
 
@@ -39,20 +40,20 @@ async def test_every_page_of_a_list_has_the_namespace_and_the_selector():
     assert all("/namespaces/team/" in request.path for request in harness.api.requests)
 
 
-@pytest.mark.parametrize(
-    ("response", "expected"), [({}, type(None)), (409, Stale), (403, KubeFailure), (None, KubeFailure)]
-)
-async def test_a_create_tells_a_taken_name_from_a_success_and_a_failure(response, expected):
+@pytest.mark.parametrize(("response", "expected"), [({}, type(None)), (409, Stale)])
+async def test_a_create_tells_a_taken_name_from_a_success(response, expected):
     harness = responding(response)
     assert isinstance(await harness.kube.create("vpcs", vpc()), expected)
 
 
 @pytest.mark.parametrize("response", [403, 503, None])
 async def test_a_failed_request_is_neither_a_mismatch_nor_a_missing_secret(response):
-    harness = responding(response, response, response)
-    assert isinstance(await harness.kube.patch_if_equal("vpcs", vpc(), {}), KubeFailure)
-    assert isinstance(await harness.kube.secret_value("b", "a", "key", ("Opaque",)), KubeFailure)
-    assert isinstance(await harness.kube.secrets.get("b", "a"), KubeFailure)
+    harness = responding(*[response] * 5)
+    await raised_failure(harness.kube.create("vpcs", vpc()))
+    await raised_failure(harness.kube.secrets.set_data(SECRET, {}))
+    await raised_failure(harness.kube.patch_if_equal("vpcs", vpc(), {}))
+    await raised_failure(harness.kube.secret_value("b", "a", "key", ("Opaque",)))
+    await raised_failure(harness.kube.secrets.get("b", "a"))
 
 
 async def test_concurrent_reads_of_secrets_respect_the_namespace_and_the_type():
@@ -69,13 +70,13 @@ async def test_concurrent_reads_of_secrets_respect_the_namespace_and_the_type():
 @pytest.mark.parametrize(("response", "cluster_id"), [({"metadata": {"uid": "here"}}, "here"), (403, "")])
 async def test_the_cluster_id_is_remembered_but_not_after_a_temporary_failure(response, cluster_id):
     harness = responding(503, response, 503)
-    assert isinstance(await harness.kube.cluster_id(), KubeFailure)
+    await raised_failure(harness.kube.cluster_id())
     assert await harness.kube.cluster_id() == cluster_id
     assert await harness.kube.cluster_id() == cluster_id
 
 
 async def test_each_change_of_a_secret_names_the_version_that_was_read():
-    harness = responding({}, {}, {})
+    harness = responding(SECRET, SECRET, SECRET)
     await harness.kube.secrets.set_data(SECRET, {"new": "eQ=="})
     await harness.kube.secrets.set_owners(SECRET, [])
     await harness.kube.secrets.delete(SECRET)
@@ -86,18 +87,16 @@ async def test_each_change_of_a_secret_names_the_version_that_was_read():
     assert deletion["preconditions"] == version
 
 
-@pytest.mark.parametrize(
-    ("response", "expected"), [(SECRET, dict), (404, Stale), (409, Stale), (403, KubeFailure), (None, KubeFailure)]
-)
-async def test_a_refused_write_of_a_secret_is_stale_or_a_failure(response, expected):
+@pytest.mark.parametrize(("response", "expected"), [(SECRET, dict), (404, Stale), (409, Stale)])
+async def test_a_write_of_a_missing_or_changed_secret_is_stale(response, expected):
     harness = responding(response)
     assert isinstance(await harness.kube.secrets.set_data(SECRET, {}), expected)
 
 
-async def test_a_closed_client_returns_a_failure():
+async def test_a_closed_client_raises():
     harness = KubeClientHarness()
     await harness.client.aclose()
-    assert isinstance(await harness.kube.get_object("vpcs", "b", "a"), KubeFailure)
+    await raised_failure(harness.kube.get_object("vpcs", "b", "a"))
 
 
 @pytest.mark.parametrize(("code", "kind", "name"), [(404, "Other", "a"), (404, "Status", ""), (403, "Status", "a")])
@@ -122,7 +121,7 @@ def test_only_a_refusal_that_would_be_repeated_is_permanent():
 async def test_an_error_with_items_is_not_an_empty_list(code):
     harness = KubeClientHarness()
     harness.api.responses.append(JSONResponse({"items": []}, code))
-    assert isinstance(await harness.kube.list_objects("vpcs", ""), KubeFailure)
+    await raised_failure(harness.kube.list_objects("vpcs", ""))
 
 
 def test_a_terminating_namespace_among_several_causes_makes_a_refusal_temporary():
@@ -152,3 +151,15 @@ async def test_a_shared_list_gives_an_object_to_each_selector_that_matches_it():
     harness = responding({"items": [item]})
     calls = [harness.kube.list_objects("vpcs", selector) for selector in ("a=1", "a=2", "b=1")]
     assert [len(found) for found in await asyncio.gather(*calls)] == [1, 0, 1]
+
+
+async def test_concurrent_calls_all_end_before_the_failure_of_the_first_is_raised():
+    ended = []
+
+    async def fail(name, seconds):
+        await asyncio.sleep(seconds)
+        ended.append(name)
+        raise RequestFailed(KubeFailure(name))
+
+    failure = await raised_failure(responding().kube.gather([fail("a", 2), fail("b", 1), fail("c", 3)]))
+    assert (failure.text, ended) == ("a", ["b", "a", "c"])

@@ -7,8 +7,8 @@ import asyncio
 import pytest
 from starlette.responses import JSONResponse
 
-from hooks.common.kube_types.results import KubeFailure
 from tests.fakes.kubernetes.widgets import CRDS, GROUP, crd
+from tests.support.failures import raised_failure
 from tests.support.time import within
 from tests.unit.kube.dynamic_harness import DynamicClientHarness
 
@@ -58,7 +58,7 @@ async def test_a_change_that_a_partly_failed_discovery_has_read_is_not_lost():
     await harness.objects.resources()
     changed = JSONResponse(discovery_body("two"), headers={"ETag": "c"})
     harness.script(changed, JSONResponse({}, 503), JSONResponse(None, 304), JSONResponse(None, 304))
-    assert isinstance(await harness.objects.resources(fresh=True), KubeFailure)
+    await raised_failure(harness.objects.resources(fresh=True))
     assert (await harness.objects.resources(fresh=True)).find("", "Two") is not None
 
 
@@ -80,11 +80,11 @@ async def test_groups_that_are_unavailable_are_named():
 async def test_a_response_without_a_list_of_kinds_is_a_failure(result, text):
     harness = DynamicClientHarness()
     harness.script(result)  # the response to /api
-    failure = await harness.objects.resources()
+    failure = await raised_failure(harness.objects.resources())
     assert text in failure.text
 
 
 async def test_no_request_is_sent_after_the_deadline():
     harness = DynamicClientHarness()
-    assert isinstance(await within(0, harness.objects.resources()), KubeFailure)
+    await raised_failure(within(0, harness.objects.resources()))
     assert harness.observed == []

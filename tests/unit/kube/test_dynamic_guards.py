@@ -8,9 +8,9 @@ import pytest
 from hooks.common.http import AsyncBaseTransport, AsyncClient, ConnectError, Response
 from hooks.common.http.responses import MemoryAllowance
 from hooks.common.kube_types.api_resources import ApiResource
-from hooks.common.kube_types.results import KubeFailure
 from hooks.kube import KubeClient
 from hooks.kube.discovery import CACHE_TTL
+from tests.support.failures import raised_failure
 from tests.support.time import LoopClock
 
 PODS = ApiResource("", "v1", "Pod", "pods", True)
@@ -68,14 +68,14 @@ async def test_a_deletion_can_be_a_dry_run_or_keep_the_dependents():
 @pytest.mark.parametrize("method", ["create", "replace", "try_replace"])
 async def test_a_write_refuses_unknown_fields_and_a_response_without_an_object(method):
     server = ScriptedServer({})
-    assert isinstance(await getattr(server.kube, method)(PODS, item()), KubeFailure)
+    await raised_failure(getattr(server.kube, method)(PODS, item()))
     assert server.sent("fieldValidation") == ["Strict"]
 
 
 @pytest.mark.parametrize("name", ["", ".", "..", "a/status"])
 async def test_a_deletion_with_an_invalid_name_is_not_sent(name):
     server = ScriptedServer()
-    assert isinstance(await server.kube.delete(PODS, item(name)), KubeFailure)
+    await raised_failure(server.kube.delete(PODS, item(name)))
 
 
 async def test_impersonation_applies_to_one_client_only_and_not_to_crds():
@@ -108,7 +108,7 @@ async def test_a_failed_search_is_repeated_as_a_list_with_the_same_query_on_ever
 
 
 async def test_a_throttled_search_is_not_repeated():
-    assert (await ScriptedServer(429).kube.search(PODS)).code == 429
+    assert (await raised_failure(ScriptedServer(429).kube.search(PODS))).code == 429
 
 
 async def test_a_summary_is_made_from_the_whole_object():
@@ -120,7 +120,7 @@ async def test_a_summary_is_made_from_the_whole_object():
 
 async def test_a_refused_field_selector_is_dropped_but_not_the_label_selector():
     server = ScriptedServer(400, 400)
-    assert (await server.kube.list(PODS, selector="a=1", fields={"b": "2"})).code == 400
+    assert (await raised_failure(server.kube.list(PODS, selector="a=1", fields={"b": "2"}))).code == 400
     assert server.sent("labelSelector") == ["a=1", "a=1"]
     assert server.sent("fieldSelector") == ["b=2", None]
 
@@ -128,8 +128,8 @@ async def test_a_refused_field_selector_is_dropped_but_not_the_label_selector():
 @pytest.mark.parametrize("response", [404, 503, {}, None])
 async def test_a_response_that_is_not_a_list_or_a_version_is_a_failure(response):
     server = ScriptedServer(response, response)
-    assert isinstance(await server.kube.list(PODS, fields={"b": "2"}), KubeFailure)
-    assert isinstance(await server.kube.version(), KubeFailure)
+    await raised_failure(server.kube.list(PODS, fields={"b": "2"}))
+    await raised_failure(server.kube.version())
 
 
 async def test_an_empty_first_page_does_not_mean_that_there_are_no_objects():
@@ -142,15 +142,15 @@ async def test_a_remembered_status_is_used_only_for_the_same_version_of_the_obje
     async def list_statuses(*responses):
         server.responses = list(responses)
         found = await server.kube.list_with_status(PODS, "a=1")
-        return found.code if isinstance(found, KubeFailure) else [obj["status"] for obj in found]
+        return [obj["status"] for obj in found]
 
     server = ScriptedServer()
     old = {"status": "old"}
     changed = item("b", **change)
-    assert await list_statuses(503) == 503
+    assert (await raised_failure(list_statuses(503))).code == 503
     assert await list_statuses(page(item("a") | old, item("b") | old)) == ["old", "old"]
     assert await list_statuses(page(item("a"), item("b"))) == ["old", "old"]
-    assert await list_statuses(503) == 503
+    assert (await raised_failure(list_statuses(503))).code == 503
     whole = page(item("a") | old, changed | {"status": "new"})
     assert await list_statuses(page(item("a"), changed), whole) == ["old", "new"]
     assert set(server.sent("labelSelector")) == {"a=1"}
@@ -169,7 +169,7 @@ async def test_the_annotations_of_crds_are_read_again_on_request_and_when_they_e
 async def test_unreadable_crds_are_a_failure_that_is_remembered_only_if_it_is_permanent():
     server = ScriptedServer(429, 403, 403)  # a refused search is repeated as a list
     for code in (429, 403, 403):
-        assert (await server.kube.crd_annotations("data")).code == code
+        assert (await raised_failure(server.kube.crd_annotations("data"))).code == code
 
 
 async def test_one_stale_version_makes_its_group_unavailable():
@@ -186,7 +186,7 @@ async def test_the_memory_allowance_reaches_the_transport_of_the_http_library():
 
 
 async def test_a_failed_discovery_is_not_an_empty_list_of_kinds():
-    assert isinstance(await ScriptedServer(503, 503).kube.resources(), KubeFailure)
+    await raised_failure(ScriptedServer(503, 503).kube.resources())
 
 
 async def test_the_annotations_of_all_crds_are_returned():

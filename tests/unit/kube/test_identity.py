@@ -13,11 +13,11 @@ import trustme
 from hooks.common.clock import SystemClock
 from hooks.common.http.proxies import parse_proxy
 from hooks.common.http.responses import MemoryAllowance
-from hooks.common.kube_types.results import KubeFailure
 from hooks.kube import KubeClient, KubeconfigError, config, connect
 from hooks.kube.connection import tls_context
 from hooks.kube.kubeconfig import Impersonation, KubeconfigTooLarge, RestConfig, parse_untrusted, read_kubeconfig
 from hooks.kube.transport import KubeTransport
+from tests.support.failures import raised_failure
 
 
 def kubeconfig(cluster=None, user=None):
@@ -112,7 +112,7 @@ class TestBothClients:
     async def test_a_server_with_a_wrong_certificate_is_refused(self, authority, lean, wrong):
         server = echo_server(trustme.CA()) if wrong == "authority" else echo_server(authority, "other.test")
         async with server as port, config.client_for(rest_config(port, authority), "test", lean=lean) as client:
-            failure = await sent_headers(client)
+            failure = await raised_failure(sent_headers(client))
         assert "certificate" in failure.text
 
     async def test_the_user_of_a_request_replaces_the_impersonation_of_the_kubeconfig(self, authority, lean):
@@ -149,7 +149,7 @@ async def test_responses_of_a_remote_cluster_are_uncompressed_and_limited(author
         assert (headers["accept-encoding"], headers["impersonate-user"]) == ("identity", "team")
         monkeypatch.setattr(config, "MAX_REMOTE_RESPONSE", 10)
         async with config.untrusted_client(rest_config(port, authority), "test") as client:
-            assert isinstance(await sent_headers(client), KubeFailure)
+            await raised_failure(sent_headers(client))
 
 
 @pytest.mark.parametrize(("value", "insecure"), [(True, True), (False, False), ("false", False), (None, False)])
@@ -214,7 +214,7 @@ async def test_a_response_beyond_the_memory_allowance_is_a_failure(authority):
     clock = SystemClock()
     async with echo_server(authority) as port, config.untrusted_client(rest_config(port, authority), "test") as client:
         transport = KubeTransport(client, clock, None, MemoryAllowance(10))
-        failure = await transport.request("GET", "/version", resource="")
+        failure = await raised_failure(transport.request("GET", "/version", resource=""))
     assert "too large for one pass" in failure.text
 
 

@@ -12,8 +12,9 @@ import pytest
 from starlette.responses import JSONResponse
 
 from hooks.common.kube_types.api_resources import ApiResource
-from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.kube_types.results import Stale
 from hooks.kube.interface import ABSENT_VERSION
+from tests.support.failures import raised_failure
 from tests.support.time import within
 from tests.unit.kube.dynamic_harness import DynamicClientHarness
 
@@ -51,10 +52,9 @@ class TestReading:
 
     async def test_reading_a_kind_that_is_not_served_is_a_failure_and_not_a_missing_object(self):
         harness = DynamicClientHarness()
-        failure = await harness.objects.get(TOYS, "default", "one")
-        assert isinstance(failure, KubeFailure)
+        failure = await raised_failure(harness.objects.get(TOYS, "default", "one"))
         assert not failure.permanent
-        assert isinstance(await harness.objects.list(TOYS), KubeFailure)
+        await raised_failure(harness.objects.list(TOYS))
 
     async def test_lists_are_filtered_by_labels_and_read_page_by_page(self, monkeypatch):
         harness = DynamicClientHarness()
@@ -82,14 +82,14 @@ class TestReading:
     async def test_a_failed_page_fails_the_list(self):
         harness = DynamicClientHarness()
         harness.script(JSONResponse({"items": [], "metadata": {"continue": "x"}}), JSONResponse({}, 410))
-        failure = await harness.objects.list(CONFIG_MAPS)
+        failure = await raised_failure(harness.objects.list(CONFIG_MAPS))
         assert "410" in failure.text
         assert not failure.permanent
 
     @pytest.mark.parametrize(("namespace", "name"), [("default", ""), ("default", ".."), ("..", "one")])
     async def test_a_name_cannot_lead_to_another_path(self, namespace, name):
         harness = DynamicClientHarness()
-        assert (await harness.objects.get(CONFIG_MAPS, namespace, name)).permanent
+        assert (await raised_failure(harness.objects.get(CONFIG_MAPS, namespace, name))).permanent
         assert harness.observed == []
 
     async def test_names_are_percent_encoded_in_the_url(self):
@@ -118,7 +118,7 @@ class TestApply:
 
     async def test_fields_that_the_schema_lacks_are_refused_permanently(self):
         harness = DynamicClientHarness()
-        failure = await harness.objects.apply(CONFIG_MAPS, {**config_map(), "spec": {}})
+        failure = await raised_failure(harness.objects.apply(CONFIG_MAPS, {**config_map(), "spec": {}}))
         assert ".spec: field not declared in schema" in failure.text
         assert failure.permanent
 
@@ -126,20 +126,20 @@ class TestApply:
         harness = DynamicClientHarness()
         text = "failed to convert new object (default/one; /v1, Kind=Secret) to proper version: illegal base64 data"
         harness.script(JSONResponse({"kind": "Status", "message": text}, 500))
-        assert (await apply_config_map(harness)).permanent
+        assert (await raised_failure(apply_config_map(harness))).permanent
 
     async def test_a_long_error_message_keeps_the_field_at_its_start_and_the_reason_at_its_end(self):
         harness = DynamicClientHarness()
         text = f"spec.template: Invalid value: {{{'x' * 5000}}}: field is immutable"
         harness.script(JSONResponse({"kind": "Status", "message": text}, 422))
-        failure = await apply_config_map(harness)
+        failure = await raised_failure(apply_config_map(harness))
         assert "spec.template: Invalid value" in failure.text
         assert failure.text.endswith("field is immutable")
 
     async def test_a_missing_namespace_is_a_temporary_failure(self):
         harness = DynamicClientHarness()
         for write in (harness.objects.apply, harness.objects.create):
-            failure = await write(CONFIG_MAPS, config_map(namespace="nowhere"))
+            failure = await raised_failure(write(CONFIG_MAPS, config_map(namespace="nowhere")))
             assert 'namespaces "nowhere" not found' in failure.text
             assert not failure.permanent
 
@@ -149,7 +149,7 @@ class TestApply:
         created = await harness.objects.create(NAMESPACES, namespace)
         await create_config_map(harness, namespace="old", finalizers=["example.com/hold"])
         await harness.objects.delete(NAMESPACES, created)
-        failure = await apply_config_map(harness, "two", namespace="old")
+        failure = await raised_failure(apply_config_map(harness, "two", namespace="old"))
         assert "because it is being terminated" in failure.text
         assert not failure.permanent
 
@@ -164,8 +164,7 @@ class TestOtherWrites:
 
     async def test_an_invalid_object_is_refused_permanently(self):
         harness = DynamicClientHarness()
-        failure = await create_config_map(harness, "Not A Name")
-        assert isinstance(failure, KubeFailure)
+        failure = await raised_failure(create_config_map(harness, "Not A Name"))
         assert failure.permanent
 
     async def test_replace_removes_what_is_not_given(self):
@@ -231,7 +230,7 @@ class TestDelete:
     async def test_deleting_the_default_namespace_is_refused_permanently(self):
         harness = DynamicClientHarness()
         namespace = await harness.objects.get(NAMESPACES, "", "default")
-        assert (await harness.objects.delete(NAMESPACES, namespace)).permanent
+        assert (await raised_failure(harness.objects.delete(NAMESPACES, namespace))).permanent
 
 
 async def test_an_object_outside_the_core_api_group_can_be_applied():
@@ -249,6 +248,8 @@ async def test_a_server_that_does_not_answer_in_time_is_a_failure():
         within(0, harness.objects.apply(CONFIG_MAPS, config_map())),
         within(0, harness.objects.delete(CONFIG_MAPS, config_map(uid="u", resourceVersion="2"))),
     ):
-        assert "no time was left" in (await call).text
+        assert "no time was left" in (await raised_failure(call)).text
     harness.script(lambda *_: asyncio.sleep(60))  # a server that hangs
-    assert "did not answer" in (await within(1, harness.objects.get(CONFIG_MAPS, "default", "one"))).text
+    assert (
+        "did not answer" in (await raised_failure(within(1, harness.objects.get(CONFIG_MAPS, "default", "one")))).text
+    )

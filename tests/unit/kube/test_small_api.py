@@ -11,13 +11,14 @@ import yaml
 from hooks.common.clock import seeded_random
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import FencedObject
-from hooks.common.kube_types.results import KubeFailure, Patched, Stale
+from hooks.common.kube_types.results import Patched, Stale
 from hooks.fakes.kubernetes import KubernetesApi
 from hooks.fakes.loopback import Loopback
 from hooks.kube import KubeClient
 from hooks.kube.lists import OBJECTS_PER_REQUEST
 from hooks.kube.own_kinds import OwnKinds
 from tests.support.conditional_patch import check_conditional_patch
+from tests.support.failures import raised_failure
 from tests.support.time import LoopClock
 
 CRD = Path(__file__).parents[3] / "crds" / "vpcs.yaml"
@@ -80,7 +81,7 @@ async def test_a_patch_with_another_uid_is_stale_even_with_the_right_version():
 
 async def test_reading_a_kind_that_is_not_served_returns_a_failure_and_not_a_missing_object():
     kube, _ = await _start_api()
-    assert isinstance(await kube.get_object("subnets", "team-blue", "net-a"), KubeFailure)
+    await raised_failure(kube.get_object("subnets", "team-blue", "net-a"))
 
 
 async def test_equal_events_are_counted():

@@ -14,7 +14,7 @@ from hooks.aruba.engine.act.hand_over import (
     inherited_tag,
     mark_predecessor,
 )
-from hooks.aruba.engine.act.outcome import Done, Outcome, patch_self
+from hooks.aruba.engine.act.outcome import Done, Result, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.observation import MaxAge
 from hooks.aruba.engine.observe.ownership.owners import (
@@ -43,11 +43,11 @@ from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.ports import Ports
-from hooks.common.kube_types.results import KubeFailure, Patched, Stale
+from hooks.common.kube_types.results import Patched, Stale
 from hooks.common.times import format_time
 
 
-async def adopt(assessment: Assessment, ports: Ports) -> Outcome:
+async def adopt(assessment: Assessment, ports: Ports) -> Result:
     """Looks for rivals, records the intent to adopt, looks again, and records the resource on the object."""
     live, meta = assessment.observation.live, assessment.parent.metadata
     assert live is not None, "only a resource that was seen can be adopted"
@@ -56,13 +56,13 @@ async def adopt(assessment: Assessment, ports: Ports) -> Outcome:
     intent = mark_adopting(meta, live.id)
     has_intent = meta.annotations.get(ADOPTING) == intent[ADOPTING]
     result, version = await _find_rival(assessment, live, ports), meta.resourceVersion
-    if isinstance(result, Done) and not has_intent and (not result.rival or result.rival_yields):
+    if not has_intent and (not result.rival or result.rival_yields):
         patched = await patch_self(assessment, ports, intent)
         if not isinstance(patched, Patched):
             return patched
         version = str(patched.raw["metadata"].get("resourceVersion", ""))
         result = await _find_rival(assessment, live, ports)
-    if isinstance(result, KubeFailure) or result.rival_yields:
+    if result.rival_yields:
         return result
     withdrawal: Mapping[str, str | None] = {ADOPTING: None} if has_intent or version != meta.resourceVersion else {}
     account = await ports.cloud.account(assessment.tenant)
@@ -73,7 +73,7 @@ async def adopt(assessment: Assessment, ports: Ports) -> Outcome:
     return await _complete_adoption(assessment, live, account, version, ports)
 
 
-async def _complete_adoption(assessment: Assessment, live: Live, account: str, version: str, ports: Ports) -> Outcome:
+async def _complete_adoption(assessment: Assessment, live: Live, account: str, version: str, ports: Ports) -> Result:
     """Records the resource on the object. In a rename, the old object is marked as handed over first."""
     meta = assessment.parent.metadata
     old = assessment.move.predecessor if assessment.move.offered_id else None
@@ -118,14 +118,14 @@ async def _is_restored_login(assessment: Assessment, ports: Ports) -> bool | Fai
 
 async def _patch_annotations(
     assessment: Assessment, annotations: Mapping[str, str | None], version: str, ports: Ports
-) -> Stale | KubeFailure | None:
+) -> Stale | None:
     if not annotations:
         return None
     patched = await patch_self(assessment, ports, annotations, version=version)
     return None if isinstance(patched, Patched) else patched
 
 
-async def _find_rival(assessment: Assessment, live: Live, ports: Ports) -> Done | KubeFailure:
+async def _find_rival(assessment: Assessment, live: Live, ports: Ports) -> Done:
     """Finds an object with a better claim: the owner of the resource, else the oldest object that is adopting it."""
     moving = bool(assessment.move.offered_id)
     owner = None if moving else await read_reported_owner(assessment, live, ports.kube)
@@ -135,8 +135,6 @@ async def _find_rival(assessment: Assessment, live: Live, ports: Ports) -> Done 
     if outsider and owner is not None:
         return outsider
     claimants = await _list_claimants(assessment, live, ports)
-    if isinstance(claimants, KubeFailure):
-        return claimants
     for other in claimants:
         if owns(other, live):
             return Done(live, rival=other.object_key)
@@ -153,11 +151,9 @@ async def _find_rival(assessment: Assessment, live: Live, ports: Ports) -> Done 
     return Done(live, rival=rivals[0].object_key, rival_yields=yields)
 
 
-async def _list_claimants(assessment: Assessment, live: Live, ports: Ports) -> list[OtherObject] | KubeFailure:
+async def _list_claimants(assessment: Assessment, live: Live, ports: Ports) -> list[OtherObject]:
     """Lists the objects that own or want the resource."""
     others = await list_others(assessment, ports.kube)
-    if isinstance(others, KubeFailure):
-        return others
     if assessment.move.offered_id and (old := assessment.move.predecessor) is not None:
         others = [other for other in others if other.uid != old.uid]
     return [obj for obj in others if owns(obj, live) or _is_adopting(obj, live) or _has_go_create_pending(obj, live)]

@@ -7,7 +7,7 @@ the first action counts as done.
 from datetime import timedelta
 
 from hooks.aruba.engine.act import requests
-from hooks.aruba.engine.act.outcome import Done, Outcome, patch_self
+from hooks.aruba.engine.act.outcome import Done, Result, patch_self, record_outcome
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.differences.diff import PendingChange, managed_ids
 from hooks.aruba.engine.observe.differences.values import as_set
@@ -23,7 +23,7 @@ ALREADY_APPLIED_CAUSES = frozenset({Cause.SEMANTIC, Cause.NOT_READY, Cause.CONFL
 """Causes with which the cloud may refuse a request because it has already applied it."""
 
 
-async def send_attachment(assessment: Assessment, pending: PendingChange, live: Live, ports: Ports) -> Outcome:
+async def send_attachment(assessment: Assessment, pending: PendingChange, live: Live, ports: Ports) -> Result:
     """Sends the action; `live` is a recent reading. The first patch is fenced, so only one replica sends it."""
     observed, meta = assessment.observation.live, assessment.parent.metadata
     assert observed is not None, "decide changes only a resource that is ready"
@@ -43,9 +43,8 @@ async def send_attachment(assessment: Assessment, pending: PendingChange, live: 
     if isinstance(response, Failure):
         ids = await _infer_attached_ids(assessment, response, sent, earlier, ports)
     if ids is not None:  # if this patch fails, the result stays unknown, as after a kill
-        version = str(fence.raw.get("metadata", {}).get("resourceVersion", ""))
         annotations = mark_attachments(meta, {**record, field.name: AttachmentRecord(ids, ids)})
-        await patch_self(assessment, ports, annotations, version)
+        await record_outcome(assessment, ports, annotations, fence)
     if isinstance(response, Failure):
         return Done() if ids == sent.after else response
     return Done(response)

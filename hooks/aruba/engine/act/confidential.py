@@ -20,7 +20,7 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.fields import value_at
 from hooks.aruba.model.marks import PASSWORD
 from hooks.aruba.model.schema import SecretKey
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.reconcile.ports import KubePort
 
 
@@ -63,7 +63,7 @@ def _unavailable(secret: SecretRead) -> Failure:
     return failure._replace(reason="SecretUnavailable", remedies=secret.advice)
 
 
-async def store_generated_password(ctx: Context, kube: KubePort) -> Failure | KubeFailure | None:
+async def store_generated_password(ctx: Context, kube: KubePort) -> Failure | None:
     """Creates the Secret of a new resource, if the spec asks for that and the Secret is missing.
 
     The request then reads the password from the Secret, so the cloud gets only a stored value, even if two replicas
@@ -81,14 +81,15 @@ async def store_generated_password(ctx: Context, kube: KubePort) -> Failure | Ku
         "type": PASSWORD,
         "data": {key.key: b64encode(_random_password().encode()).decode()},
     }
-    created = await kube.create_secret(secret)
-    if not isinstance(created, KubeFailure):
-        return None
-    # The response is not quoted, because an admission webhook may repeat the Secret in it.
-    text = f"{describe_key(field.name, key, namespace)}, which Kubernetes has not let the operator create"
-    if not created.permanent:
-        return created._replace(text=text)
-    return _unavailable(SecretRead(error=f"{text}: {REFUSED_WRITE_ADVICE}"))
+    try:
+        await kube.create_secret(secret)
+    except RequestFailed as error:
+        # The response is not quoted, because an admission webhook may repeat the Secret in it.
+        text = f"{describe_key(field.name, key, namespace)}, which Kubernetes has not let the operator create"
+        if not error.failure.permanent:
+            raise RequestFailed(error.failure._replace(text=text)) from None
+        return _unavailable(SecretRead(error=f"{text}: {REFUSED_WRITE_ADVICE}"))
+    return None
 
 
 def _random_password() -> str:

@@ -24,7 +24,7 @@ from hooks.aruba.model.output import Accepted, Download, Written
 from hooks.aruba.model.ports import Outputs, Ports
 from hooks.common.advice import Advice, Message
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale
 
 WAITING, UNAVAILABLE, CONFLICT = "WaitingForSecret", "SecretUnavailable", "SecretConflict"
 
@@ -77,27 +77,29 @@ class _SecretWriter:
 
     async def record_name(self) -> SecretState:
         """Adds the new name to the status, and drops the earlier names that have no Secret."""
-        names = []
-        for name in self._recorded.names:
-            found = await self._secrets.get(self._namespace, name)
-            if self._may_be_ours(found):
-                names.append(name)
+        names = [name for name in self._recorded.names if await self._find_earlier(name)]
         written = self._recorded.model_copy(update={"names": (*names, self._name)})
         return SecretState(written, WAITING, f"the operator writes {self._description} next")
 
-    def _may_be_ours(self, found: Raw | KubeFailure | None) -> bool:
-        if isinstance(found, KubeFailure):  # without the permission, the operator never wrote this Secret
-            return not found.permanent or bool(self._recorded.version)
-        return found is not None and decide.is_ours(self._ctx, found)
+    async def _find_earlier(self, name: str) -> Raw | KubeFailure | None:
+        """Returns the Secret with an earlier name if it is ours, or the failure to read one that may be ours."""
+        try:
+            found = await self._secrets.get(self._namespace, name)
+        except RequestFailed as error:  # without the permission, the operator never wrote this Secret
+            return error.failure if not error.failure.permanent or self._recorded.version else None
+        return found if found is not None and decide.is_ours(self._ctx, found) else None
 
     async def write(self) -> SecretState | StaleCheck:
-        live = await self._secrets.get(self._namespace, self._name)
-        foreign = isinstance(live, dict) and not decide.is_ours(self._ctx, live)
-        if isinstance(live, dict) and foreign and decide.may_take_ownership(self._ctx, live):
-            return await self._take_ownership(live)
-        if isinstance(live, KubeFailure):
-            return self._explain_failure(live)
+        try:
+            live = await self._secrets.get(self._namespace, self._name)
+        except RequestFailed as error:
+            if not error.failure.permanent:
+                raise
+            text = f"Kubernetes refuses to write {self._description}"
+            return SecretState(self._recorded, UNAVAILABLE, text, advise_role_binding(self._namespace, error.failure))
         if live is not None and not decide.is_ours(self._ctx, live):
+            if decide.may_take_ownership(self._ctx, live):
+                return await self._take_ownership(live)
             text = f"{self._description} already exists and does not belong to this object: choose another name"
             return SecretState(self._recorded, CONFLICT, text)
         values = decide.plain_values(self._ctx, self._output)
@@ -114,9 +116,10 @@ class _SecretWriter:
         if stale := await self._check_fresh():
             return stale
         owners = self._new_secret({})["metadata"]["ownerReferences"]
-        taken = await self._secrets.set_owners(live, owners)
-        if isinstance(taken, KubeFailure):
-            return self._explain_failure(taken, on_write=True)
+        try:
+            taken = await self._secrets.set_owners(live, owners)
+        except RequestFailed as error:
+            return self._explain_failed_write(error.failure)
         return taken if isinstance(taken, Stale) else await self.write()
 
     async def _store_with_confidential(
@@ -153,15 +156,17 @@ class _SecretWriter:
             return stored._replace(reason=WAITING, text=text)
         return stored
 
-    async def _read_accepted_value(self, key: Accepted) -> dict[str, bytes] | _MissingValue | KubeFailure:
+    async def _read_accepted_value(self, key: Accepted) -> dict[str, bytes] | _MissingValue:
         other = self._ctx.references.for_field(key.reference)[0]
         key_ref = rotated_key(other.kind, other.spec)
         if key_ref is not None:
             secret = await read_secret(*key_ref, self._namespace, self._kube)
             fingerprint, version = Fingerprint.from_status(other.status), secret.fingerprint.version
             usable = secret.value and version != other.status.get("pendingSecret")
-            if secret.failure or (usable and fingerprint.matches(secret.value, version)):
-                return secret.failure or {key.key: secret.value}
+            if secret.failure:
+                raise RequestFailed(secret.failure)
+            if usable and fingerprint.matches(secret.value, version):
+                return {key.key: secret.value}
         return _MissingValue(f"the cloud has not accepted the current {key.key} of {other}: check that object")
 
     async def _download_values(self, key: Download) -> dict[str, bytes] | _MissingValue:
@@ -180,17 +185,19 @@ class _SecretWriter:
         self, live: Raw | None, values: dict[str, bytes], written: Written, note: Message | None = None
     ) -> SecretState | StaleCheck:
         data = {key: b64encode(value).decode() for key, value in values.items()}
-        stored: Raw | Stale | KubeFailure
+        stored: Raw | Stale
         if live is not None and (live.get("data") or {}) == data:
             stored = live
         elif stale := await self._check_fresh():
             return stale
-        elif live is None:
-            stored = await self._secrets.create(self._new_secret(data))
         else:
-            stored = await self._secrets.set_data(live, data)
-        if isinstance(stored, KubeFailure):
-            return self._explain_failure(stored, on_write=True)
+            try:
+                if live is None:
+                    stored = await self._secrets.create(self._new_secret(data))
+                else:
+                    stored = await self._secrets.set_data(live, data)
+            except RequestFailed as error:
+                return self._explain_failed_write(error.failure)
         if isinstance(stored, Stale):
             return stored
         update = {"names": self._recorded.names, "version": decide.version_of(stored)}
@@ -207,12 +214,15 @@ class _SecretWriter:
         """Deletes the Secrets with earlier names. A failed deletion does not prevent the object from being Ready."""
         names = [self._name] if self._name else []
         for name in (name for name in written.names if name != self._name):
-            found = await self._secrets.get(self._namespace, name)
-            if found is None or not self._may_be_ours(found):
+            found = await self._find_earlier(name)
+            if found is None:
                 continue
             if stale := await self._check_fresh():
                 return stale
-            deleted = found if isinstance(found, KubeFailure) else await self._secrets.delete(found)
+            try:
+                deleted = found if isinstance(found, KubeFailure) else await self._secrets.delete(found)
+            except RequestFailed as error:
+                deleted = error.failure
             if not isinstance(deleted, dict):
                 names.append(name)
                 text = f"the earlier Secret {name} is not deleted yet"
@@ -229,12 +239,9 @@ class _SecretWriter:
         self._is_fresh = stale is None
         return stale
 
-    def _explain_failure(self, failure: KubeFailure, *, on_write: bool = False) -> SecretState | KubeFailure:
-        """Describes a failure. It hides the response to a write, because an admission webhook may quote the Secret."""
+    def _explain_failed_write(self, failure: KubeFailure) -> SecretState:
+        """Describes a refusal, and raises any other failure. It hides the response, which may quote the Secret."""
         if not failure.permanent:
-            return failure._replace(text=f"cannot write {self._description}") if on_write else failure
-        text = f"Kubernetes refuses to write {self._description}"
-        if on_write:
-            advice = f"{REFUSED_WRITE_ADVICE}, or delete the Secret if it is immutable"
-            return SecretState(self._recorded, UNAVAILABLE, f"{text}: {advice}")
-        return SecretState(self._recorded, UNAVAILABLE, text, advise_role_binding(self._namespace, failure))
+            raise RequestFailed(failure._replace(text=f"cannot write {self._description}")) from None
+        advice = f"{REFUSED_WRITE_ADVICE}, or delete the Secret if it is immutable"
+        return SecretState(self._recorded, UNAVAILABLE, f"Kubernetes refuses to write {self._description}: {advice}")

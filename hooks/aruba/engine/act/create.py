@@ -4,10 +4,11 @@ If the reply to the fence shows that the operator's clock was wrong by more than
 corrects the mark instead.
 """
 
+from contextlib import suppress
 from datetime import datetime, timedelta
 
 from hooks.aruba.engine.act import confidential, requests
-from hooks.aruba.engine.act.outcome import Done, Outcome, patch_other, patch_self
+from hooks.aruba.engine.act.outcome import Done, Result, patch_other, patch_self, record_outcome
 from hooks.aruba.engine.act.refused_replacement import RefusedReplacement
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.differences.owned_items import added_items_annotation
@@ -49,14 +50,14 @@ from hooks.aruba.model.replaced import Replaced, mark_replaced
 from hooks.aruba.model.sent import AttachmentRecord, mark_attachments
 from hooks.aruba.model.wire import Call
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, Patched, Stale
+from hooks.common.kube_types.results import Patched, RequestFailed, Stale
 from hooks.common.reconcile.fencing import SchemaChanged, check_fresh, patch_if_fresh
 from hooks.common.times import format_time
 
 _AUTHORIZATION_CAUSES = (Cause.CREDENTIALS, Cause.FORBIDDEN, Cause.ACCOUNT)
 
 
-async def record_intent(assessment: Assessment, ports: Ports) -> Outcome | SchemaChanged:
+async def record_intent(assessment: Assessment, ports: Ports) -> Result | SchemaChanged:
     """Records on the object that a resource is about to be created, and removes the previous resource's records."""
     tenant = assessment.tenant
     parent = assessment.parent
@@ -83,13 +84,13 @@ async def record_intent(assessment: Assessment, ports: Ports) -> Outcome | Schem
     return Done() if isinstance(account, Failure) else Done(account=account)
 
 
-async def restore_lost_mark(assessment: Assessment, ports: Ports) -> Outcome:
+async def restore_lost_mark(assessment: Assessment, ports: Ports) -> Result:
     """Rewrites a lost create mark with the current time, so that a full create window precedes the next attempt."""
     mark = restore_mark(assessment.parent.metadata, ports.clock.now(), assessment.path)
     return await patch_self(assessment, ports, mark)
 
 
-async def create(assessment: Assessment, ports: Ports) -> Outcome:
+async def create(assessment: Assessment, ports: Ports) -> Result:
     """Does all slow preparation first, then makes the fenced write, and sends the POST at once or not at all."""
     kind, tenant = assessment.kind, assessment.tenant
     ids = assessment.references.parent_ids(kind)
@@ -113,7 +114,11 @@ async def create(assessment: Assessment, ports: Ports) -> Outcome:
         return await _correct_mark(assessment, ports, fence)
     send_by = fenced_at + assessment.settings.act_within.total_seconds()
     unchanged = _is_unchanged(assessment, fence.raw)
-    stale = await _record_overwrite(assessment, ports) if unchanged else Stale("the object changed")
+    try:
+        stale = await _record_overwrite(assessment, ports) if unchanged else Stale("the object changed")
+    except RequestFailed:
+        await _withdraw_attempt(assessment, ports, fence)
+        raise
     if stale or ports.clock.monotonic() > send_by:
         await _withdraw_attempt(assessment, ports, fence)
         return stale or Stale("recording the create request took too long, so it was not sent")
@@ -123,10 +128,10 @@ async def create(assessment: Assessment, ports: Ports) -> Outcome:
     created = _identify_created(assessment, response)
     if created is None:
         if is_id(response.id):  # without a tag or its name, no lookup would find it, and each window would add another
-            await patch_self(assessment, ports, mark_unproven(meta, response.id), _resource_version(fence))
+            await record_outcome(assessment, ports, mark_unproven(meta, response.id), fence)
         return Done(Live({}))  # later lookups search for the resource
     # If this patch fails, the status has the ID, and a later pass writes the annotation.
-    await patch_self(assessment, ports, mark_created(meta, created.id), version=_resource_version(fence))
+    await record_outcome(assessment, ports, mark_created(meta, created.id), fence)
     return Done(created, account=account, secret=values.fingerprint(assessment))
 
 
@@ -161,7 +166,7 @@ def _identify_created(assessment: Assessment, response: Live) -> Live | None:
     return created if confirms_create(assessment, created) else None
 
 
-async def _check_before_request(assessment: Assessment, path: str, ports: Ports) -> Outcome | None:
+async def _check_before_request(assessment: Assessment, path: str, ports: Ports) -> Result | None:
     """Returns the first reason why the create must not be sent, or why the cloud would refuse it."""
     fields = assessment.kind.by_name
     used_ids = {ref.id.lower() for ref in assessment.references.objects if not fields[ref.field].attached_later}
@@ -174,14 +179,12 @@ async def _check_before_request(assessment: Assessment, path: str, ports: Ports)
     )
 
 
-async def _record_overwrite(assessment: Assessment, ports: Ports) -> Stale | KubeFailure | None:
+async def _record_overwrite(assessment: Assessment, ports: Ports) -> Stale | None:
     """Records this object on the object whose data it overwrites, fenced by the version that has the consent."""
     if (target := overwrite_consent.overwrite_target(assessment)) is None:
         return None
     key = target.kind.names.plural, target.namespace, target.name
     raw = await ports.kube.get_object(*key)
-    if isinstance(raw, KubeFailure):
-        return raw
     live = OtherObject(target.kind, target.namespace, target.name, raw)
     if (live.uid, live.id) != (target.uid, target.id) or overwrite_consent.check_consent(assessment, live):
         return Stale(f"{target} has changed since it was read")
@@ -195,8 +198,11 @@ async def _record_overwrite(assessment: Assessment, ports: Ports) -> Stale | Kub
 async def _check_not_in_use(assessment: Assessment, used_ids: set[str], ports: Ports) -> Failure | Stale | None:
     """Checks that no other resource uses these IDs. In a stale call, the user may be our own new resource."""
     conflict = await check_exclusive_use(assessment, used_ids, ports)
-    stale = conflict and await check_fresh(ports.kube, assessment.kind.names.plural, assessment.parent)
-    return stale if isinstance(stale, Stale) else conflict
+    plural = assessment.kind.names.plural
+    with suppress(RequestFailed):
+        if conflict and isinstance(stale := await check_fresh(ports.kube, plural, assessment.parent), Stale):
+            return stale
+    return conflict
 
 
 def _initial_attachments(assessment: Assessment) -> dict[str, AttachmentRecord]:
@@ -206,7 +212,7 @@ def _initial_attachments(assessment: Assessment) -> dict[str, AttachmentRecord]:
     return {name: AttachmentRecord(attached, attached) for name, attached in ids.items()}
 
 
-async def _handle_failure(assessment: Assessment, ports: Ports, fence: Patched, failure: Failure) -> Outcome:
+async def _handle_failure(assessment: Assessment, ports: Ports, fence: Patched, failure: Failure) -> Result:
     """Handles a failed create, and withdraws the attempt if the cloud refused it."""
     if assessment.kind.invocation and failure.status:
         return failure._replace(sent=True)  # no lookup can confirm that the refused request had no effect
@@ -218,7 +224,7 @@ async def _handle_failure(assessment: Assessment, ports: Ports, fence: Patched, 
     if failure.unexplained:
         failure = failure._replace(retry_after=max(failure.retry_after or 0.0, delay.total_seconds()))
     withdrawn = await _withdraw_attempt(assessment, ports, fence, delay)
-    if assessment.pending_replaced and isinstance(withdrawn, Patched):
+    if assessment.pending_replaced and withdrawn:
         return await RefusedReplacement(assessment, failure, withdrawn, ports).handle()
     return failure
 
@@ -229,13 +235,13 @@ def _has_clock_jumped(mark_time: datetime, fenced_at: float, ports: Ports) -> bo
     return abs(ports.clock.now() - mark_time - elapsed) > MAX_SKEW
 
 
-async def _correct_mark(assessment: Assessment, ports: Ports, fence: Patched) -> Outcome:
+async def _correct_mark(assessment: Assessment, ports: Ports, fence: Patched) -> Result:
     """Corrects the time in the create mark. An earlier attempt gets a full window, because its age was wrong too."""
     meta = assessment.parent.metadata
     nothing_pending = assessment.create_mark in NOTHING_PENDING
     now = ports.clock.now()
     mark = mark_refused(meta, now) if nothing_pending else restore_mark(meta, now, assessment.path)
-    await patch_self(assessment, ports, mark, version=_resource_version(fence))
+    await record_outcome(assessment, ports, mark, fence)
     return Stale("the clock was wrong, so the request was not sent")
 
 
@@ -248,11 +254,7 @@ def _is_unchanged(assessment: Assessment, live: Raw) -> bool:
 
 async def _withdraw_attempt(
     assessment: Assessment, ports: Ports, fence: Patched, delay: timedelta = timedelta(0)
-) -> Patched | Stale | KubeFailure:
+) -> Patched | None:
     """Records that the request was refused or not sent. Only a lookup after `delay` proves that nothing exists."""
     mark = mark_refused(assessment.parent.metadata, ports.clock.now() + delay)
-    return await patch_self(assessment, ports, mark, version=_resource_version(fence))
-
-
-def _resource_version(fence: Patched) -> str:
-    return str(fence.raw.get("metadata", {}).get("resourceVersion", ""))
+    return await record_outcome(assessment, ports, mark, fence)

@@ -11,12 +11,13 @@ minutes.
 """
 
 from collections.abc import AsyncIterator
+from contextlib import suppress
 from datetime import datetime, timedelta
 from functools import partial
 
 from hooks.aruba.engine.act import requests
 from hooks.aruba.engine.act.delete_leftovers import delete_innermost
-from hooks.aruba.engine.act.outcome import Done, Outcome, patch_other, patch_self
+from hooks.aruba.engine.act.outcome import Done, Result, first_stale, patch_other, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.deletion_guards import find_objections
 from hooks.aruba.engine.decide.failures import QUICK_RETRY
@@ -39,7 +40,7 @@ from hooks.aruba.model.phases import GROUP
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.common.deadline import time_left
-from hooks.common.kube_types.results import KubeFailure, Patched, Stale
+from hooks.common.kube_types.results import Patched, RequestFailed, Stale
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.text import list_first
 from hooks.common.webhook_api.controller import finalizer_name
@@ -50,7 +51,7 @@ BATCH_SIZE = 10
 TIME_TO_REPORT = 5.0
 
 
-async def delete_children(assessment: Assessment, ports: Ports) -> Outcome:
+async def delete_children(assessment: Assessment, ports: Ports) -> Result:
     """Deletes the child objects that no remaining sibling uses, as many as the deadline allows.
 
     `delete-policy: orphan` is copied to all children before the first child is deleted, because its purpose is to
@@ -71,32 +72,31 @@ async def delete_children(assessment: Assessment, ports: Ports) -> Outcome:
             if start and time_left(ports.clock) < TIME_TO_REPORT:
                 return Done()  # the changes of the children start the next pass
             batch = children[start : start + BATCH_SIZE]
-            for failure in await ports.kube.gather(write(child, ports.kube) for child in batch):
-                if failure is not None:
-                    return failure
+            if stale := await first_stale((write(child, ports.kube) for child in batch), ports.kube):
+                return stale
     return Done()
 
 
-async def _delete_child(child: OtherObject, kube: KubePort) -> Stale | KubeFailure | None:
-    outcome = await kube.delete(child.kind.names.plural, child.namespace, child.name, child.uid)
-    return outcome if isinstance(outcome, KubeFailure) else None
+async def _delete_child(child: OtherObject, kube: KubePort) -> None:
+    await kube.delete(child.kind.names.plural, child.namespace, child.name, child.uid)
 
 
 async def _wake_child(now: datetime, child: OtherObject, kube: KubePort) -> None:
     """Starts a pass of a child, which does not watch its owner. After a failure, the child's own timer does that."""
-    await patch_other(child, {RECONCILE_AT: now.isoformat()}, {}, kube)
+    with suppress(RequestFailed):
+        await patch_other(child, {RECONCILE_AT: now.isoformat()}, {}, kube)
 
 
-async def _set_policy(policy: str, child: OtherObject, kube: KubePort) -> Stale | KubeFailure | None:
+async def _set_policy(policy: str, child: OtherObject, kube: KubePort) -> Stale | None:
     return await patch_other(child, {DELETE_POLICY: policy}, {}, kube)
 
 
-async def delete(assessment: Assessment, ports: Ports) -> Outcome:
+async def delete(assessment: Assessment, ports: Ports) -> Result:
     """Sends the DELETE, unless another object has the resource or another resource still needs it."""
     assert assessment.observation.live is not None, "decide deletes only a resource that was seen"
     if assessment.observation.live.unremovable:
         return _defer_to_owner(assessment)
-    blocker: Outcome | None = await check_no_rival(assessment, assessment.observation.live, ports.kube)
+    blocker: Result | None = await check_no_rival(assessment, assessment.observation.live, ports.kube)
     blocker = blocker or await check_delete_blockers(assessment, assessment.resource_path, ports)
     blocker = blocker or await _recheck_objections(assessment, ports)
     blocker = blocker or await check_name_not_reused(assessment, assessment.observation.live, ports)
@@ -136,7 +136,7 @@ async def _recheck_objections(assessment: Assessment, ports: Ports) -> Failure |
     return None
 
 
-async def set_orphan_policy(assessment: Assessment, ports: Ports) -> Outcome:
+async def set_orphan_policy(assessment: Assessment, ports: Ports) -> Result:
     """Copies the owner's `delete-policy: orphan` to the object, so that it still applies when the owner is gone."""
     patched = await patch_self(assessment, ports, {DELETE_POLICY: "orphan"})
     return Done() if isinstance(patched, Patched) else patched
@@ -147,7 +147,7 @@ def _owner_object(assessment: Assessment) -> OtherObject | None:
     return next((owner.object for owner in assessment.ancestors[-1:] if owner.object.raw is not None), None)
 
 
-def _defer_to_owner(assessment: Assessment) -> Outcome:
+def _defer_to_owner(assessment: Assessment) -> Result:
     """Handles a preset that the cloud deletes only with its owner: it counts as gone once the owner is deleting."""
     owner_object = _owner_object(assessment)
     if owner_object is None or owner_object.deleting:
@@ -260,7 +260,7 @@ def only_other_finalizers(assessment: Assessment) -> bool:
     return bool(finalizers) and finalizer_name(assessment.kind.names.plural, GROUP) not in finalizers
 
 
-async def release(assessment: Assessment, ports: Ports) -> Outcome:
+async def release(assessment: Assessment, ports: Ports) -> Result:
     """Removes the Go operator's finalizer. Metacontroller removes its own."""
     meta, finalizer = assessment.parent.metadata, go_finalizer(assessment.kind.names.singular)
     remaining = [name for name in meta.finalizers if name != finalizer]

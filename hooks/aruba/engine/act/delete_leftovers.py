@@ -3,18 +3,21 @@
 from collections.abc import Sequence
 
 from hooks.aruba.engine.act import requests
-from hooks.aruba.engine.act.outcome import Done, Outcome
+from hooks.aruba.engine.act.outcome import Done, Result
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.deletion.leftovers import Leftover
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.states import StateClass, States, classify_state
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 
 
-async def delete_leftovers(assessment: Assessment, ports: Ports) -> Outcome:
+async def delete_leftovers(assessment: Assessment, ports: Ports) -> Result:
     assert assessment.deletion_facts is not None, "only the facts have leftovers"
     leftovers = assessment.deletion_facts.leftovers
+    if isinstance(leftovers.failure, KubeFailure):
+        raise RequestFailed(leftovers.failure)
     return leftovers.failure or await delete_innermost(assessment, leftovers.removable, ports) or Done()
 
 

@@ -5,7 +5,7 @@ in the status, or have the object's name and parent. Otherwise the object report
 """
 
 from hooks.aruba.engine.act import requests
-from hooks.aruba.engine.act.outcome import Done, Outcome, patch_self
+from hooks.aruba.engine.act.outcome import Done, Result, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.lookup.not_found import confirm_not_found
 from hooks.aruba.engine.observe.observation import state_of
@@ -18,10 +18,10 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.replaced import Replaced, mark_replaced
 from hooks.aruba.model.states import StateClass
-from hooks.common.kube_types.results import KubeFailure, Patched
+from hooks.common.kube_types.results import Patched
 
 
-async def delete_replaced(assessment: Assessment, ports: Ports) -> Outcome:
+async def delete_replaced(assessment: Assessment, ports: Ports) -> Result:
     """Deletes the oldest replaced resource. Failures have `sent=False`, which refers to the current resource."""
     old = assessment.pending_replaced[0]
     outcome = await _delete_if_ours(assessment, old, ports)
@@ -30,7 +30,7 @@ async def delete_replaced(assessment: Assessment, ports: Ports) -> Outcome:
     return outcome
 
 
-async def _delete_if_ours(assessment: Assessment, old: Replaced, ports: Ports) -> Outcome:
+async def _delete_if_ours(assessment: Assessment, old: Replaced, ports: Ports) -> Result:
     if assessment.tenant_violations:
         violation = assessment.tenant_violations[0]
         advice = "The replaced resource is kept until the tenant is valid"
@@ -52,11 +52,11 @@ async def _delete_if_ours(assessment: Assessment, old: Replaced, ports: Ports) -
     if old.is_being_deleted(now) or state_of(assessment, live) in (StateClass.DELETING, StateClass.IN_PROGRESS):
         return Done()
     if server := await find_switching_server(assessment, old, live, ports.kube):
-        return server if isinstance(server, KubeFailure) else Done(awaited=str(server))
+        return Done(awaited=str(server))
     return await _send_delete(assessment, old, live, ports)
 
 
-async def _send_delete(assessment: Assessment, old: Replaced, live: Live, ports: Ports) -> Outcome:
+async def _send_delete(assessment: Assessment, old: Replaced, live: Live, ports: Ports) -> Result:
     now = ports.clock.now()
     if conflict := await check_no_rival(assessment, live, ports.kube):
         return conflict
@@ -90,7 +90,7 @@ def _unproven_failure(assessment: Assessment, old: Replaced) -> Failure:
     return failure._replace(advice="If it does, delete it in the console", remedies=(forget,))
 
 
-async def _record_replaced(assessment: Assessment, changed: Replaced, done: Done, ports: Ports) -> Outcome:
+async def _record_replaced(assessment: Assessment, changed: Replaced, done: Done, ports: Ports) -> Result:
     annotations = mark_replaced(assessment.parent.metadata, assessment.previous.replaced, changed)
     patched = await patch_self(assessment, ports, annotations)
     return done if isinstance(patched, Patched) else patched

@@ -16,7 +16,7 @@ from hooks.aruba.engine.act.delete import (
 from hooks.aruba.engine.act.delete_leftovers import delete_leftovers
 from hooks.aruba.engine.act.delete_replaced import delete_replaced
 from hooks.aruba.engine.act.hand_over import hand_back, hand_over
-from hooks.aruba.engine.act.outcome import Done, Outcome
+from hooks.aruba.engine.act.outcome import Done, Result
 from hooks.aruba.engine.act.resize import end_resize, resize
 from hooks.aruba.engine.act.stale_calls import check_before_reply, check_before_write
 from hooks.aruba.engine.act.update import update
@@ -32,10 +32,10 @@ from hooks.common.reconcile.fencing import SchemaChanged, patch_if_fresh
 MIN_TIME_TO_WRITE = 3.0
 """Seconds that must be left in the pass before a write to the cloud may start."""
 
-StepHandler = Callable[[Assessment, Ports], Awaitable[Outcome]]
+StepHandler = Callable[[Assessment, Ports], Awaitable[Result]]
 
 
-async def act(step: Step, assessment: Assessment, ports: Ports) -> Outcome | SchemaChanged:
+async def act(step: Step, assessment: Assessment, ports: Ports) -> Result | SchemaChanged:
     """Carries out the step, unless the webhook call is stale."""
     if step is Step.RELEASE and not has_go_finalizer(assessment):
         if not only_other_finalizers(assessment):
@@ -59,7 +59,7 @@ def _writes_to_kubernetes(step: Step, assessment: Assessment) -> bool:
     return step in _KUBERNETES_WRITES and not only_waits
 
 
-async def _write_to_cloud(write: StepHandler, assessment: Assessment, ports: Ports) -> Outcome:
+async def _write_to_cloud(write: StepHandler, assessment: Assessment, ports: Ports) -> Result:
     if time_left(ports.clock) < MIN_TIME_TO_WRITE:
         return Failure(Cause.BUSY, "no time left in this pass for a request", sent=False, retry_after=1)
     try:
@@ -68,7 +68,7 @@ async def _write_to_cloud(write: StepHandler, assessment: Assessment, ports: Por
         return Failure(Cause.SEMANTIC, str(error), sent=False)
 
 
-async def _patch_ownership(assessment: Assessment, ports: Ports) -> Outcome | SchemaChanged:
+async def _patch_ownership(assessment: Assessment, ports: Ports) -> Result | SchemaChanged:
     plural = assessment.kind.names.plural
     return await patch_if_fresh(ports.kube, plural, assessment.parent, *assessment.metadata_patch)
 

@@ -16,11 +16,12 @@ prune only after the new objects are ready. The resource keeps its old owner tag
 their tags.
 """
 
+from contextlib import suppress
 from datetime import timedelta
 from functools import partial
 
 from hooks.aruba.engine.act.delete import BATCH_SIZE, TIME_TO_REPORT, has_go_finalizer, release
-from hooks.aruba.engine.act.outcome import Done, Outcome, patch_other, patch_self
+from hooks.aruba.engine.act.outcome import Done, Result, first_stale, patch_other, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.other_object import OtherObject
@@ -60,7 +61,8 @@ from hooks.aruba.model.replaced import mark_all_replaced
 from hooks.aruba.model.resource_status import ADOPTED
 from hooks.common.deadline import time_left
 from hooks.common.kube_types.conditions import condition_of
-from hooks.common.kube_types.results import KubeFailure, Patched, Stale
+from hooks.common.kube_types.objects import Changes
+from hooks.common.kube_types.results import Patched, RequestFailed, Stale
 from hooks.common.reconcile.ports import KubePort
 
 SUCCESSOR_TIMEOUT = timedelta(seconds=60)
@@ -68,13 +70,13 @@ SUCCESSOR_TIMEOUT = timedelta(seconds=60)
 _INHERITED_ANNOTATIONS = (ATTACHMENTS, ITEMS_REQUESTED, REQUESTED, REPLACED, RESIZING, RESTORED, SECRET_REPLACED)
 
 
-async def mark_predecessor(assessment: Assessment, old: OtherObject, kube: KubePort) -> Stale | KubeFailure | None:
+async def mark_predecessor(assessment: Assessment, old: OtherObject, kube: KubePort) -> Stale | None:
     """Marks the old object as handed over, with a fenced write."""
     meta = assessment.parent.metadata
     return await patch_other(old, {HANDED_OVER: f"{meta.path} {old.uid}", USED_BY: None}, {}, kube)
 
 
-async def hand_back(assessment: Assessment, ports: Ports) -> Outcome:
+async def hand_back(assessment: Assessment, ports: Ports) -> Result:
     """Starts a rename in the opposite direction. Without the label, the annotation counts as new (`returns_from`)."""
     other = assessment.returning_object
     assert other is not None, "`assess` chooses this step only for a reverted rename"
@@ -123,7 +125,7 @@ def inherited_replacement(
     return {RESOURCE_NAME: meta.annotations.get(RESOURCE_NAME) or resource_name(old.meta), **records}
 
 
-async def hand_over(assessment: Assessment, ports: Ports) -> Outcome:
+async def hand_over(assessment: Assessment, ports: Ports) -> Result:
     """Carries out the old object's side of a rename. `Done.gone` means that the object may be released."""
     meta, successor = assessment.parent.metadata, assessment.move.successor
     if successor is not None and recorded_value(meta, HANDED_OVER) is None:  # `kubectl replace` has removed it
@@ -152,7 +154,7 @@ def _is_successor_ready(assessment: Assessment, successor: OtherObject) -> bool:
     return has_taken_over and (settled or assessment.now - deleted_at > SUCCESSOR_TIMEOUT)
 
 
-async def _relabel_dependents(assessment: Assessment, successor: OtherObject, ports: Ports) -> Outcome:
+async def _relabel_dependents(assessment: Assessment, successor: OtherObject, ports: Ports) -> Result:
     """Points the labels of children and users to the new object, whose deletion finds them only by these labels.
 
     If another team's object cannot be written, its resource counts as one without an object, which is just as safe.
@@ -161,19 +163,23 @@ async def _relabel_dependents(assessment: Assessment, successor: OtherObject, po
     search = RelativeSearch(kube, successor)
     as_child: dict[str, str | None] = {f"{OWNER_LABEL}{old.kind.names.singular}": successor.uid}
     as_user: dict[str, str | None] = {user_label(old.uid): None, user_label(successor.uid): "true"}
+
+    async def relabel(other: OtherObject, labels: Changes) -> Stale | None:
+        if other.namespace in (old.namespace, successor.namespace):
+            return await patch_other(other, {}, labels, kube)
+        with suppress(RequestFailed):
+            await patch_other(other, {}, labels, kube)
+        return None
+
     for find, labels in (
         (partial(search.children, [old], catalog.children(old.kind)), as_child),
         (partial(search.users, old, catalog.users(old.kind)), as_user),
     ):
         found = await find()
-        if isinstance(found, KubeFailure):
-            return found
         for start in range(0, len(found), BATCH_SIZE):
             if time_left(ports.clock) < TIME_TO_REPORT:
                 return Done()
             batch = found[start : start + BATCH_SIZE]
-            failures = await kube.gather(patch_other(other, {}, labels, kube) for other in batch)
-            for other, failure in zip(batch, failures, strict=True):
-                if failure is not None and other.namespace in (old.namespace, successor.namespace):
-                    return failure
+            if stale := await first_stale((relabel(other, labels) for other in batch), kube):
+                return stale
     return Done(gone=True)

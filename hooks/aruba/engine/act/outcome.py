@@ -1,5 +1,6 @@
-"""The result of a step, and the fenced patch of the object that several steps use."""
+"""The result of a step, and the fenced patches that several steps use."""
 
+from collections.abc import Awaitable, Iterable
 from typing import NamedTuple
 
 from hooks.aruba.engine.decide.assessment import Assessment
@@ -11,7 +12,7 @@ from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
 from hooks.common.kube_types.objects import Changes, FencedObject
-from hooks.common.kube_types.results import KubeFailure, Patched, Stale
+from hooks.common.kube_types.results import KubeFailure, Patched, RequestFailed, Stale
 from hooks.common.reconcile.fencing import patch_metadata
 from hooks.common.reconcile.ports import KubePort
 
@@ -39,22 +40,52 @@ class Done(NamedTuple):
     """The server that still needs the replaced resource, which was therefore not deleted."""
 
 
-Outcome = Done | Patched | Stale | Failure | KubeFailure
+Result = Done | Patched | Stale | Failure
+Outcome = Result | KubeFailure
+"""What the pass reports: the result of its step, or the failed request that has ended the step."""
 
 
 async def patch_self(
     assessment: Assessment, ports: Ports, annotations: Changes, version: str | None = None
-) -> Patched | Stale | KubeFailure:
+) -> Patched | Stale:
     """Patches the object's metadata, fenced by the version in the webhook call or in a later response."""
     plural = assessment.kind.names.plural
     return await patch_metadata(ports.kube, plural, assessment.parent, annotations, {}, version)
 
 
-async def patch_other(
-    other: OtherObject, annotations: Changes, labels: Changes, kube: KubePort
-) -> Stale | KubeFailure | None:
+async def record_outcome(assessment: Assessment, ports: Ports, annotations: Changes, fence: Patched) -> Patched | None:
+    """Records what became of the request that `fence` has announced. Returns None if that is not possible.
+
+    It never raises, because the status and the Events must still report what was sent to the cloud.
+    """
+    version = str(fence.raw.get("metadata", {}).get("resourceVersion", ""))
+    try:
+        patched = await patch_self(assessment, ports, annotations, version)
+    except RequestFailed:
+        return None
+    return patched if isinstance(patched, Patched) else None
+
+
+async def patch_other(other: OtherObject, annotations: Changes, labels: Changes, kube: KubePort) -> Stale | None:
     """Patches the metadata of another object, fenced by the version that was read."""
     version = str(other.metadata["resourceVersion"])
     target = FencedObject(other.kind.names.plural, other.namespace, other.name, other.uid, version)
     outcome = await kube.patch_metadata(target, annotations, labels)
     return None if isinstance(outcome, Patched) else outcome
+
+
+async def first_stale(calls: Iterable[Awaitable[Stale | None]], kube: KubePort) -> Stale | None:
+    """Makes the calls concurrently. When all have ended, the first one that is stale or has failed decides."""
+
+    async def attempt(call: Awaitable[Stale | None]) -> Stale | KubeFailure | None:
+        try:
+            return await call
+        except RequestFailed as error:
+            return error.failure
+
+    for result in await kube.gather(map(attempt, calls)):
+        if isinstance(result, KubeFailure):
+            raise RequestFailed(result)
+        if result is not None:
+            return result
+    return None

@@ -16,7 +16,7 @@ from datetime import datetime, timedelta
 
 from hooks.aruba.engine.act import requests
 from hooks.aruba.engine.act.delete_replaced import is_ours, temporary_name
-from hooks.aruba.engine.act.outcome import Outcome, patch_self
+from hooks.aruba.engine.act.outcome import Result, record_outcome
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.observation import state_of
 from hooks.aruba.engine.observe.ownership.owners import check_no_rival, foreign_tag
@@ -32,7 +32,7 @@ from hooks.aruba.model.replaced import mark_all_replaced
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.aruba.model.wire import Call
 from hooks.aruba.needs import missing_members
-from hooks.common.kube_types.results import Patched, Stale
+from hooks.common.kube_types.results import Patched, RequestFailed, Stale
 from hooks.common.times import format_time
 
 DELETE_FIRST_AFTER = timedelta(minutes=2)
@@ -52,13 +52,17 @@ class RefusedReplacement:
         self._records = {old.id: old for old in assessment.previous.replaced}
         self._stored = self._annotation()
 
-    async def handle(self) -> Outcome:
+    async def handle(self) -> Result:
         """Returns the refusal, with what the operator does about it."""
-        outcome = await self._clear_the_way()
+        try:
+            outcome = await self._clear_the_way()
+        except RequestFailed:
+            await self._store()
+            raise
         await self._store()
         return outcome
 
-    async def _clear_the_way(self) -> Outcome:
+    async def _clear_the_way(self) -> Result:
         assessment, refusal = self._assessment, self._refusal
         for old in assessment.pending_replaced:  # the series of refusals continues only if this one confirms it
             self._update(old.id, obstructs_since=None)
@@ -128,7 +132,7 @@ class RefusedReplacement:
         is_ready = state_of(self._assessment, live) is StateClass.READY
         return is_ready and not self._records[live.id.lower()].is_being_deleted(self._ports.clock.now())
 
-    async def _keep(self, live: Live) -> Outcome:
+    async def _keep(self, live: Live) -> Result:
         """Makes the replaced resource the object's own again, because the spec has returned to its values."""
         meta, old = self._assessment.parent.metadata, self._records.pop(live.id.lower())
         records = mark_created(meta, live.id) | restore_mark(meta, self._ports.clock.now(), old.collection)
@@ -159,7 +163,7 @@ class RefusedReplacement:
         call = Call("PUT", self._records[live.id.lower()].path, body)
         return await self._ports.cloud.write(assessment.tenant, call)
 
-    async def _delete_when_due(self, cause: str, live: Live, grace_period: timedelta) -> Outcome:
+    async def _delete_when_due(self, cause: str, live: Live, grace_period: timedelta) -> Result:
         """Deletes the obstacle after an unbroken series of such refusals, unless a dependency explains them."""
         now, old_id = self._ports.clock.now(), live.id.lower()
         since = self._obstructs_since(live)
@@ -216,8 +220,7 @@ class RefusedReplacement:
         annotation = self._annotation()
         if annotation == self._stored:
             return True
-        self._stored, version = annotation, str(self._fence.raw["metadata"].get("resourceVersion", ""))
-        patched = await patch_self(self._assessment, self._ports, annotation | (more or {}), version)
-        if isinstance(patched, Patched):
-            self._fence = patched
-        return isinstance(patched, Patched)
+        self._stored = annotation
+        patched = await record_outcome(self._assessment, self._ports, annotation | (more or {}), self._fence)
+        self._fence = patched or self._fence
+        return patched is not None

@@ -11,11 +11,11 @@ from hooks.aruba.engine.observe.replacement.rebuild import built_values
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.model.annotations import PROTECTION
 from hooks.common.kube_types.objects import raw_at
-from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.kube_types.results import Stale
 from hooks.common.reconcile.ports import KubePort
 
 
-async def find_possibly_renamed(assessment: Assessment, kube: KubePort) -> list[OtherObject] | KubeFailure:
+async def find_possibly_renamed(assessment: Assessment, kube: KubePort) -> list[OtherObject]:
     """Returns the objects with data that the rebuild exchanges for one that nothing tells apart from them."""
     if not assessment.settings.protects_old_volumes:
         return []
@@ -25,8 +25,6 @@ async def find_possibly_renamed(assessment: Assessment, kube: KubePort) -> list[
         built = built_values(assessment)[new.field]
         namespace, _, name = built.name.partition("/")
         raw = await kube.get_object(new.kind.names.plural, namespace, name)
-        if isinstance(raw, KubeFailure):
-            return raw
         old = OtherObject(new.kind, namespace, name, raw)
         if (
             raw is not None
@@ -64,11 +62,11 @@ def _initial_content(other: OtherObject) -> dict[str, str]:
     return sources
 
 
-async def protect(objects: list[OtherObject], kube: KubePort) -> Stale | KubeFailure | None:
+async def protect(objects: list[OtherObject], kube: KubePort) -> Stale | None:
     """Protects each object, unless its annotation already says whether it may be deleted."""
     for other in (other for other in objects if not other.annotation(PROTECTION)):
-        if failure := await patch_other(other, {PROTECTION: "true"}, {}, kube):
-            return failure
+        if stale := await patch_other(other, {PROTECTION: "true"}, {}, kube):
+            return stale
     return None
 
 

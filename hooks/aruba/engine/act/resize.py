@@ -9,7 +9,7 @@ the record is removed.
 """
 
 from hooks.aruba.engine.act import confidential, rename_guard, requests
-from hooks.aruba.engine.act.outcome import Done, Outcome, patch_self
+from hooks.aruba.engine.act.outcome import Done, Result, patch_self, record_outcome
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.resize import describe_unnamed
 from hooks.aruba.engine.observe.differences.attachments import collection_of, ids_linked_to
@@ -32,11 +32,11 @@ from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.reasons import RESIZE_BLOCKED
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.aruba.model.wire import Listing
-from hooks.common.kube_types.results import KubeFailure, Patched, Stale
+from hooks.common.kube_types.results import Patched, RequestFailed, Stale
 from hooks.common.text import one_line
 
 
-async def resize(assessment: Assessment, ports: Ports) -> Outcome:
+async def resize(assessment: Assessment, ports: Ports) -> Result:
     """Checks the cloud. The first pass then only reports the record; the next one makes the fenced write and deletes.
 
     So the status has the record before the DELETE, and `kubectl replace` cannot remove the only one.
@@ -47,36 +47,38 @@ async def resize(assessment: Assessment, ports: Ports) -> Outcome:
     if conflict := await check_no_rival(assessment, live, ports.kube):
         return conflict
     endangered = await rename_guard.find_possibly_renamed(assessment, ports.kube)
-    if isinstance(endangered, KubeFailure):
-        return endangered
     record = _build_record(assessment, live, endangered)
     if not record.is_stored_in(assessment.previous.raw):
         return Done(resize=record)
-    if failure := await rename_guard.protect(endangered, ports.kube):
-        return failure
+    if stale := await rename_guard.protect(endangered, ports.kube):
+        return stale
     return await _claim_and_delete(assessment, live, record, ports)
 
 
-async def _claim_and_delete(assessment: Assessment, live: Live, record: OpenResize, ports: Ports) -> Outcome:
+async def _claim_and_delete(assessment: Assessment, live: Live, record: OpenResize, ports: Ports) -> Result:
     meta = assessment.parent.metadata
     send_by = ports.clock.monotonic() + assessment.settings.act_within.total_seconds()
     fence = await patch_self(assessment, ports, record.to_annotation(meta, ports.clock.now()))
     if not isinstance(fence, Patched):
         return fence
-    version = str(fence.raw["metadata"].get("resourceVersion", ""))
-    if rivals := await has_rival_claims(assessment, assessment.observation, ports.kube):
-        await patch_self(assessment, ports, {RESIZING: None}, version)
-        return rivals if isinstance(rivals, KubeFailure) else Stale("another server is being replaced")
+    try:
+        has_rivals = await has_rival_claims(assessment, assessment.observation, ports.kube)
+    except RequestFailed:
+        await record_outcome(assessment, ports, {RESIZING: None}, fence)
+        raise
+    if has_rivals:
+        await record_outcome(assessment, ports, {RESIZING: None}, fence)
+        return Stale("another server is being replaced")
     call = requests.delete_request(assessment.kind, assessment.resource_path)
     response = await ports.cloud.write(assessment.tenant, call, send_by)
     if not isinstance(response, Failure):
         return Done(live, resize=record.model_copy(update={"deleteAccepted": True}))
     if not (response.sent or response.unexplained):
-        await patch_self(assessment, ports, record.to_annotation(meta, None), version)
+        await record_outcome(assessment, ports, record.to_annotation(meta, None), fence)
     return response._replace(text=f"cannot delete the server: {response.text}")
 
 
-async def end_resize(assessment: Assessment, ports: Ports) -> Outcome:
+async def end_resize(assessment: Assessment, ports: Ports) -> Result:
     """Removes the record, so that a later deletion in the console counts as a lost resource again.
 
     If the annotation is lost, a DELETE may just have been sent. It is then restored with the current time instead.

@@ -8,6 +8,7 @@ Metacontroller would send the old form for ever.
 
 from collections.abc import Mapping
 
+from hooks.aruba.engine.act.outcome import first_stale
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.observe.observation import ResourceState
@@ -17,11 +18,11 @@ from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.policies import namespace_annotations
 from hooks.aruba.model.phases import GROUP, Phase
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.kube_types.results import Stale
 from hooks.common.reconcile.fencing import SchemaChanged, check_fresh
 from hooks.common.reconcile.ports import KubePort
 
-StaleCheck = Stale | KubeFailure | SchemaChanged | None
+StaleCheck = Stale | SchemaChanged | None
 """The result of a check: None if the call is current, else why the pass must stop."""
 _VANISHING_STATES = (ResourceState.DELETING, ResourceState.NOT_FOUND, ResourceState.GONE)
 
@@ -63,9 +64,8 @@ async def check_before_write(step: Step, assessment: Assessment, kube: KubePort)
     checks = [_check_reference(reference, kube) for reference in _references_in_use(step, assessment)]
     if _depends_on_policies(step, assessment):
         checks.append(_check_namespace(assessment, kube))
-    for stale in await kube.gather(checks):
-        if stale is not None:
-            return stale
+    if stale := await first_stale(checks, kube):
+        return stale
     if step is Step.CLAIM or (step is Step.RECORD_INTENT and assessment.needs_intent_patch):
         return None  # their patch compares the object: see `patch_if_fresh`
     return await check_fresh(kube, assessment.kind.names.plural, assessment.parent, compare_content=True)
@@ -76,16 +76,13 @@ async def check_before_secret(assessment: Assessment, kube: KubePort) -> StaleCh
     checks = [_check_namespace(assessment, kube)]
     used = assessment.kind.output.references if assessment.kind.output else ()
     checks += [_check_unchanged(ref, kube) for ref in assessment.references.objects if ref.field in used]
-    for stale in await kube.gather(checks):
-        if stale is not None:
-            return stale
+    if stale := await first_stale(checks, kube):
+        return stale
     return await check_fresh(kube, assessment.kind.names.plural, assessment.parent, compare_content=True)
 
 
-async def _check_unchanged(other: OtherObject, kube: KubePort) -> StaleCheck:
+async def _check_unchanged(other: OtherObject, kube: KubePort) -> Stale | None:
     raw = await kube.get_shared(other.kind.names.plural, other.namespace, other.name)
-    if isinstance(raw, KubeFailure):
-        return raw
     live = OtherObject(other.kind, other.namespace, other.name, raw)
     same = (live.uid, live.spec, live.status) == (other.uid, other.spec, other.status)
     return None if same else Stale(f"{other} has changed since it was read")
@@ -107,10 +104,8 @@ def _references_in_use(step: Step, assessment: Assessment) -> list[OtherObject]:
     return existing if step in (Step.CREATE, Step.RESIZE, Step.ADOPT) else []
 
 
-async def _check_reference(reference: OtherObject, kube: KubePort) -> StaleCheck:
+async def _check_reference(reference: OtherObject, kube: KubePort) -> Stale | None:
     raw = await kube.get_shared(reference.kind.names.plural, reference.namespace, reference.name)
-    if isinstance(raw, KubeFailure):
-        return raw
     live = OtherObject(reference.kind, reference.namespace, reference.name, raw)
     same = raw is not None and _used_values(live) == _used_values(reference)
     return None if same else Stale(f"{reference} has changed since it was read")
@@ -123,11 +118,9 @@ def _used_values(reference: OtherObject) -> Raw:
     return {**ids, **inherited, "uid": reference.uid, "deleting": reference.deleting}
 
 
-async def _check_namespace(assessment: Assessment, kube: KubePort) -> StaleCheck:
+async def _check_namespace(assessment: Assessment, kube: KubePort) -> Stale | None:
     name, cached = assessment.parent.metadata.namespace or "", assessment.namespace
     raw = await kube.get_namespace(name)
-    if isinstance(raw, KubeFailure):
-        return raw
     return None if have_same_policies(raw, cached) else Stale(f"the Namespace {name} has changed since it was read")
 
 

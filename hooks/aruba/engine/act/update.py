@@ -11,7 +11,7 @@ from datetime import timedelta
 
 from hooks.aruba.engine.act import confidential, requests
 from hooks.aruba.engine.act.attach import send_attachment
-from hooks.aruba.engine.act.outcome import Done, Outcome, patch_self
+from hooks.aruba.engine.act.outcome import Done, Result, patch_self, record_outcome
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.differences.diff import PendingChange, compared_values, compute_diff
 from hooks.aruba.engine.observe.differences.owned_items import added_items_annotation
@@ -32,7 +32,7 @@ from hooks.aruba.needs import missing_members
 from hooks.common.kube_types.results import Patched, Stale
 
 
-async def update(assessment: Assessment, ports: Ports) -> Outcome:
+async def update(assessment: Assessment, ports: Ports) -> Result:
     """Sends the first pending change, after reading the resource again, because its owner may have changed.
 
     A PUT needs a new GET, because it repeats values that others set. An action accepts a recent reading, except on a
@@ -62,7 +62,7 @@ async def update(assessment: Assessment, ports: Ports) -> Outcome:
     return await _send_change(assessment, pending, live, ports)
 
 
-async def _send_change(assessment: Assessment, pending: PendingChange, live: Live, ports: Ports) -> Outcome:
+async def _send_change(assessment: Assessment, pending: PendingChange, live: Live, ports: Ports) -> Result:
     if isinstance(pending.change, Action):
         return await send_attachment(assessment, pending, live, ports)
     if isinstance(pending.change, Rotate) or sends_secret_in_every_put(assessment):
@@ -73,7 +73,7 @@ async def _send_change(assessment: Assessment, pending: PendingChange, live: Liv
     return response if isinstance(response, Failure) else Done(response)
 
 
-async def _send_with_secret(assessment: Assessment, pending: PendingChange, live: Live, ports: Ports) -> Outcome:
+async def _send_with_secret(assessment: Assessment, pending: PendingChange, live: Live, ports: Ports) -> Result:
     """Sends a request that contains the value of a Secret.
 
     An annotation first records that the old value is being replaced. Otherwise, after a lost reply, reverting the
@@ -91,7 +91,7 @@ async def _send_with_secret(assessment: Assessment, pending: PendingChange, live
     return Done(secret=values.fingerprint(assessment)) if isinstance(outcome, Done) else outcome
 
 
-async def _rediff_and_put(assessment: Assessment, pending: PendingChange, live: Live, ports: Ports) -> Outcome:
+async def _rediff_and_put(assessment: Assessment, pending: PendingChange, live: Live, ports: Ports) -> Result:
     """Compares the spec with a fresh GET before the PUT, because the cloud also changes this resource."""
     remaining = next((item for item in compute_diff(assessment, live).changes if item.change == pending.change), None)
     if remaining is None:
@@ -125,7 +125,7 @@ def _check_items(assessment: Assessment, field: FieldSpec, live: Live) -> Failur
 
 async def _annotate_and_send(
     assessment: Assessment, call: Call, annotations: Mapping[str, str | None], ports: Ports
-) -> Outcome:
+) -> Result:
     """Writes the annotations, then sends the request. If the cloud clearly refuses it, the annotations are reverted."""
     fence = await patch_self(assessment, ports, annotations) if annotations else None
     if fence is not None and not isinstance(fence, Patched):
@@ -135,6 +135,5 @@ async def _annotate_and_send(
         return Done(response)
     if fence is not None and not response.sent and not response.unexplained:
         before = {name: assessment.parent.metadata.annotations.get(name) for name in annotations}
-        version = str(fence.raw.get("metadata", {}).get("resourceVersion", ""))
-        await patch_self(assessment, ports, before, version)
+        await record_outcome(assessment, ports, before, fence)
     return response

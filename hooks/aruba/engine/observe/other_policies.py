@@ -10,22 +10,14 @@ from hooks.aruba.model.annotations import REQUESTED, create_attempt
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.model.resource_status import ADOPTED
-from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.webhook_api.requests import Parent
 
 
-async def read_namespace_annotations(
-    objects: Sequence[OtherObject], kube: KubePort
-) -> dict[str, Mapping[str, str]] | KubeFailure:
+async def read_namespace_annotations(objects: Sequence[OtherObject], kube: KubePort) -> dict[str, Mapping[str, str]]:
     """Returns the annotations of the Namespaces that these objects are in."""
-    annotations: dict[str, Mapping[str, str]] = {}
-    for name in sorted({other.namespace for other in objects}):
-        raw = await kube.get_namespace(name)
-        if isinstance(raw, KubeFailure):
-            return raw
-        annotations[name] = namespace_annotations(raw)
-    return annotations
+    names = sorted({other.namespace for other in objects})
+    return {name: namespace_annotations(await kube.get_namespace(name)) for name in names}
 
 
 def policies_of(ctx: Context, other: OtherObject, namespaces: Mapping[str, Mapping[str, str]]) -> Policies:

@@ -5,6 +5,7 @@ tenant. During a deletion it also lacks the referenced objects.
 """
 
 from collections.abc import Iterator, Mapping
+from contextlib import suppress
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
@@ -23,7 +24,7 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references, omitted
 from hooks.aruba.model.phases import GROUP, VERSION
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.webhook_api.requests import Parent, Related, SyncCall
 
@@ -58,19 +59,18 @@ NOT_READ = LiveState()
 
 async def read_live_state(
     kind: Kind, catalog: Catalog, call: SyncCall, settings: EngineSettings, kube: KubePort
-) -> LiveState | KubeFailure:
-    """Reads what this call needs. Returns a KubeFailure if a later attempt may succeed and nothing is known yet."""
-    cluster = await kube.cluster_id()
-    if isinstance(cluster, KubeFailure):
+) -> LiveState:
+    """Reads what this call needs."""
+    try:
+        cluster = await kube.cluster_id()
+    except RequestFailed:
         if own_deletion_policy(call.parent.metadata) != "orphan":
-            return cluster
+            raise
         cluster = ""
     secret = await read_rotated_secret(kind, call.parent, kube)
     if secret.failure:
-        return secret.failure
+        raise RequestFailed(secret.failure)
     move = await read_move(kind, call.parent, settings, kube)
-    if isinstance(move, KubeFailure):
-        return move
     state = LiveState(installation=Installation(settings.cluster_name, cluster), secret=secret, move=move)
     if not (call.finalizing and call.parent.metadata.deleting):
         return await _read_references(kind, catalog, call, state, kube)
@@ -81,28 +81,20 @@ async def read_live_state(
     return state._replace(references=await _read_locating_references(kind, catalog, parent, needed, kube))
 
 
-async def _read_references(
-    kind: Kind, catalog: Catalog, call: SyncCall, state: LiveState, kube: KubePort
-) -> LiveState | KubeFailure:
+async def _read_references(kind: Kind, catalog: Catalog, call: SyncCall, state: LiveState, kube: KubePort) -> LiveState:
     """Adds the renamed and the inherited references, which the webhook call lacks."""
     status = call.parent.status or {}
     named = _named_objects(kind, catalog, call.parent, call.related)
     renamed = await follow_references(named, status, kube)
-    if isinstance(renamed, KubeFailure):
-        return renamed
     fields = omitted(kind, call.parent.spec)
     if not fields:
         return state._replace(successors=renamed)
     parent = in_long_form(kind, catalog, call.parent, merge_related(call.related, renamed))
     inherited = await _read_inherited(kind, catalog, parent, fields, kube)
-    if isinstance(inherited, KubeFailure):
-        return inherited
     sources = [other for other in named if other.raw is not None and not other.handed_over]
     in_long_spec = _named_objects(kind, catalog, parent, inherited)
     candidates = [other for other in in_long_spec if kind.by_name[other.field] in fields]
     also_renamed = await follow_references([*sources, *candidates], status, kube)
-    if isinstance(also_renamed, KubeFailure):
-        return also_renamed
     return state._replace(inherited=inherited, successors=merge_related(renamed, also_renamed))
 
 
@@ -122,13 +114,11 @@ def _named_objects(kind: Kind, catalog: Catalog, parent: Parent, related: Relate
 
 async def _read_inherited(
     kind: Kind, catalog: Catalog, parent: Parent, fields: list[FieldSpec], kube: KubePort
-) -> Related | KubeFailure:
+) -> Related:
     found: Related = {}
     for field, ref in named_references(kind, parent.spec, parent.metadata.namespace):
         if field in fields and field.to is not None:
             raw = await kube.get_shared(catalog[field.to.kind].names.plural, ref.namespace, ref.name)
-            if isinstance(raw, KubeFailure):
-                return raw
             found[f"{field.to.kind}.{GROUP}/{VERSION}"] = {str(ref): raw} if raw else {}
     return found
 
@@ -140,29 +130,27 @@ async def read_deletion_state(
 
     `delete-policy: orphan` on the object must work despite any failure, so it depends on as few reads as possible.
     """
-    state = await _read_policies(kind, parent, state, kube)
-    if state.failure or state.crd_deleting or state.move.handed_over:
-        return state
-    owners = await read_ancestors(kind, catalog, parent, state.own_namespace, kube)
-    if not isinstance(owners, KubeFailure):
-        return state._replace(owners=owners)
-    return state if own_deletion_policy(parent.metadata) == "orphan" else state._replace(failure=owners)
+    try:
+        state = await _read_policies(kind, parent, state, kube)
+        if state.failure or state.crd_deleting or state.move.handed_over:
+            return state
+        return state._replace(owners=await read_ancestors(kind, catalog, parent, state.own_namespace, kube))
+    except RequestFailed as error:
+        return state if own_deletion_policy(parent.metadata) == "orphan" else state._replace(failure=error.failure)
 
 
 async def _read_policies(kind: Kind, parent: Parent, state: LiveState, kube: KubePort) -> LiveState:
     own_policy = own_deletion_policy(parent.metadata)
-    if own_policy != "delete":
-        deleting = await kube.is_crd_deleting(kind.names.plural)
-        if deleting is True:
-            return state._replace(crd_deleting=True)
-        if isinstance(deleting, KubeFailure) and own_policy != "orphan":
-            return state._replace(failure=deleting)
     if own_policy == "orphan":
+        with suppress(RequestFailed):
+            state = state._replace(crd_deleting=await kube.is_crd_deleting(kind.names.plural))
         return state
+    if own_policy != "delete" and await kube.is_crd_deleting(kind.names.plural):
+        return state._replace(crd_deleting=True)
     name = parent.metadata.namespace or ""
     namespace = await kube.get_namespace(name)
-    if namespace is None or isinstance(namespace, KubeFailure):
-        return state._replace(failure=namespace or KubeFailure(f"the Namespace {name} is not found"))
+    if namespace is None:
+        return state._replace(failure=KubeFailure(f"the Namespace {name} is not found"))
     return state._replace(own_namespace=namespace)
 
 
@@ -174,9 +162,9 @@ async def _read_locating_references(
     for field, ref in named_references(kind, parent.spec, parent.metadata.namespace):
         if field.name in fields and field.to is not None:
             plural = catalog[field.to.kind].names.plural
-            raw = await kube.get_object(plural, ref.namespace, ref.name)
-            if isinstance(raw, dict):
-                found.setdefault(f"{field.to.kind}.{GROUP}/{VERSION}", {})[f"{ref.namespace}/{ref.name}"] = raw
+            with suppress(RequestFailed):  # it then counts as missing, so the resource cannot be located yet
+                if (raw := await kube.get_object(plural, ref.namespace, ref.name)) is not None:
+                    found.setdefault(f"{field.to.kind}.{GROUP}/{VERSION}", {})[f"{ref.namespace}/{ref.name}"] = raw
     return found
 
 

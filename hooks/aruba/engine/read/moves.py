@@ -13,7 +13,7 @@ from hooks.aruba.model.moves import MOVE_LABEL, MOVED, move_digest, moved_from, 
 from hooks.aruba.model.phases import API_VERSION
 from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.webhook_api.requests import Parent, Related
 
@@ -48,7 +48,7 @@ class Move(NamedTuple):
         return self.predecessor is not None and self.consented and self.predecessor.still_in_effect is not None
 
 
-async def read_move(kind: Kind, parent: Parent, settings: EngineSettings, kube: KubePort) -> Move | KubeFailure:
+async def read_move(kind: Kind, parent: Parent, settings: EngineSettings, kube: KubePort) -> Move:
     """Reads the predecessor or the successor. An object that takes no part in a rename needs no request."""
     meta = parent.metadata
     if HANDED_OVER in meta.annotations and (returning := await _read_return(kind, parent, kube)):
@@ -57,14 +57,14 @@ async def read_move(kind: Kind, parent: Parent, settings: EngineSettings, kube: 
         return await _read_successor(kind, parent, kube)
     if HANDED_OVER in meta.annotations and not read_status(parent).resource_id:  # restored before its prune
         move = await _read_successor(kind, parent, kube)
-        if isinstance(move, KubeFailure) or move.handed_over:
+        if move.handed_over:
             return move
     if kind.collection.cloud_names and MOVED_FROM not in meta.annotations:
         return await _read_renamed(kind, parent, kube)
     return await _read_predecessor(kind, parent, settings, kube)
 
 
-async def _read_predecessor(kind: Kind, parent: Parent, settings: EngineSettings, kube: KubePort) -> Move | KubeFailure:
+async def _read_predecessor(kind: Kind, parent: Parent, settings: EngineSettings, kube: KubePort) -> Move:
     meta = parent.metadata
     old_name = moved_from(meta) if MOVED_FROM in meta.annotations and not meta.deleting else None
     if old_name is None or (previous := read_status(parent)).text_of("resourceID") or previous.was_active:
@@ -74,40 +74,35 @@ async def _read_predecessor(kind: Kind, parent: Parent, settings: EngineSettings
     if (attempt := create_attempt(meta)).at is not None and not attempt.refused and not previous.replaced:
         return Move()  # it has asked for a resource of its own before it got the annotation
     raw = await kube.get_object(kind.names.plural, *old_name)
-    if isinstance(raw, KubeFailure):
-        return raw
     predecessor = OtherObject(kind, *old_name, raw)
     if previous.is_replaced(predecessor.id) and predecessor.still_in_effect is None:
         return Move()  # it has taken the resource, and a resize has deleted it
     new_name = ReferencedName(meta.namespace or "", meta.name)
-    consented = await _has_consented(predecessor, new_name, settings, kube)
-    return consented if isinstance(consented, KubeFailure) else Move(predecessor, consented)
+    return Move(predecessor, await _has_consented(predecessor, new_name, settings, kube))
 
 
-async def _read_return(kind: Kind, parent: Parent, kube: KubePort) -> Move | KubeFailure | None:
+async def _read_return(kind: Kind, parent: Parent, kube: KubePort) -> Move | None:
     """Returns the move with which the old object of a rename takes its resource back, if it asks for that."""
     meta = parent.metadata
     own = wrap_object(kind, {"metadata": meta.model_dump(mode="json"), "status": parent.status})
     if meta.deleting or own.returns_from is None:
         return None
     raw = await kube.get_object(kind.names.plural, *own.returns_from)
-    if raw is None or isinstance(raw, KubeFailure):
-        return raw
+    if raw is None:
+        return None
     holder = wrap_object(kind, raw)
     has_same_resource = bool(own.id) and holder.id == own.id and holder.still_in_effect is None
     has_passed_it_on = holder.recorded_value(HANDED_OVER) not in (None, meta.path)
     return Move(holder, consented=True, takes_back=True) if has_same_resource and not has_passed_it_on else None
 
 
-async def _read_renamed(kind: Kind, parent: Parent, kube: KubePort) -> Move | KubeFailure:
+async def _read_renamed(kind: Kind, parent: Parent, kube: KubePort) -> Move:
     """Finds the object that was renamed from the name of this one, until this one asks the cloud for a resource."""
     meta = parent.metadata
     if meta.deleting or read_status(parent).resource_id or create_attempt(meta).at is not None:
         return Move()
     name = ReferencedName(meta.namespace or "", meta.name)
     listed = await kube.list_objects(kind.names.plural, f"{MOVE_LABEL}={move_digest(name)}")
-    if isinstance(listed, KubeFailure):
-        return listed
     for other in (wrap_object(kind, raw) for raw in listed):
         has_resource = bool(other.id) and not (other.handed_over or other.allows_deletion)
         if has_resource and other.namespace == name.namespace and other.moved_from == name:
@@ -115,9 +110,7 @@ async def _read_renamed(kind: Kind, parent: Parent, kube: KubePort) -> Move | Ku
     return Move()
 
 
-async def _has_consented(
-    old: OtherObject, new: ReferencedName, settings: EngineSettings, kube: KubePort
-) -> bool | KubeFailure:
+async def _has_consented(old: OtherObject, new: ReferencedName, settings: EngineSettings, kube: KubePort) -> bool:
     """Whether the old object allows the move. Otherwise anybody who may adopt could take another team's resource.
 
     Its deletion counts as consent, unless it is protected.
@@ -127,17 +120,13 @@ async def _has_consented(
     if not old.deleting:
         return False
     namespace = await kube.get_namespace(old.namespace)
-    if isinstance(namespace, KubeFailure):
-        return namespace
     return not read_policies(old.meta, namespace_annotations(namespace), settings.default_policies).protected
 
 
-async def _read_successor(kind: Kind, parent: Parent, kube: KubePort) -> Move | KubeFailure:
+async def _read_successor(kind: Kind, parent: Parent, kube: KubePort) -> Move:
     """Finds the object that has the same resource. It counts even if `kubectl replace` has removed the record."""
     meta, resource_id = parent.metadata, read_status(parent).resource_id
     listed = await kube.list_objects(kind.names.plural, "")
-    if isinstance(listed, KubeFailure):
-        return listed
     others = [wrap_object(kind, raw) for raw in listed if raw["metadata"].get("uid") != meta.uid]
     record = recorded_value(meta, HANDED_OVER)
     holders = (other for other in others if other.id and other.id == resource_id and not other.handed_over)
@@ -152,9 +141,7 @@ def _has_unrelated_resource(other: OtherObject, resource_id: str) -> bool:
     return bool(other.id and resource_id) and other.id != resource_id and not other.has_replaced(resource_id)
 
 
-async def follow_rename(
-    current: OtherObject, recorded_ids: Collection[str], kube: KubePort
-) -> OtherObject | KubeFailure:
+async def follow_rename(current: OtherObject, recorded_ids: Collection[str], kube: KubePort) -> OtherObject:
     """Returns the object that a name stands for: its successor if it was renamed, else the named object.
 
     Anybody can write `moved-from`. So an object in another Namespace counts only if it has the old object's ID, or one
@@ -167,18 +154,18 @@ async def follow_rename(
             break
         selector = f"{MOVE_LABEL}={move_digest(current.key)}"
         listed = await kube.list_objects(current.kind.names.plural, selector)
-        if isinstance(listed, KubeFailure):
-            return listed
         found = (wrap_object(current.kind, raw) for raw in listed)
         successor = next((other for other in found if _is_successor(other, current, recorded_ids)), None)
         if successor is None:
             break
         # A list has only summaries, and the name may be in use again without the webhook call showing it yet.
         before, after = await kube.gather(_read_again(other, kube) for other in (current, successor))
-        if isinstance(before, KubeFailure) or (before.raw is not None and not before.handed_over):
+        if isinstance(before, KubeFailure):
+            raise RequestFailed(before)
+        if before.raw is not None and not before.handed_over:
             return before
         if isinstance(after, KubeFailure):
-            return after
+            raise RequestFailed(after)
         current = after
     return current
 
@@ -190,11 +177,15 @@ def _is_successor(other: OtherObject, old: OtherObject, recorded_ids: Collection
 
 
 async def _read_again(other: OtherObject, kube: KubePort) -> OtherObject | KubeFailure:
-    raw = await kube.get_shared(other.kind.names.plural, other.namespace, other.name)
-    return raw if isinstance(raw, KubeFailure) else OtherObject(other.kind, other.namespace, other.name, raw)
+    """A failure is a result here, because the successor is not needed if the old name is in use again."""
+    try:
+        raw = await kube.get_shared(other.kind.names.plural, other.namespace, other.name)
+    except RequestFailed as error:
+        return error.failure
+    return OtherObject(other.kind, other.namespace, other.name, raw)
 
 
-async def follow_references(references: Sequence[OtherObject], status: Raw, kube: KubePort) -> Related | KubeFailure:
+async def follow_references(references: Sequence[OtherObject], status: Raw, kube: KubePort) -> Related:
     """Returns the successors of these referenced objects, each under the name that the spec uses.
 
     The first pass of an object does not look, because most of what it lacks is just being applied too.
@@ -208,23 +199,17 @@ async def follow_references(references: Sequence[OtherObject], status: Raw, kube
     fields = ((item, name) for item in (status, *(other.status for other in references)) for name in item)
     recorded_ids = {value for item, name in fields if name.endswith(("ID", "IDs")) for value in ids_in(item, name)}
     for renamed in await kube.gather(_find_renamed(of_kind, kube) for of_kind in by_kind):
-        if isinstance(renamed, KubeFailure):
-            return renamed
         for other in renamed:
             successor = await follow_rename(other, recorded_ids, kube)
-            if isinstance(successor, KubeFailure):
-                return successor
             if successor.key != other.key and successor.raw is not None:
                 successors.setdefault(f"{other.kind}.{API_VERSION}", {})[str(other.key)] = successor.raw
     return successors
 
 
-async def _find_renamed(objects: Sequence[OtherObject], kube: KubePort) -> list[OtherObject] | KubeFailure:
+async def _find_renamed(objects: Sequence[OtherObject], kube: KubePort) -> list[OtherObject]:
     """Returns the objects that some object names in `moved-from`. They must be of one kind, which is listed once."""
     kind, digests = objects[0].kind, ",".join(sorted({move_digest(other.key) for other in objects}))
     listed = await kube.list_objects(kind.names.plural, f"{MOVE_LABEL} in ({digests})")
-    if isinstance(listed, KubeFailure):
-        return listed
     old_names = {wrap_object(kind, raw).moved_from for raw in listed}
     return [other for other in objects if other.key in old_names]
 

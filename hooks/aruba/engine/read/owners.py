@@ -13,7 +13,6 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references
 from hooks.common.kube_types.objects import Raw, raw_at
-from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.times import parse_time
 from hooks.common.webhook_api.requests import Parent
@@ -43,7 +42,7 @@ class Ancestor(NamedTuple):
 
 async def read_ancestors(
     kind: Kind, catalog: Catalog, parent: Parent, own_namespace: Raw | None, kube: KubePort
-) -> tuple[Ancestor, ...] | KubeFailure:
+) -> tuple[Ancestor, ...]:
     """Reads the ancestors live, outermost first. Returns nothing for an object that never requested a resource."""
     meta, previous = parent.metadata, read_status(parent)
     if not (previous.resource_id or previous.intent_recorded):
@@ -58,14 +57,11 @@ async def read_ancestors(
         ref = references.get(field.name) or _bound_reference(previous, field.name)
         ref = ref or _inherited_reference(inner, field.name)
         other = OtherObject(catalog[field.to.kind], *(ref or ("", "")), None)
-        owner = await _read_ancestor(other, ids.get(segment, ""), meta.namespace or "", own_namespace, kube)
-        if isinstance(owner, KubeFailure):
-            return owner
-        owners.append(owner)
+        owners.append(await _read_ancestor(other, ids.get(segment, ""), meta.namespace or "", own_namespace, kube))
     return tuple(reversed(owners))
 
 
-async def read_source(copy: OtherObject, catalog: Catalog, kube: KubePort) -> tuple[Ancestor, ...] | KubeFailure:
+async def read_source(copy: OtherObject, catalog: Catalog, kube: KubePort) -> tuple[Ancestor, ...]:
     """Reads the objects of the resources that a copy was made of, outermost first, such as a DBaaS and its database."""
     sources: list[Ancestor] = []
     for field, ref in named_references(copy.kind, copy.spec, copy.namespace):
@@ -74,35 +70,26 @@ async def read_source(copy: OtherObject, catalog: Catalog, kube: KubePort) -> tu
         for resource_id in copy.recorded_ids(field):
             named = OtherObject(catalog[field.to.kind], *ref, None)
             source = await _read_by_id(named, resource_id, copy, kube)
-            if isinstance(source, KubeFailure):
-                return source
             sources += [source] if source.verified else []
     return tuple(sorted(sources, key=lambda source: len(source.object.kind.collection.placeholders)))
 
 
-async def read_named_source(copy: OtherObject, catalog: Catalog, kube: KubePort) -> tuple[Ancestor, ...] | KubeFailure:
+async def read_named_source(copy: OtherObject, catalog: Catalog, kube: KubePort) -> tuple[Ancestor, ...]:
     """Reads the objects that a copy names in its own Namespace, although they may have lost the copied resource."""
     sources: list[Ancestor] = []
     for field, ref in named_references(copy.kind, copy.spec, copy.namespace):
         if field.source and field.to and ref.namespace == copy.namespace:
             named = OtherObject(catalog[field.to.kind], *ref, None)
-            source = await _read_ancestor(named, "", copy.namespace, None, kube)
-            if isinstance(source, KubeFailure):
-                return source
-            sources.append(source)
+            sources.append(await _read_ancestor(named, "", copy.namespace, None, kube))
     return tuple(sources)
 
 
-async def _read_by_id(
-    named: OtherObject, resource_id: str, copy: OtherObject, kube: KubePort
-) -> Ancestor | KubeFailure:
+async def _read_by_id(named: OtherObject, resource_id: str, copy: OtherObject, kube: KubePort) -> Ancestor:
     """Reads the named object, or else the one that has its resource now. Another Namespace needs a label too."""
     source = await _read_ancestor(named, resource_id, "", None, kube)
-    if isinstance(source, KubeFailure) or source.verified:
+    if source.verified:
         return source
     listed = await kube.list_objects(named.kind.names.plural, "")
-    if isinstance(listed, KubeFailure):
-        return listed
     labels = copy.metadata.get("labels") or {}
     for other in (wrap_object(named.kind, raw) for raw in listed):
         if copy.is_copy_of(other) and (other.namespace == copy.namespace or user_label(other.uid) in labels):
@@ -125,21 +112,15 @@ def _inherited_reference(inner: OtherObject | None, name: str) -> tuple[str, str
 
 async def _read_ancestor(
     stub: OtherObject, resource_id: str, own_ns_name: str, own_namespace: Raw | None, kube: KubePort
-) -> Ancestor | KubeFailure:
+) -> Ancestor:
     if not stub.name:
         return Ancestor(stub)
     raw = await kube.get_shared(stub.kind.names.plural, stub.namespace, stub.name)
-    if isinstance(raw, KubeFailure):
-        return raw
     other = await follow_rename(OtherObject(stub.kind, *stub.key, raw), {resource_id.lower()}, kube)
-    if isinstance(other, KubeFailure):
-        return other
     verified = bool(other.id) and resource_id.lower() in ("", other.id.lower())
     if other.raw is None or not (verified or other.namespace == own_ns_name):
         return Ancestor(stub)
     namespace = own_namespace if other.namespace == own_ns_name else await kube.get_namespace(other.namespace)
-    if isinstance(namespace, KubeFailure):
-        return namespace
     defaults = NO_ANNOTATIONS if other.namespace == own_ns_name else namespace_annotations(namespace)
     times = [parse_time(raw_at(item, "metadata.deletionTimestamp")) for item in (other.raw, namespace)]
     policies = read_policies(other.meta, defaults, NO_ANNOTATIONS)

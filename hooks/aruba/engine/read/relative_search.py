@@ -6,7 +6,6 @@ from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.relatives import RelativeFilter
 from hooks.aruba.model.annotations import OWNER_LABEL, user_label
 from hooks.aruba.model.kind import Kind
-from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 
 OWNERS_PER_LIST = 40
@@ -20,14 +19,14 @@ class RelativeSearch:
         self._kube = kube
         self._renamed = [renamed] if renamed else []
 
-    async def users(self, target: OtherObject, kinds: Sequence[Kind]) -> list[OtherObject] | KubeFailure:
+    async def users(self, target: OtherObject, kinds: Sequence[Kind]) -> list[OtherObject]:
         """Returns the objects of these kinds that use the target."""
         tests = [RelativeFilter(other).is_user for other in (target, *self._renamed)]
         return await self._find(kinds, f"{user_label(target.uid)}=true", tests)
 
     async def children(
         self, owners: Sequence[OtherObject], kinds: Sequence[Kind], *, only_blocking: bool = False
-    ) -> list[OtherObject] | KubeFailure:
+    ) -> list[OtherObject]:
         """Returns the children of owners of one kind. `only_blocking` omits those that may not block a deletion."""
         children: list[OtherObject] = []
         for start in range(0, len(owners), OWNERS_PER_LIST):
@@ -35,19 +34,14 @@ class RelativeSearch:
             label, uids = f"{OWNER_LABEL}{batch[0].kind.names.singular}", ",".join(owner.uid for owner in batch)
             filters = [RelativeFilter(owner) for owner in (*batch, *self._renamed)]
             tests = [item.is_blocking_child if only_blocking else item.is_child for item in filters]
-            found = await self._find(kinds, f"{label} in ({uids})" if batch[1:] else f"{label}={uids}", tests)
-            if isinstance(found, KubeFailure):
-                return found
-            children += found
+            children += await self._find(kinds, f"{label} in ({uids})" if batch[1:] else f"{label}={uids}", tests)
         return children
 
     async def _find(
         self, kinds: Sequence[Kind], selector: str, tests: Sequence[Callable[[OtherObject], bool]]
-    ) -> list[OtherObject] | KubeFailure:
+    ) -> list[OtherObject]:
         requests = (self._kube.list_objects(kind.names.plural, selector) for kind in kinds)
         candidates: list[OtherObject] = []
         for kind, listed in zip(kinds, await self._kube.gather(requests), strict=True):
-            if isinstance(listed, KubeFailure):
-                return listed
             candidates += (wrap_object(kind, raw) for raw in listed)
         return [other for other in candidates if any(test(other) for test in tests)]

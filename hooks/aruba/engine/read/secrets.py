@@ -13,7 +13,7 @@ from hooks.aruba.model.schema import SecretKey
 from hooks.common.advice import Advice, Subject
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, raw_at
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.webhook_api.requests import Parent
 
@@ -59,16 +59,17 @@ async def read_key(
 ) -> SecretRead:
     """Reads one key. A missing Secret and a Secret of another type give the same error, so that neither is revealed."""
     prefix = describe_key(field_name, key, namespace)
-    found = await kube.secret_value(namespace, key.name, key.key, types)
-    if found is None:
-        return _describe_missing(prefix, key, types, namespace)
-    if isinstance(found, KubeFailure):
-        if not found.permanent:
-            return SecretRead(error=f"{prefix}, which cannot be read: {found.text}", failure=found)
+    try:
+        found = await kube.secret_value(namespace, key.name, key.key, types)
+    except RequestFailed as error:
+        if not error.failure.permanent:
+            return SecretRead(error=f"{prefix}, which cannot be read: {error}", failure=error.failure)
         text = f"{prefix}, which the operator has no permission to read"
         if types == (USER_DATA,):
             return SecretRead(error=f"{text}: {CHART_ADVICE}")
-        return SecretRead(error=text, advice=advise_role_binding(namespace, found))
+        return SecretRead(error=text, advice=advise_role_binding(namespace, error.failure))
+    if found is None:
+        return _describe_missing(prefix, key, types, namespace)
     if not found.value.strip():  # a server would start without its user data, which cannot be added later
         return SecretRead(error=f"{prefix}, whose key is empty: set a value")
     version = found.version and f"{found.version}/{key.key}"

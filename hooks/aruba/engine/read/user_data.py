@@ -12,7 +12,7 @@ from hooks.aruba.model.marks import VARIABLE_TYPES
 from hooks.aruba.model.schema import BaseSpec, SecretKey
 from hooks.aruba.model.variables import PLAIN_RULE, Variable, describe_unused, substitute
 from hooks.common.kube_types.objects import dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.reconcile.ports import KubePort
 
 
@@ -111,9 +111,10 @@ async def _read_address(field_name: str, variable: Variable, namespace: str, kub
     """Reads the address like the key of a Secret. The server need not use it, so this is no reference of the kind."""
     assert variable.elasticIPReference is not None, "a variable has one source"
     name = variable.elasticIPReference.name
-    found = await kube.get_shared("elasticips", namespace, name)
-    if isinstance(found, KubeFailure):
-        return SecretRead(error=f"spec.{field_name} cannot be read: {found.text}", failure=found)
+    try:
+        found = await kube.get_shared("elasticips", namespace, name)
+    except RequestFailed as error:
+        return SecretRead(error=f"spec.{field_name} cannot be read: {error}", failure=error.failure)
     address = str(dig(found, "status", "address") or "")
     value = variable.encode(address.encode()) if address else None
     if value is None:

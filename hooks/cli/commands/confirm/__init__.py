@@ -17,6 +17,7 @@ from hooks.cli.commands.confirm.delay import may_ask_soon, wait_for_questions
 from hooks.cli.commands.confirm.output import print_answer, print_review, print_reviews_as_json, print_waiting
 from hooks.cli.commands.confirm.release import approve, has_gated_release, review_release
 from hooks.cli.commands.confirm.review import Answer, Change, Review, advised_consents, annotation_patch, review_object
+from hooks.cli.connection.cluster import if_readable
 from hooks.cli.objects.arguments import describe_scope, report_errors, run_with_objects
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.consents import is_waiting, waits_for_approval
@@ -160,8 +161,8 @@ async def _find_asking(reader: CachedReader, obj: ObjectView, path: Sequence[Key
     asking = []
     for key, entry in local_entries(obj):
         may_ask = is_component(key) or reader.objects.catalog.get(key.kind)
-        inner = await reader.get_view(key) if may_ask and entry.started and not entry.ready else None
-        if isinstance(inner, ObjectView) and inner.key not in path:
+        inner = await if_readable(reader.get_view(key)) if may_ask and entry.started and not entry.ready else None
+        if inner and inner.key not in path:
             asking += await _find_asking(reader, inner, (*path, obj.key))
     return asking
 

@@ -10,6 +10,7 @@ from hooks.aruba.model.remedies import USERS_ADVICE, advise_step
 from hooks.aruba.planning import ShadowObjects
 from hooks.aruba.planning.deletion import DeletionForecast, forecast_deletion
 from hooks.cli.commands.confirm.losses import Listed, Losses, describe_resource, list_billed
+from hooks.cli.connection.cluster import if_readable
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.object_client import CommandError
 from hooks.cli.objects.views import ObjectView
@@ -67,8 +68,8 @@ async def _copy_objects(reader: CachedReader, target: Key) -> tuple[ShadowObject
 
 async def _read_namespaces(reader: CachedReader, names: Iterable[str]) -> dict[str, Raw]:
     """Returns those that the user may read. Their annotations are the defaults of the policies."""
-    found = {name: await reader.get(Key("", "Namespace", "", name)) for name in sorted(names)}
-    return {name: raw for name, raw in found.items() if isinstance(raw, dict)}
+    found = {name: await if_readable(reader.get(Key("", "Namespace", "", name))) for name in sorted(names)}
+    return {name: raw for name, raw in found.items() if raw is not None}
 
 
 def _as_raw(other: OtherObject) -> Raw:

@@ -17,7 +17,6 @@ from hooks.cli.previews.component_report import build_report
 from hooks.cli.previews.components import find_rendered, open_planner
 from hooks.cli.previews.manifests import CannotPlan
 from hooks.cli.previews.output import PlanReport
-from hooks.common.kube_types.results import KubeFailure
 from hooks.component.model.component import Component
 from hooks.component.model.diff import HiddenFields, diff_lines
 from hooks.component.model.gate import waiting_release
@@ -43,7 +42,7 @@ async def plan_release(
     stored = await read_revision(cluster, component, waiting.release.as_revision)
     if not isinstance(stored, StoredManifests):
         notes = [f"only names are shown, because the manifests are not readable: {stored.text}"]
-        if isinstance(stored, KubeFailure) and stored.code == HTTPStatus.FORBIDDEN:
+        if stored.code == HTTPStatus.FORBIDDEN:
             notes = ["only names are shown", _NEEDS_MANIFESTS.format(*gate_secret_names(component.name))]
         return {"component": _build_short_report(component, waiting, [], notes)}
     try:

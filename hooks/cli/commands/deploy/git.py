@@ -11,7 +11,7 @@ from hooks.cli.components.fetching import SourceState, fetch_state
 from hooks.cli.connection.cluster import CommandClient
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import resolve_path
 
@@ -68,10 +68,11 @@ def _check_url(text: str) -> None:
 
 async def read_fetched(cluster: CommandClient, namespace: str, name: str) -> SourceState:
     """Returns the digest that Flux has fetched since the last run asked for it, or why there is none."""
-    live = await cluster.get_path(f"{collection_path(GIT_REPOSITORY, namespace)}/{name}")
+    try:
+        live = await cluster.get_path(f"{collection_path(GIT_REPOSITORY, namespace)}/{name}")
+    except RequestFailed as error:
+        return SourceState(message=Message(error.failure.text))
     source = f"GitRepository {namespace}/{name}"
-    if isinstance(live, KubeFailure):
-        return SourceState(message=Message(live.text))
     if live is None:
         return SourceState(message=Message(f"{source} was deleted"), failed=True)
     return fetch_state(live)

@@ -12,7 +12,7 @@ from hooks.cli.commands.deploy.waiting import EXIT_FAILED, wait_for_component
 from hooks.cli.components.chart_notes import read_notes
 from hooks.cli.components.live_edits import LiveEdits, find_live_edits
 from hooks.cli.components.verdict import default_timeout
-from hooks.cli.connection.cluster import CRD_API, CommandClient
+from hooks.cli.connection.cluster import CRD_API, CommandClient, if_readable
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.objects.component_lookup import component_path
 from hooks.cli.objects.keys import advise_command
@@ -67,8 +67,8 @@ async def follow_component(
 
 async def _read_result(cluster: CommandClient, path: str, *, is_new: bool) -> tuple[Raw | None, LiveEdits]:
     """Returns the Component and its live edits, as far as they can be read."""
-    live = await cluster.get_path(path)
-    if not isinstance(live, dict):
+    live = await if_readable(cluster.get_path(path))
+    if live is None:
         return None, LiveEdits()
     return live, LiveEdits() if is_new else await find_live_edits(cluster, live)
 
@@ -97,8 +97,8 @@ async def _find_kept_crds(cluster: CommandClient, before: Raw, after: Raw) -> li
         return {item["name"] for item in dig(component, "status", "inventory") or () if item.get("chartCrd")}
 
     dropped = sorted(chart_crds(before) - chart_crds(after)) if not dig(after, "spec", "kubeConfig") else []
-    found = [await cluster.get_path(path_of(CRD_API, "customresourcedefinitions", "", name)) for name in dropped]
-    return [name for name, crd in zip(dropped, found, strict=True) if isinstance(crd, dict)]
+    paths = {name: path_of(CRD_API, "customresourcedefinitions", "", name) for name in dropped}
+    return [name for name, path in paths.items() if await if_readable(cluster.get_path(path))]
 
 
 async def _print_notes(cluster: CommandClient, component: Raw) -> None:

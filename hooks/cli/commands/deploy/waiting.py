@@ -20,7 +20,7 @@ from hooks.common.advice import Message
 from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import one_line
 from hooks.common.times import format_duration
 from hooks.component.model.advisor import split_tokens
@@ -106,10 +106,10 @@ async def wait_for_component(
     progress = _ProgressPrinter(applied, started)
     while True:
         source = await read_source() if read_source else None
-        live, state = await cluster.get_path(path), None
+        live, state = await _poll(cluster, path), None
         now = clock.monotonic()
-        if isinstance(live, KubeFailure):
-            message = Message(live.text)
+        if isinstance(live, Message):
+            message = live
         elif live is None or dig(live, "metadata", "deletionTimestamp") or live["metadata"]["uid"] != meta["uid"]:
             return EXIT_FAILED, Message("the Component was deleted in the meantime")
         elif any(dig(live, "spec", field) != dig(applied, "spec", field) for field in ("digest", "values")):
@@ -135,6 +135,14 @@ async def wait_for_component(
             return EXIT_FAILED if state == State.ERROR else EXIT_TIMED_OUT, message.with_cause(cause)
         progress.print_waiting(Message(message.cause) if state else message, now)  # the result has the advice
         await clock.sleep(FIRST_POLL_INTERVAL if now - started < QUICK_POLLING else POLL_INTERVAL)
+
+
+async def _poll(cluster: CommandClient, path: str) -> Raw | Message | None:
+    """Returns the Component, or why the wait continues without it."""
+    try:
+        return await cluster.get_path(path)
+    except RequestFailed as error:
+        return Message(error.failure.text)
 
 
 def _find_result(live: Raw, message: Message, unchanged_for: timedelta) -> tuple[int, Message] | None:

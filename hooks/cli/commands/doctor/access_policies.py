@@ -12,7 +12,7 @@ from hooks.cli.inspection.finding import Finding, fail, not_checked, ok, warn
 from hooks.cli.installation.setup import InstallMethod, OperatorSetup
 from hooks.cli.installation.setup.steps import as_list
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.kube.transport import JSON
 from hooks.manifests.access import probe_message, probe_name
 
@@ -56,13 +56,13 @@ async def _check_definition(
     cluster: CommandClient, expected: Raw, settings: Sequence[PolicySetting], setup: OperatorSetup
 ) -> list[Finding]:
     name = expected["metadata"]["name"]
-    policy = await cluster.get_path(f"{ADMISSION_API}/validatingadmissionpolicies/{name}")
-    binding = await cluster.get_path(f"{ADMISSION_API}/validatingadmissionpolicybindings/{name}")
-    for result in (policy, binding):
-        if isinstance(result, KubeFailure):
-            return [not_checked(f"the policy {name}", result)]
+    try:
+        policy = await cluster.get_path(f"{ADMISSION_API}/validatingadmissionpolicies/{name}")
+        binding = await cluster.get_path(f"{ADMISSION_API}/validatingadmissionpolicybindings/{name}")
+    except RequestFailed as error:
+        return [not_checked(f"the policy {name}", error.failure)]
     risk = "so users may gain the operator's permissions"
-    if not (isinstance(policy, dict) and isinstance(binding, dict)):
+    if policy is None or binding is None:
         missing = f"the binding of the policy {name}" if policy else f"the policy {name}"
         return [fail(f"{missing} is missing, {risk}", setup.reinstall("To install it"))]
     own_variables = {setting.variable for setting in settings}
@@ -126,12 +126,13 @@ async def _probe(cluster: CommandClient, policy: str, probe: Raw) -> Finding:
     path = f"/apis/{probe['apiVersion']}/namespaces/default/{probe['kind'].lower()}s"
     content = probe | {"metadata": probe.get("metadata", {}) | {"name": probe_name(policy)}}
     for _ in range(PROBE_ATTEMPTS):
-        response = await cluster.send("POST", path, query={"dryRun": "All"}, content=content, media=JSON)
-        if isinstance(response, KubeFailure):
-            if probe_message(policy) in response.text:
+        try:
+            await cluster.send("POST", path, query={"dryRun": "All"}, content=content, media=JSON)
+        except RequestFailed as error:
+            if probe_message(policy) in error.failure.text:
                 return ok(probe_message(policy))
             step = f"repeat the command as a user who may create a {probe['kind']} in the Namespace default"
-            return warn(f"the effect of the policy {policy} not checked: {response.text}", step)
+            return warn(f"the effect of the policy {policy} not checked: {error}", step)
         await cluster.clock.sleep(1)
     text = f"the policy {policy} does not take effect, so users may gain the operator's permissions"
     return fail(text, "enable the admission plugin ValidatingAdmissionPolicy of the API server")

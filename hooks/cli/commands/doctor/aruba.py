@@ -13,7 +13,7 @@ from hooks.cli.commands.doctor.aruba_settings import check_aruba_settings
 from hooks.cli.commands.doctor.expected import ExpectedManifests
 from hooks.cli.commands.doctor.installation import check_installation
 from hooks.cli.commands.doctor.kind_groups import check_kind_groups, find_enabled_kinds
-from hooks.cli.connection.cluster import ARUBA_API, CommandClient
+from hooks.cli.connection.cluster import ARUBA_API, CommandClient, if_readable
 from hooks.cli.inspection.finding import Finding, not_checked, skip
 from hooks.cli.inspection.permissions import permissions_in
 from hooks.cli.inspection.settings_sources import SettingsSources
@@ -26,7 +26,7 @@ from hooks.manifests import metacontroller_rbac, webhooks_rbac
 
 
 async def serves_kinds(cluster: CommandClient) -> bool:
-    return bool(dig(await cluster.get_path(ARUBA_API), "resources"))
+    return bool(dig(await if_readable(cluster.get_path(ARUBA_API)), "resources"))
 
 
 def current_crds() -> list[Raw]:

@@ -7,7 +7,7 @@ from hooks.cli.commands.doctor.access_policies import ExpectedPolicies, PolicySe
 from hooks.cli.commands.doctor.component_objects import check_components, check_sap_operator
 from hooks.cli.commands.doctor.expected import ExpectedManifests
 from hooks.cli.commands.doctor.installation import InstalledOperator, check_installation
-from hooks.cli.connection.cluster import CommandClient, meta, path_name
+from hooks.cli.connection.cluster import CommandClient, if_readable, is_absent, meta, path_name
 from hooks.cli.inspection.component_settings import check_settings
 from hooks.cli.inspection.finding import Finding, fail, not_checked, ok, warn
 from hooks.cli.inspection.flux_access import check_flux_access
@@ -18,7 +18,7 @@ from hooks.cli.installation.setup import OperatorSetup, Step
 from hooks.cli.installation.setup.steps import as_list
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.common.text import list_first
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.manifests import crds as current_crds
@@ -31,7 +31,7 @@ from hooks.component.settings import Settings
 
 async def serves_kinds(cluster: CommandClient) -> bool:
     """Other operators of SAP have kinds in the same API group."""
-    resources = dig(await cluster.get_path(f"/apis/{API_VERSION}"), "resources") or ()
+    resources = dig(await if_readable(cluster.get_path(f"/apis/{API_VERSION}")), "resources") or ()
     return any(dig(resource, "kind") == "Component" for resource in resources)
 
 
@@ -48,9 +48,7 @@ async def check_operator(cluster: CommandClient, http: AsyncClient, namespace: s
     else:
         loaded, findings = await check_settings(cluster, installed.setup)
     settings = loaded or Settings(namespace=installed.found_namespace or installed.namespace)
-    with cluster.progress.display():
-        listed = await cluster.list_items(f"/apis/{API_VERSION}/components", slim=True)
-    items = listed if isinstance(listed, list) else []
+    items, unlisted = await _list_components(cluster)
     findings += await _check_own_permissions(cluster, installed, settings)
     for policies in _expected_policies(loaded):
         findings += await check_access_policies(cluster, policies, installed.setup)
@@ -63,19 +61,28 @@ async def check_operator(cluster: CommandClient, http: AsyncClient, namespace: s
             findings += await check_teams(cluster, loaded.default_service_account, installed.account, items)
         if loaded and not loaded.default_service_account:
             findings += await _check_without_default_account(cluster, installed.account, items)
-    is_key_used = isinstance(listed, KubeFailure) or any(dig(item, "status", "keyFingerprint") for item in items)
+    is_key_used = unlisted is not None or any(dig(item, "status", "keyFingerprint") for item in items)
     is_assumed = not installed.found_namespace
     findings.append(
         await _check_random_key(cluster, settings.namespace, is_unused=not is_key_used, is_assumed=is_assumed)
     )
     is_managing = bool(installed.controllers.base_urls) and settings.mode == "manage"
     findings += check_sap_operator(installed.workloads, items, is_managing)
-    if isinstance(listed, KubeFailure):
-        findings.append(not_checked("Components", listed))
+    if unlisted:
+        findings.append(unlisted)
     else:
         findings += installed.explain_progress(check_components(items, cluster.now()))
     for finding in (*findings, *installed.check_rate_limits({"Component": len(items)})):
         yield finding
+
+
+async def _list_components(cluster: CommandClient) -> tuple[list[Raw], Finding | None]:
+    """Returns the Components, or none and the finding that they cannot be listed."""
+    try:
+        with cluster.progress.display():
+            return await cluster.list_items(f"/apis/{API_VERSION}/components", slim=True) or [], None
+    except RequestFailed as error:
+        return [], not_checked("Components", error.failure)
 
 
 def _expected_policies(settings: Settings | None) -> Iterator[ExpectedPolicies]:
@@ -132,8 +139,8 @@ async def _check_impersonation(
     fix = _allow_namespaces(setup, sorted({namespace for namespace, _ in accounts}))
     findings = await check_permissions(cluster, "the operator (for impersonation)", account, required, fix)
     path = "/api/v1/namespaces/{}/serviceaccounts/{}"
-    live = await run_concurrently(cluster.get_path(path.format(*item)) for item in accounts)
-    if absent := ["/".join(item) for item, raw in zip(accounts, live, strict=True) if raw is None]:
+    are_absent = await run_concurrently(is_absent(cluster.get_path(path.format(*item))) for item in accounts)
+    if absent := ["/".join(item) for item, is_missing in zip(accounts, are_absent, strict=True) if is_missing]:
         message = f"Components use ServiceAccounts that do not exist: {list_first(absent)}"
         findings.append(warn(message, "create them with their roles, or correct spec.serviceAccountName"))
     return findings
@@ -141,7 +148,7 @@ async def _check_impersonation(
 
 async def _find_deleting_namespaces(cluster: CommandClient, components: list[Raw]) -> set[str]:
     names = sorted({meta(item)["namespace"] for item in components if meta(item).get("deletionTimestamp")})
-    live = await run_concurrently(cluster.get_path(f"/api/v1/namespaces/{name}") for name in names)
+    live = await run_concurrently(if_readable(cluster.get_path(f"/api/v1/namespaces/{name}")) for name in names)
     return {name for name, raw in zip(names, live, strict=True) if dig(raw, "metadata", "deletionTimestamp")}
 
 
@@ -165,7 +172,7 @@ async def _check_without_default_account(
     """Names the Components that get the permissions of an operator which is no administrator."""
     identity_fields = ("serviceAccountName", "kubeConfig")
     no_account = [path_name(item) for item in items if not any(dig(item, "spec", field) for field in identity_fields)]
-    if not no_account or await review_access(cluster, account, Permission("*", "*", "*")) is not False:
+    if not no_account or await if_readable(review_access(cluster, account, Permission("*", "*", "*"))) is not False:
         return []
     text = f"Components without a ServiceAccount have only the operator's limited permissions: {list_first(no_account)}"
     return [warn(text, "set default-service-account (docs/operate/teams.md)")]
@@ -174,9 +181,10 @@ async def _check_without_default_account(
 async def _check_random_key(cluster: CommandClient, namespace: str, *, is_unused: bool, is_assumed: bool) -> Finding:
     """`is_assumed`: the operator was not found in `namespace`, so its Secret may be in another Namespace."""
     name = f"Secret {namespace}/{KEY_SECRET}"
-    raw = await cluster.get_path(f"/api/v1/namespaces/{namespace}/secrets/{KEY_SECRET}")
-    if isinstance(raw, KubeFailure):
-        return not_checked(name, raw)
+    try:
+        raw = await cluster.get_path(f"/api/v1/namespaces/{namespace}/secrets/{KEY_SECRET}")
+    except RequestFailed as error:
+        return not_checked(name, error.failure)
     if raw is None and is_unused:
         return ok(f"{name} is created when a template first uses a random function")
     if raw is None and is_assumed:

@@ -5,15 +5,15 @@ from types import MappingProxyType
 from typing import Any, NamedTuple
 
 from hooks.cli.commands.doctor.expected import ExpectedManifests
-from hooks.cli.connection.cluster import CRD_API, METACONTROLLER_API, CommandClient, meta
+from hooks.cli.connection.cluster import CRD_API, METACONTROLLER_API, CommandClient, is_absent, meta
 from hooks.cli.inspection import remedies
-from hooks.cli.inspection.finding import Finding, fail, merge_by_fix, not_checked, ok, skip, warn
+from hooks.cli.inspection.finding import Finding, fail, merge_by_fix, not_checked, ok, read_for_check, skip, warn
 from hooks.cli.inspection.metacontroller import apply_crds
 from hooks.cli.installation.setup import InstallMethod, OperatorSetup, Step
 from hooks.cli.installation.webhooks import webhook_url
 from hooks.common.advice import Subject, Tool
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.kube_types.tool_keys import MANAGED_BY
 from hooks.common.times import parse_duration
 from hooks.common.webhook_api.controller import decorated_plurals
@@ -36,15 +36,17 @@ async def check_controllers(
     cluster: CommandClient, expected: ExpectedManifests, setup: OperatorSetup
 ) -> ControllerReport:
     """Returns one finding for all controllers that match this version, and one for each fix that the others need."""
-    crd = await cluster.get_path(f"{CRD_API}/customresourcedefinitions/compositecontrollers.metacontroller.k8s.io")
-    if crd is None and setup.method is InstallMethod.LOCAL:
+    crd_path = f"{CRD_API}/customresourcedefinitions/compositecontrollers.metacontroller.k8s.io"
+    lacks_crd = await is_absent(cluster.get_path(crd_path))
+    if lacks_crd and setup.method is InstallMethod.LOCAL:
         return ControllerReport([skip("CompositeControllers not checked: local mode has them built in")])
     fix = setup.restore_controllers()
-    if crd is None:
+    if lacks_crd:
         return ControllerReport([fail("Metacontroller's CRD compositecontrollers is missing", apply_crds(), fix)])
-    controllers = await cluster.list_items(f"{METACONTROLLER_API}/compositecontrollers")
-    if not isinstance(controllers, list):
-        return ControllerReport([not_checked("CompositeControllers", controllers)])
+    listing = cluster.list_items(f"{METACONTROLLER_API}/compositecontrollers")
+    controllers = await read_for_check(listing, "CompositeControllers")
+    if isinstance(controllers, Finding):
+        return ControllerReport([controllers])
     results = {plural: _check_controller(expected, plural, controllers, setup, fix) for plural in expected.kinds}
     bases = [base for base, _ in results.values() if base]
     problems = {f"{plural}.{expected.names.group}": finding for plural, (_, finding) in results.items() if finding}
@@ -65,9 +67,10 @@ async def _check_decorators(
     if not own:
         return []
     decorated = decorated_plurals(own[0])
-    decorators = await cluster.list_items(f"{METACONTROLLER_API}/decoratorcontrollers")
-    if not isinstance(decorators, list):
-        return [not_checked("DecoratorControllers", decorators)]
+    listing = cluster.list_items(f"{METACONTROLLER_API}/decoratorcontrollers")
+    decorators = await read_for_check(listing, "DecoratorControllers")
+    if isinstance(decorators, Finding):
+        return [decorators]
     wake_url = webhook_url(dig(own[0], "spec", "hooks", "sync")).removesuffix("/sync") + "/wake"
     calling = (item for item in decorators if webhook_url(dig(item, "spec", "hooks", "sync")) == wake_url)
     reported = {dig(kind, "resource") for item in calling for kind in dig(item, "spec", "resources") or ()}
@@ -82,9 +85,10 @@ async def _check_flux(cluster: CommandClient, controller: Raw, fix: Step) -> lis
     """Checks that the chart was last installed with the kinds of Flux that the cluster serves now."""
     if dig(controller, "metadata", "labels", MANAGED_BY) != "Helm":
         return []  # only the chart has DecoratorControllers for them
-    discovery = await cluster.get_path(f"/apis/{FLUX_API_VERSION}")
-    if isinstance(discovery, KubeFailure):
-        return [not_checked("the kinds of Flux", discovery)]
+    try:
+        discovery = await cluster.get_path(f"/apis/{FLUX_API_VERSION}")
+    except RequestFailed as error:
+        return [not_checked("the kinds of Flux", error.failure)]
     plurals = {kind.plural for kind in flux.KINDS}
     served = plurals & {dig(kind, "name") for kind in dig(discovery, "resources") or ()}
     decorated, findings = plurals & decorated_plurals(controller), []

@@ -10,14 +10,14 @@ from hooks.cli.inspection.finding import Finding, fail, merge_by_fix, not_checke
 from hooks.cli.installation.setup import OperatorSetup, Step
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.common.text import list_first
 
 
 async def check_crds(cluster: CommandClient, expected: ExpectedManifests, setup: OperatorSetup) -> list[Finding]:
     """Returns one finding for all CRDs that match this version, and one for each fix that the others need."""
     desired = {crd["metadata"]["name"]: crd for crd in expected.crds}
-    found = await asyncio.gather(*(cluster.get_path(f"{CRD_API}/customresourcedefinitions/{name}") for name in desired))
+    found = await asyncio.gather(*(_read_crd(cluster, name) for name in desired))
     if all(isinstance(live, KubeFailure) for live in found):
         return [not_checked("CRDs", next(live for live in found if isinstance(live, KubeFailure)))]
     fix = setup.reinstall_crds("To install the CRDs of this version", expected.groups)
@@ -41,6 +41,14 @@ async def check_crds(cluster: CommandClient, expected: ExpectedManifests, setup:
     count = f"{matching} of {len(desired)}" if problems else f"all {len(desired)}"
     summary = [ok(f"CRDs: {count} are established and match this version")] if matching else []
     return [*summary, *merge_by_fix(problems)]
+
+
+async def _read_crd(cluster: CommandClient, name: str) -> Raw | KubeFailure | None:
+    """A failure is a result too, because the other CRDs are still checked."""
+    try:
+        return await cluster.get_path(f"{CRD_API}/customresourcedefinitions/{name}")
+    except RequestFailed as error:
+        return error.failure
 
 
 def _find_newer_crds(pairs: list[tuple[Raw, Raw | KubeFailure | None]], version: str) -> list[str]:

@@ -13,7 +13,7 @@ from hooks.cli.objects.views import parse_object
 from hooks.common.advice.remedies import CONFIRM
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 
 
 def shares_any_crd(crds: Sequence[Raw], older: Sequence[Raw]) -> bool:
@@ -33,10 +33,11 @@ async def check_downgrade(cluster: CommandClient, crds: Sequence[Raw], older: Se
         spec, old = crd["spec"], older_by_name.get(crd["metadata"]["name"])
         kind = spec["names"]["kind"]
         path = f"/apis/{spec['group']}/{spec['versions'][0]['name']}/{spec['names']['plural']}"
-        with cluster.progress.display():
-            items = await cluster.list_items(path)
-        if isinstance(items, KubeFailure):
-            findings.append(not_checked(f"{kind} objects", items))
+        try:
+            with cluster.progress.display():
+                items = await cluster.list_items(path)
+        except RequestFailed as error:
+            findings.append(not_checked(f"{kind} objects", error.failure))
             continue
         findings += (finding for item in items or () for finding in _check_object(item, crd, old, catalog))
     for finding in findings or [ok("the older version can read all objects")]:

@@ -86,7 +86,7 @@ async def _check_held_objects(cluster: CommandClient, chart: OperatorChart, valu
 async def _read_values(cluster: CommandClient, setup: OperatorSetup) -> Raw:
     """Returns the values in effect. Without a Helm release, these are the settings and the recorded restrictions."""
     path = f"{CRD_API}/customresourcedefinitions/{setup.chart.main_kind}"
-    crd = require(await cluster.get_path(path), f"cannot read the CRD {setup.chart.main_kind}")
+    crd = await require(cluster.get_path(path), f"cannot read the CRD {setup.chart.main_kind}")
     # A chart that does not install the CRDs leaves the record of an earlier release unchanged.
     is_outdated = setup.release is not None and not setup.manages_crds
     recorded = {} if is_outdated else recorded_restrictions(crd) or {}
@@ -97,7 +97,7 @@ async def _read_values(cluster: CommandClient, setup: OperatorSetup) -> Raw:
 async def _read_settings(cluster: CommandClient, setup: OperatorSetup) -> Raw:
     """Returns the settings of the running operator that have a value of the same name in the chart."""
     chart = setup.chart
-    workloads = require(await list_workloads(cluster), "cannot list the workloads")
+    workloads = await require(list_workloads(cluster), "cannot list the workloads")
     workload = find_webhooks_workload(workloads or (), setup)
     if workload is None:
         return {}

@@ -1,7 +1,7 @@
 """The checks that are the same for all operators: Kubernetes API, CRDs, controllers, Metacontroller, webhooks."""
 
 import asyncio
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Awaitable, Iterable, Iterator, Mapping, Sequence
 from http import HTTPStatus
 from typing import NamedTuple
 
@@ -11,7 +11,7 @@ from hooks.cli.commands.doctor.crds import check_crds
 from hooks.cli.commands.doctor.expected import ExpectedManifests
 from hooks.cli.commands.doctor.rate_limits import KindLoad, check_limits
 from hooks.cli.commands.doctor.webhook_server import ServerReport, check_server
-from hooks.cli.connection.cluster import METACONTROLLER_API, CommandClient
+from hooks.cli.connection.cluster import METACONTROLLER_API, CommandClient, if_readable
 from hooks.cli.inspection.finding import Finding, Level, fail, not_checked, ok, skip, warn
 from hooks.cli.inspection.metacontroller import MetacontrollerReport, check_metacontroller
 from hooks.cli.inspection.permissions import Permission, check_permissions
@@ -21,10 +21,10 @@ from hooks.cli.installation.setup import InstallMethod, OperatorSetup, Step, fin
 from hooks.cli.installation.setup.detection import PART_OF, find_webhooks_workload, runs_local_mode
 from hooks.cli.installation.setup.remedies import RESTART, RUN_BOTH_LOCALLY
 from hooks.cli.installation.setup.steps import install, read_log
-from hooks.cli.installation.workloads import Workload, find_predecessors, list_workloads
+from hooks.cli.installation.workloads import Workload, find_predecessors, list_workloads, survey_workloads
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 
 
 class InstalledOperator(NamedTuple):
@@ -110,12 +110,14 @@ async def check_installation(
     cluster: CommandClient, http: AsyncClient, expected: ExpectedManifests, namespace: str
 ) -> tuple[list[Finding], InstalledOperator | None]:
     """Runs the shared checks. Returns None as the operator if the API does not respond, or if it is not installed."""
-    version = await cluster.get_path("/version")
-    if not isinstance(version, dict):
-        reason = "there is no Kubernetes API at this address" if version is None else version.text
+    try:
+        version, reason = await cluster.get_path("/version"), "there is no Kubernetes API at this address"
+    except RequestFailed as error:
+        version, reason = None, error.failure.text
+    if version is None:
         return [fail(f"{cluster.server}: {reason}", "check the server and the credentials in the kubeconfig")], None
     api_ok = ok(f"the Kubernetes API responds: {version.get('gitVersion', 'unknown version')} at {cluster.server}")
-    setup, workloads = await find_setup(cluster, expected.chart), await list_workloads(cluster)
+    setup, workloads = await find_setup(cluster, expected.chart), await survey_workloads(cluster)
     if _is_absent(setup, workloads):
         return [await _report_absent(cluster, [setup])], None
     listed = workloads if isinstance(workloads, list) else []
@@ -145,25 +147,29 @@ def _find_namespace(servers: Sequence[ServerReport], setup: OperatorSetup) -> st
 
 async def check_may_read_installation(cluster: CommandClient) -> Finding | None:
     """Returns the only finding for a user who may read neither of the lists that lead to an operator."""
-    controllers = await cluster.list_items(f"{METACONTROLLER_API}/compositecontrollers", slim=True)
-    if not (_is_forbidden(controllers) and _is_forbidden(await list_workloads(cluster))):
+    controllers = cluster.list_items(f"{METACONTROLLER_API}/compositecontrollers", slim=True)
+    if not (await _is_forbidden(controllers) and await _is_forbidden(list_workloads(cluster))):
         return None
     text = "`doctor` needs a cluster administrator: you have no permission to read the installation"
     return warn(text, "to check your own objects, use the commands `tree` and `why`")
 
 
-def _is_forbidden(result: object) -> bool:
-    return isinstance(result, KubeFailure) and result.code == HTTPStatus.FORBIDDEN
+async def _is_forbidden(read: Awaitable[object]) -> bool:
+    try:
+        await read
+    except RequestFailed as error:
+        return error.failure.code == HTTPStatus.FORBIDDEN
+    return False
 
 
 async def check_any_is_installed(cluster: CommandClient, charts: Iterable[OperatorChart]) -> Finding | None:
     """Returns the only finding for a cluster that has none of these operators."""
-    if not isinstance(await cluster.get_path("/version"), dict):
+    if await if_readable(cluster.get_path("/version")) is None:
         return None
     setups = [await find_setup(cluster, chart) for chart in charts]
     if any(setup.method is not InstallMethod.NONE for setup in setups):
         return None
-    workloads = await list_workloads(cluster)
+    workloads = await survey_workloads(cluster)
     return await _report_absent(cluster, setups) if all(_is_absent(setup, workloads) for setup in setups) else None
 
 
@@ -187,10 +193,10 @@ async def _check_ambiguous_names(cluster: CommandClient, expected: ExpectedManif
     A group that does not respond is skipped, as kubectl does.
     """
     own_group = expected.names.group
-    groups = dig(await cluster.get_path("/apis"), "groups") or ()
+    groups = dig(await if_readable(cluster.get_path("/apis")), "groups") or ()
     other_groups = [group for group in groups if dig(group, "name") != own_group]
     versions = [str(dig(group, "preferredVersion", "groupVersion")) for group in other_groups]
-    served = await asyncio.gather(*(cluster.get_path(f"/apis/{version}") for version in versions))
+    served = await asyncio.gather(*(if_readable(cluster.get_path(f"/apis/{version}")) for version in versions))
     findings = []
     for plural in (crd["spec"]["names"]["plural"] for crd in expected.crds):
         clashes = [

@@ -8,7 +8,7 @@ from hooks.aruba.model.groups import parse_groups
 from hooks.aruba.model.marks import SECRETS_ROLE
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.commands.doctor.installation import InstalledOperator
-from hooks.cli.connection.cluster import CommandClient, meta
+from hooks.cli.connection.cluster import CommandClient, if_readable, meta
 from hooks.cli.inspection.finding import Finding, fail, merge_by_fix, not_checked, ok, warn
 from hooks.cli.inspection.settings_sources import read_sources
 from hooks.cli.installation.controllers import CONTROLLERS, is_kept_by_helm
@@ -17,7 +17,7 @@ from hooks.cli.installation.setup import OperatorSetup, find_setup
 from hooks.cli.installation.setup.detection import find_webhooks_workload
 from hooks.cli.installation.workloads import Workload, list_workloads
 from hooks.common.kube_types.objects import dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 
 SECRET_ACCESS_OBJECTS = (
     ("ClusterRole", "rbac.authorization.k8s.io/v1/clusterroles", SECRETS_ROLE),
@@ -31,8 +31,8 @@ async def find_enabled_kinds(cluster: CommandClient, catalog: Catalog) -> Catalo
 
     Helm keeps the controllers of a group that is disabled, so they count only if the operator's setting has the group.
     """
-    found = await cluster.list_items(CONTROLLERS)
-    if not isinstance(found, list):
+    found = await if_readable(cluster.list_items(CONTROLLERS))
+    if found is None:
         return await cluster.served_kinds(catalog)
     group_of = {f"{kind.names.plural}.{GROUP}": kind.group for kind in catalog if kind.group}
     controllers = [(group_of[name], item) for item in found if (name := meta(item).get("name")) in group_of]
@@ -44,8 +44,8 @@ async def find_enabled_kinds(cluster: CommandClient, catalog: Catalog) -> Catalo
 
 
 async def _find_webhooks(cluster: CommandClient) -> Workload | None:
-    workloads = await list_workloads(cluster)
-    return find_webhooks_workload(workloads, await find_setup(cluster, ARUBA)) if isinstance(workloads, list) else None
+    workloads = await if_readable(list_workloads(cluster))
+    return None if workloads is None else find_webhooks_workload(workloads, await find_setup(cluster, ARUBA))
 
 
 async def check_kind_groups(
@@ -78,10 +78,13 @@ async def _check_secret_access(cluster: CommandClient, setup: OperatorSetup) -> 
     values, edit = {"admission.connectionSecrets.enabled": "true"}, "add the resource metacontroller/secrets"
     problems = {}
     for text, path, name in SECRET_ACCESS_OBJECTS:
-        live, title = await cluster.get_path(f"/apis/{path}/{name}"), f"{text} {name}"
-        if isinstance(live, KubeFailure):
-            problems[title] = not_checked(title, live)
-        elif live is None:
+        title = f"{text} {name}"
+        try:
+            live = await cluster.get_path(f"/apis/{path}/{name}")
+        except RequestFailed as error:
+            problems[title] = not_checked(title, error.failure)
+            continue
+        if live is None:
             fix = setup.change("To install it", values, edit)
             problems[title] = warn(f"the {title} for connection Secrets is missing", fix)
     return merge_by_fix(problems)

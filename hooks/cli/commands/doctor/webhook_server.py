@@ -9,15 +9,15 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.cli.commands.doctor.readiness import check_readyz, fetch_url
-from hooks.cli.connection.cluster import CommandClient
-from hooks.cli.inspection.finding import Finding, Level, fail, not_checked, ok, skip, warn
+from hooks.cli.connection.cluster import CommandClient, if_readable
+from hooks.cli.inspection.finding import Finding, Level, fail, not_checked, ok, read_for_check, skip, warn
 from hooks.cli.installation.setup import OperatorSetup
 from hooks.cli.installation.setup.steps import describe_pods, read_log
 from hooks.cli.installation.webhooks import ServiceAddress, find_selected_workload, parse_service_url
 from hooks.cli.installation.workloads import Workload
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.kube.responses import json_body
 
 
@@ -40,9 +40,13 @@ async def check_server(
         hint = "check that the URL in the CompositeControllers points to the webhooks"
         findings, peers = check_readyz(url, response, hint, setup)
         return ServerReport(findings, peers=peers)
-    raw = await cluster.get_path(service.api_path)
-    if not isinstance(raw, dict):
-        return ServerReport([_report_missing_service(service, raw, setup)], service=service)
+    try:
+        raw = await cluster.get_path(service.api_path)
+    except RequestFailed as error:
+        return ServerReport([not_checked(f"Service {service.path}", error.failure)], service=service)
+    if raw is None:
+        text = f"Service {service.path}, which the CompositeControllers call, does not exist"
+        return ServerReport([fail(text, setup.reinstall("To restore it"))], service=service)
     workload = find_selected_workload(raw, service, workloads)
     setup = setup._replace(workload=workload or setup.workload)
     findings = [*_check_port(raw, service, setup), _check_replicas(setup, service)]
@@ -50,7 +54,10 @@ async def check_server(
         return ServerReport(findings, workload, service)
     findings += await _check_endpoints(cluster, service, setup)
     target = await _find_metrics_service(cluster, service) or service
-    response = await cluster.request("GET", f"{target.proxy_path}/readyz")
+    try:
+        response = await cluster.request("GET", f"{target.proxy_path}/readyz")
+    except RequestFailed as error:
+        response = error.failure
     unreached = isinstance(response, KubeFailure) or (response.is_server_error and "ready" not in json_body(response))
     if unreached and target != service and all(finding.level in (Level.OK, Level.SKIP) for finding in findings):
         message = f"/readyz not checked: the Pods are ready, but the API server cannot reach Service {target.path}"
@@ -66,16 +73,9 @@ async def check_server(
 async def _find_metrics_service(cluster: CommandClient, service: ServiceAddress) -> ServiceAddress | None:
     """Returns the metrics Service, which serves `/readyz` to any client. The webhook port may refuse us."""
     name = f"{service.name}-metrics"
-    raw = await cluster.get_path(f"/api/v1/namespaces/{service.namespace}/services/{name}")
+    raw = await if_readable(cluster.get_path(f"/api/v1/namespaces/{service.namespace}/services/{name}"))
     port = dig(raw, "spec", "ports", 0, "port")
     return ServiceAddress(service.namespace, name, port, "http") if isinstance(port, int) else None
-
-
-def _report_missing_service(service: ServiceAddress, failure: KubeFailure | None, setup: OperatorSetup) -> Finding:
-    if failure is not None:
-        return not_checked(f"Service {service.path}", failure)
-    fix = setup.reinstall("To restore it")
-    return fail(f"Service {service.path}, which the CompositeControllers call, does not exist", fix)
 
 
 def _check_port(raw: Raw, service: ServiceAddress, setup: OperatorSetup) -> Iterator[Finding]:
@@ -87,9 +87,10 @@ def _check_port(raw: Raw, service: ServiceAddress, setup: OperatorSetup) -> Iter
 
 async def _check_endpoints(cluster: CommandClient, service: ServiceAddress, setup: OperatorSetup) -> list[Finding]:
     path = f"/apis/discovery.k8s.io/v1/namespaces/{service.namespace}/endpointslices"
-    slices = await cluster.list_items(path, f"kubernetes.io/service-name={service.name}")
-    if not isinstance(slices, list):
-        return [not_checked(f"endpoints of Service {service.path}", slices)]
+    listing = cluster.list_items(path, f"kubernetes.io/service-name={service.name}")
+    slices = await read_for_check(listing, f"endpoints of Service {service.path}")
+    if isinstance(slices, Finding):
+        return [slices]
     endpoints = [endpoint for item in slices for endpoint in dig(item, "endpoints") or ()]
     ready = sum(dig(endpoint, "conditions", "ready") is not False for endpoint in endpoints)
     if ready:

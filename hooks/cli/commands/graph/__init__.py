@@ -26,7 +26,7 @@ from hooks.cli.output.formatting import print_stderr
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 
 
 def run(args: Namespace) -> int:
@@ -62,10 +62,17 @@ async def build_graph(reader: CachedReader, namespace: str = "") -> ObjectGraph:
     ends = {end for edge in edges for end in edge[:2] if isinstance(end, Key)}
     for end in sorted(ends - set(nodes), key=display_order):
         failure = listing.failures.get(end.kind) if namespace in ("", end.namespace) else None
-        found = failure or await reader.get(end)
-        nodes[end] = MISSING if found is None else UNREADABLE if isinstance(found, KubeFailure) else _phase(end, found)
+        nodes[end] = UNREADABLE if failure else await _read_phase(reader, end)
     ordered = {key: nodes[key] for key in sorted(nodes, key=display_order)}
     return ObjectGraph(ordered, sort_edges(edges), listing.problems)
+
+
+async def _read_phase(reader: CachedReader, key: Key) -> str:
+    try:
+        found = await reader.get(key)
+    except RequestFailed:
+        return UNREADABLE
+    return MISSING if found is None else _phase(key, found)
 
 
 def _phase(key: Key, item: Raw) -> str:

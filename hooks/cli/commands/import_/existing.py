@@ -2,6 +2,7 @@
 
 import os
 from argparse import Namespace
+from contextlib import suppress
 
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import API_VERSION
@@ -10,7 +11,7 @@ from hooks.cli.connection.kubeconfigs import find_kubeconfigs
 from hooks.common.clock import SystemClock
 from hooks.common.http import InvalidURL
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.kube import KubeconfigError
 
 
@@ -29,8 +30,9 @@ async def namespace_exists(name: str, args: Namespace) -> bool | None:
     except (KubeconfigError, InvalidURL):  # `read_existing` has reported it
         return None
     async with client:
-        found = await CommandClient(client, SystemClock()).get_path(f"/api/v1/namespaces/{name}")
-    return None if isinstance(found, KubeFailure) else found is not None
+        with suppress(RequestFailed):
+            return await CommandClient(client, SystemClock()).get_path(f"/api/v1/namespaces/{name}") is not None
+    return None
 
 
 async def read_existing(catalog: Catalog, args: Namespace) -> tuple[Catalog, list[Raw], str]:

@@ -2,19 +2,19 @@
 
 from __future__ import annotations
 
-from hooks.cli.connection.cluster import CommandClient
+from hooks.cli.connection.cluster import CommandClient, if_readable, is_absent
 from hooks.cli.inspection.finding import Level
 from hooks.cli.inspection.flux_access import check_flux_access
 from hooks.cli.installation import operators
 from hooks.cli.installation.setup import find_setup
 from hooks.cli.installation.setup.detection import find_webhooks_workload
-from hooks.cli.installation.workloads import list_workloads
+from hooks.cli.installation.workloads import survey_workloads
 from hooks.cli.output.formatting import print_stderr
 from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.importing.conversions import optional_references
 from hooks.component.importing.encryption import note_private_keys
 from hooks.component.importing.flux_setup import ALERT, IMAGE_AUTOMATION, RECEIVER, FluxSetup
@@ -63,50 +63,61 @@ async def _note_keys(cluster: CommandClient, applied: dict[Key, Raw]) -> dict[Ke
     """Checks the types of the keys for decryption. A user who may not read a Secret gets no note about it."""
     names = {key: dig(raw, "spec", "decryption", "secretRef", "name") for key, raw in applied.items()}
     paths = {key: path_of("/api/v1", "secrets", key.namespace, name) for key, name in names.items() if name}
-    secrets = {path: await cluster.get_path(path) for path in set(paths.values())}
-    return {key: note_private_keys(secret) for key, path in paths.items() if isinstance(secret := secrets[path], dict)}
+    secrets = {path: await if_readable(cluster.get_path(path)) for path in set(paths.values())}
+    return {key: note_private_keys(secret) for key, path in paths.items() if (secret := secrets[path])}
 
 
 async def check_downloads(cluster: CommandClient) -> list[Message]:
     """Returns why the operator may be unable to download the sources, which would show only after Flux is suspended."""
     setup = await find_setup(cluster, operators.COMPONENT)
-    workloads = await list_workloads(cluster)
+    workloads = await survey_workloads(cluster)
     operator = find_webhooks_workload(workloads, setup) if isinstance(workloads, list) else None
     findings = await check_flux_access(cluster, workloads, operator)
     return [finding.message for finding in findings if finding.level is Level.WARN]
 
 
 async def _list_all(cluster: CommandClient, namespace: str) -> dict[Key, Raw] | str:
-    resources = await cluster.resources(fresh=True)
-    if isinstance(resources, KubeFailure):
-        return f"cannot read the cluster: {resources.text}"
+    try:
+        resources = await cluster.resources(fresh=True)
+    except RequestFailed as error:
+        return f"cannot read the cluster: {error}"
     objects: dict[Key, Raw] = {}
     for kind in (*_NEEDED, *_HELPFUL):
         resource = resources.find(*kind)
         if resource is None and kind[0] in resources.unavailable:
             return f"the API group {kind[0]} is down: repair it, and run the command again"
-        listed = await _list(cluster, resource, "") if resource else []
-        if resource and namespace and isinstance(listed, KubeFailure) and listed.code == 403:
-            if kind in _AT_RISK:
-                print_stderr("import", f"warning: you may not list all {resource.plural}, so {_AT_RISK[kind]}")
-            listed = await _list(cluster, resource, namespace)
-        if isinstance(listed, KubeFailure) and (kind in _NEEDED or not namespace or listed.code != 403):
-            return f"cannot list the objects of the kind {kind[1]}: {listed.text}"
-        objects |= {} if isinstance(listed, KubeFailure) else {Key.of(raw): raw for raw in listed}
+        try:
+            listed = await _list_widest(cluster, resource, namespace) if resource else []
+        except RequestFailed as error:
+            if kind in _NEEDED or not namespace or error.failure.code != 403:
+                return f"cannot list the objects of the kind {kind[1]}: {error}"
+        else:
+            objects |= {Key.of(raw): raw for raw in listed}
     return objects | await _list_for_notes(cluster, resources, namespace)
+
+
+async def _list_widest(cluster: CommandClient, resource: ApiResource, namespace: str) -> list[Raw]:
+    """Lists all Namespaces, or only this one if the user may not see more."""
+    try:
+        return await _list(cluster, resource, "")
+    except RequestFailed as error:
+        if not namespace or error.failure.code != 403:
+            raise
+    if risk := _AT_RISK.get((resource.group, resource.kind)):
+        print_stderr("import", f"warning: you may not list all {resource.plural}, so {risk}")
+    return await _list(cluster, resource, namespace)
 
 
 async def _list_for_notes(cluster: CommandClient, resources: ApiResources, namespace: str) -> dict[Key, Raw]:
     objects: dict[Key, Raw] = {}
     for kind, step in _ONLY_FOR_NOTES.items():
         resource = resources.find(*kind)
-        listed = await _list(cluster, resource, "") if resource else []
-        if isinstance(listed, KubeFailure) or kind[0] in resources.unavailable:
+        listed = await if_readable(_list(cluster, resource, "")) if resource else []
+        if listed is None or kind[0] in resources.unavailable:
             print_stderr("import", f"warning: cannot list all objects of the kind {kind[1]}: {step}")
-        if resource and namespace and isinstance(listed, KubeFailure):
-            listed = await _list(cluster, resource, namespace)
-        if not isinstance(listed, KubeFailure):
-            objects |= {Key.of(raw): raw for raw in listed}
+        if resource and namespace and listed is None:
+            listed = await if_readable(_list(cluster, resource, namespace))
+        objects |= {Key.of(raw): raw for raw in listed or ()}
     return objects
 
 
@@ -118,12 +129,12 @@ def _parent_of(live: Raw) -> Key | None:
     return KUSTOMIZATION.applier_of(live)
 
 
-async def _list(cluster: CommandClient, resource: ApiResource, namespace: str) -> list[Raw] | KubeFailure:
+async def _list(cluster: CommandClient, resource: ApiResource, namespace: str) -> list[Raw]:
     selector = _CONTROLLERS if (resource.group, resource.kind) == _DEPLOYMENT else ""
     found = await cluster.list_items(path_of(f"/apis/{resource.api_version}", resource.plural, namespace), selector)
     head = {"apiVersion": resource.api_version, "kind": resource.kind}
-    return found if isinstance(found, KubeFailure) else [head | raw for raw in found or ()]
+    return [head | raw for raw in found or ()]
 
 
 async def _is_absent(cluster: CommandClient, key: Key) -> bool:
-    return await cluster.get_path(path_of("/api/v1", KINDS[key.kind].plural, key.namespace, key.name)) is None
+    return await is_absent(cluster.get_path(path_of("/api/v1", KINDS[key.kind].plural, key.namespace, key.name)))

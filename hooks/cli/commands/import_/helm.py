@@ -8,6 +8,7 @@ from __future__ import annotations
 import asyncio
 from argparse import Namespace
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
 from functools import partial
 from math import inf
 
@@ -24,13 +25,13 @@ from hooks.cli.components.deployed import MANAGED_LABEL, is_deployed
 from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.objects.component_lookup import component_path
-from hooks.cli.objects.object_client import CommandError
+from hooks.cli.objects.object_client import CommandError, require
 from hooks.cli.output.formatting import report_failure
 from hooks.cli.output.yaml_output import as_yaml
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.importing.result import ImportedComponent, ImportNote
 from hooks.component.model.resources import BLUEPRINT
 from hooks.component.render.fault import BadInput
@@ -69,12 +70,11 @@ async def import_from_helm(
 
 async def _list_components(cluster: CommandClient, namespace: str) -> list[Raw]:
     """A Component may have a release in another Namespace, so all are listed if the user may do that."""
-    found = await cluster.list_items(component_path(""))
-    if isinstance(found, KubeFailure) and namespace:
-        found = await cluster.list_items(component_path(namespace))
-    if isinstance(found, KubeFailure):
-        raise CommandError(f"cannot list the Components, which the output might overwrite: {found.text}")
-    return found or []
+    if namespace:
+        with suppress(RequestFailed):
+            return await cluster.list_items(component_path("")) or []
+    problem = "cannot list the Components, which the output might overwrite"
+    return await require(cluster.list_items(component_path(namespace)), problem) or []
 
 
 class _ReleaseImporter:
@@ -136,9 +136,10 @@ class _ReleaseImporter:
         key = Key.of(item)
         is_secret = key.kind == "Secret"
         path = path_of("/api/v1", "secrets", key.namespace) if is_secret else collection_path(BLUEPRINT, key.namespace)
-        live = await self._cluster.get_path(f"{path}/{key.name}")
-        if isinstance(live, KubeFailure):
-            return f"cannot check whether {key} exists: {live.text}"
+        try:
+            live = await self._cluster.get_path(f"{path}/{key.name}")
+        except RequestFailed as error:
+            return f"cannot check whether {key} exists: {error}"
         if live is None or is_deployed(live) or ("type" in item and live.get("type") == item["type"]):
             return None
         return f"the output would overwrite {key}: give that object another name first"

@@ -11,7 +11,7 @@ from hooks.cli.installation.operators import CHARTS
 from hooks.cli.objects.object_client import require
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.kube_types.tool_keys import FLUX_RELEASE
 from hooks.common.parsing.documents import find_objects
 from hooks.component.controllers.takeover.helm_release import by_revision, unpack_record
@@ -32,8 +32,8 @@ async def list_releases(cluster: CommandClient, namespace: str) -> dict[Key, Rec
     """Lists the releases in a Namespace, or in all if it is empty. Raises `CommandError`."""
     releases = {}
     for plural in ("configmaps", "secrets"):
-        items = require(
-            await cluster.list_items(path_of("/api/v1", plural, namespace), "owner=helm", {"Accept": METADATA_LIST}),
+        items = await require(
+            cluster.list_items(path_of("/api/v1", plural, namespace), "owner=helm", {"Accept": METADATA_LIST}),
             "cannot list Helm's records",
         )
         records = defaultdict(list)
@@ -54,9 +54,10 @@ async def read_record(
         return note
     if location.plural != "secrets":
         return ImportNote("its records are in ConfigMaps, but the operator continues only those in Secrets", True)
-    secret = await cluster.get_path(path_of("/api/v1", "secrets", key.namespace, location.meta["name"]))
-    if isinstance(secret, KubeFailure):
-        return ImportNote(f"its record cannot be read: {secret.text}", True)
+    try:
+        secret = await cluster.get_path(path_of("/api/v1", "secrets", key.namespace, location.meta["name"]))
+    except RequestFailed as error:
+        return ImportNote(f"its record cannot be read: {error}", True)
     record = unpack_record(secret or {})
     names = (dig(record, "chart", "metadata", field) for field in ("name", "version"))
     if not all(isinstance(name, str) for name in names) or not isinstance(record.get("config") or {}, dict):
@@ -101,9 +102,10 @@ async def _find_helm_release(manifest: str, cluster: CommandClient) -> str | Non
     owners = ([dig(obj, "metadata", "labels", label) for label in FLUX_RELEASE] for _, obj in objects)
     if (owner := next(filter(all, owners), None)) is None:
         return None
-    name, served = "{}/{}".format(*owner), await cluster.resources(fresh=True)
-    if isinstance(served, KubeFailure):
+    name = "{}/{}".format(*owner)
+    try:
+        resource = (await cluster.resources(fresh=True)).find(HELM_RELEASE.group, HELM_RELEASE.kind)
+        found = resource and await cluster.list_items(path_of(f"/apis/{resource.api_version}", resource.plural, ""))
+    except RequestFailed:
         return name
-    resource = served.find(HELM_RELEASE.group, HELM_RELEASE.kind)
-    found = resource and await cluster.list_items(path_of(f"/apis/{resource.api_version}", resource.plural, ""))
-    return name if isinstance(found, KubeFailure) or name in map(path_name, found or ()) else None
+    return name if name in map(path_name, found or ()) else None

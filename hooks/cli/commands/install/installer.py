@@ -50,9 +50,9 @@ from hooks.cli.installation.releases.values import (
 )
 from hooks.cli.installation.setup import find_workload_setup
 from hooks.cli.installation.workloads import Workload, list_workloads
-from hooks.cli.objects.object_client import CommandError
+from hooks.cli.objects.object_client import CommandError, require
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.parsing.documents import merge_values
 
 
@@ -113,9 +113,9 @@ class Installer:
         ]
         chosen = select_installations(found, request.charts)
         _check_options_apply(request.choices, chosen)
-        workloads = await list_workloads(self._cluster)
-        if not isinstance(workloads, list):
-            raise CommandError(f"cannot list the workloads: {workloads.text if workloads else 'they are not served'}")
+        workloads = await require(list_workloads(self._cluster), "cannot list the workloads")
+        if workloads is None:
+            raise CommandError("cannot list the workloads: they are not served")
         if request.dry_run and any(item.foreign for item in chosen):
             await self._report_foreign_upgrade(chosen)
         charts = [item.chart for item in chosen]
@@ -148,8 +148,8 @@ class Installer:
     async def _report_foreign_upgrade(self, chosen: Sequence[ChartInstallation]) -> None:
         """Shows what an upgrade needs to those who upgrade with another tool."""
         settings, _ = await read_installed_settings(self._cluster)
-        has_components = any(item.chart is COMPONENT for item in chosen)
-        if has_components and not settings.get("COMPONENT_DEFAULT_SERVICE_ACCOUNT"):
+        charts = [item.chart for item in chosen]
+        if COMPONENT in charts and not settings.get("COMPONENT_DEFAULT_SERVICE_ACCOUNT"):
             for line in await describe_input_editors(self._cluster):
                 self._report(line)
 
@@ -203,9 +203,10 @@ class Installer:
         installation, values = target
         if not has_metacontroller(values) or dig(values, "metacontroller", "resources"):
             return target
-        estimate = await estimate_memory(self._cluster, objects)
-        if isinstance(estimate, KubeFailure):
-            self._report(f"Metacontroller's memory limit is not changed, because its need is unknown: {estimate.text}")
+        try:
+            estimate = await estimate_memory(self._cluster, objects)
+        except RequestFailed as error:
+            self._report(f"Metacontroller's memory limit is not changed, because its need is unknown: {error}")
             return target
         if not (raised := raise_memory(effective_values(installation.chart, values), choices.values, estimate)):
             return target

@@ -11,7 +11,6 @@ from hooks.cli.connection.cluster import CommandClient, path_name
 from hooks.cli.installation.releases import api
 from hooks.cli.objects.object_client import CommandError
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure, Patched
 
 _RBAC = "rbac.authorization.k8s.io"
 
@@ -57,8 +56,6 @@ async def add_missing_subject(cluster: CommandClient, binding: Raw) -> bool:
     subjects = (await api.read(cluster, path) or {}).get("subjects") or []
     if binding["subjects"][0] in subjects:
         return False
-    patched = await cluster.patch_path(path, {"subjects": [*subjects, *binding["subjects"]]}, api.MANAGER)
-    if not isinstance(patched, Patched):
-        cause = patched.text if isinstance(patched, KubeFailure) else "it was deleted in the meantime"
-        raise CommandError(f"cannot change the RoleBinding {path_name(binding)}: {cause}")
+    change = {"subjects": [*subjects, *binding["subjects"]]}
+    await api.patch(cluster, path, change, f"cannot change the RoleBinding {path_name(binding)}")
     return True

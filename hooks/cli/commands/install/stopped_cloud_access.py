@@ -13,7 +13,7 @@ from hooks.common.kube_types.objects import Raw, dig
 
 async def read_planned_rbac(cluster: CommandClient, planned: Iterable[Raw]) -> Rbac:
     """Returns the roles and bindings of the cluster, together with those that the installation creates."""
-    live = require(await read_rbac(cluster), "cannot list the roles and their bindings")
+    live = await require(read_rbac(cluster), "cannot list the roles and their bindings")
     return Rbac([*planned, *live.objects])
 
 

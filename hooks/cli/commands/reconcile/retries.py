@@ -12,6 +12,7 @@ from hooks.common.advice import Message
 from hooks.common.clock import Clock
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.sources import flux
 
 ANSWER_TIMEOUT = 60.0
@@ -42,8 +43,11 @@ class SourceRetries:
 
     async def read(self, key: Key) -> SourceState | None:
         """Returns the version that a source has now, or None if the user may not read the source."""
-        live = await self._sources.get(key)
-        if not isinstance(live, dict) or key.group != flux.GROUP or dig(live, "spec", "suspend"):
+        try:
+            live = await self._sources.get(key)
+        except RequestFailed as error:
+            return None if error.failure.permanent else SourceState(message=Message(f"cannot read {key}: {error}"))
+        if live is None or key.group != flux.GROUP or dig(live, "spec", "suspend"):
             return describe_source(key, live)
         state = last_result(live)
         if key.kind == flux.EXTERNAL_ARTIFACT:
@@ -66,10 +70,13 @@ class SourceRetries:
         repository_key = next(iter(find_origins(key, live)), None)
         if repository_key is None:
             return None
-        repository = await self._sources.get(repository_key)
+        try:
+            repository = await self._sources.get(repository_key)
+        except RequestFailed:
+            return None
         if repository is None and self._clock.monotonic() < self._failing_since[key] + GRACE:
             return SourceState(message=Message(f"{repository_key} does not exist"))
-        if not isinstance(repository, dict):
+        if repository is None:
             return None
         if dig(repository, "spec", "suspend") or dig(repository, "spec", "type") == "oci":
             return None  # Flux answers no request for these

@@ -18,7 +18,7 @@ from hooks.cli.output.formatting import print_message
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.model.keys import component_key_of
 from hooks.component.model.parents import follows_same_source, has_rendered, has_written, is_pinned, parent_of
 from hooks.component.model.source_revisions import matches_revision, short_revision
@@ -146,9 +146,10 @@ class ResultWaiter:
         return None
 
     async def _read(self, key: Key) -> ObjectView | Unfinished:
-        live = await self._objects.cluster.get_path(self._objects.path(key))
-        if isinstance(live, KubeFailure):
-            return Unfinished(key, Message(f"it cannot be read: {live.text}"), failed=live.permanent)
+        try:
+            live = await self._objects.cluster.get_path(self._objects.path(key))
+        except RequestFailed as error:
+            return Unfinished(key, Message(f"it cannot be read: {error}"), failed=error.failure.permanent)
         if live is None:
             return Unfinished(key, Message("it does not exist"), failed=key == self._root)
         return parse_component(live)

@@ -26,7 +26,7 @@ from hooks.cli.remedies import EXPLAIN
 from hooks.common.advice import Message, Tool
 from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.kube_types.tool_keys import DELETION_CONFIRMED
 from hooks.common.text import list_first, one_line
 from hooks.component.engine.decide.pruning.keep_or_delete import has_hooks_to_run
@@ -162,9 +162,11 @@ async def _delete(cluster: CommandClient, item: LiveObject) -> None:
     if dig(item.raw, "metadata", "deletionTimestamp"):  # another request would undo an earlier --cascade=orphan
         return
     options = {"preconditions": {"uid": item.raw["metadata"]["uid"]}}
-    failure = await cluster.send("DELETE", item.path, content=options, media=JSON)
-    if isinstance(failure, KubeFailure) and failure.code != 404:
-        raise CommandError(f"cannot delete {item.key}: {failure.text}. Fix the cause, and run the command again")
+    try:
+        await cluster.send("DELETE", item.path, content=options, media=JSON)
+    except RequestFailed as error:
+        if error.failure.code != 404:
+            raise CommandError(f"cannot delete {item.key}: {error}. Fix the cause, and run the command again") from None
 
 
 async def _confirm_deletion(objects: ObjectClient, component: ObjectView) -> bool:
@@ -182,22 +184,31 @@ async def _wait_until_gone(cluster: CommandClient, item: LiveObject, args: Names
     """
     clock, progress = cluster.clock, ProgressMessages(message_of(item.raw), "  ")
     unblocked_at = started = clock.monotonic()
-    while (live := await cluster.get_path(item.path)) is not None:
-        if not isinstance(live, KubeFailure) and live["metadata"]["uid"] != item.raw["metadata"]["uid"]:
+    while True:
+        try:
+            live = await cluster.get_path(item.path)
+        except RequestFailed as error:
+            live = {}
+            progress.print(Message(error.failure.text))
+        if live is None:
+            return
+        if live and live["metadata"]["uid"] != item.raw["metadata"]["uid"]:
             raise CommandError(f"{item.key} was deleted, but somebody has created it again, so the rest is kept")
         now = clock.monotonic()
-        if isinstance(live, KubeFailure) or ready_condition(live).get("reason") != Reason.DELETION_BLOCKED:
+        if ready_condition(live).get("reason") != Reason.DELETION_BLOCKED:
             unblocked_at = now
         is_late = now >= min(started + args.timeout, unblocked_at + BLOCKED_LIMIT)
-        if isinstance(live, KubeFailure):
-            progress.print(Message(live.text))
-        elif is_late or not (is_confirmed and dig(live, "status", "unconfirmed")):
+        if live and (is_late or not (is_confirmed and dig(live, "status", "unconfirmed"))):
             progress.print(for_cluster(message_of(live), args))
         if is_late:
-            cause = f"{item.key} is still being deleted. Run this command again to finish"
-            if item.resource == BLUEPRINT:
-                raise CommandError(f"{cause}. It is kept while a Component uses it, also one in another Namespace")
-            if item.resource != COMPONENT:
-                raise CommandError(f"{cause}. Check that its controller runs")
-            raise CommandError(cause, advise_command(component_key(item.key.namespace, item.key.name), EXPLAIN))
+            raise _still_deleting(item)
         await clock.sleep(min(max(FIRST_POLL_INTERVAL, (now - started) / 20), POLL_INTERVAL))
+
+
+def _still_deleting(item: LiveObject) -> CommandError:
+    cause = f"{item.key} is still being deleted. Run this command again to finish"
+    if item.resource == BLUEPRINT:
+        return CommandError(f"{cause}. It is kept while a Component uses it, also one in another Namespace")
+    if item.resource != COMPONENT:
+        return CommandError(f"{cause}. Check that its controller runs")
+    return CommandError(cause, advise_command(component_key(item.key.namespace, item.key.name), EXPLAIN))

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from hooks.cli.connection.cluster import CommandClient
+from hooks.cli.connection.cluster import CommandClient, if_readable
 from hooks.cli.previews.deletion import UNDESCRIBED, find_obstacles, find_undescribed, preview_deletions
 from hooks.common.advice import Advice, Message
 from hooks.common.kube_types.keys import Key
@@ -45,7 +45,7 @@ async def forecast_deletion(cluster: CommandClient, component: Component) -> Com
         return ComponentForecast(forecasts)
     undescribed = await find_undescribed((entry.key for entry in forecasts if entry.deleted), preview.access)
     forecasts = [_with_remark(entry, UNDESCRIBED) if entry.key in undescribed else entry for entry in forecasts]
-    leftovers = [hook for hook in component.hooks if isinstance(await preview.access.read(hook), dict)]
+    leftovers = [hook for hook in component.hooks if await if_readable(preview.access.read(hook))]
     forecasts += (Forecast(hook.key, False, "from a Helm hook") for hook in leftovers)
     return ComponentForecast(forecasts, await find_obstacles(component, preview), preview.deleted_objects)
 

@@ -3,19 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from contextlib import suppress
 from typing import NamedTuple
 
 from hooks.cli.commands.remove import remedies
 from hooks.cli.commands.remove.forecast import Forecast
 from hooks.cli.components.deployed import GIT_REPOSITORY, SOURCE_FIELDS, is_deployed, source_kind
-from hooks.cli.connection.cluster import CommandClient, path_name, resource_path
+from hooks.cli.connection.cluster import CommandClient, if_readable, path_name, resource_path
 from hooks.cli.objects.component_lookup import component_path
 from hooks.cli.objects.object_client import CommandError, require
 from hooks.common.advice import Message, Subject
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import list_first
 from hooks.component.model.resources import BLUEPRINT
 from hooks.component.sources import flux, secret_files
@@ -35,8 +36,8 @@ class LiveObject(NamedTuple):
     @classmethod
     async def read(cls, cluster: CommandClient, resource: ApiResource, namespace: str, name: str) -> LiveObject | None:
         """Returns None if the object does not exist. Raises `CommandError` if that is unknown."""
-        found = require(
-            await cluster.get_path(resource_path(resource, namespace, name)),
+        found = await require(
+            cluster.get_path(resource_path(resource, namespace, name)),
             f"cannot read {resource.kind} {namespace}/{name}, so nothing was deleted",
         )
         return None if found is None else cls(resource, found)
@@ -59,12 +60,16 @@ class Neighbours(NamedTuple):
 
 
 async def list_neighbours(cluster: CommandClient, namespace: str, name: str) -> Neighbours:
-    everywhere = await cluster.list_items(component_path(""))
-    found = everywhere if isinstance(everywhere, list) else await cluster.list_items(component_path(namespace))
-    if isinstance(found, KubeFailure):
-        raise CommandError(f"cannot list the Components that may need this one, so nothing was deleted: {found.text}")
+    try:
+        found, is_complete = await cluster.list_items(component_path("")), True
+    except RequestFailed:
+        found, is_complete = None, False
+    if found is None:
+        problem = "cannot list the Components that may need this one, so nothing was deleted"
+        found = await require(cluster.list_items(component_path(namespace)), problem)
+        is_complete = is_complete and found is None
     others = (item for item in found or () if path_name(item) != f"{namespace}/{name}")
-    return Neighbours([item for item in others if not dig(item, "metadata", "deletionTimestamp")], found is everywhere)
+    return Neighbours([item for item in others if not dig(item, "metadata", "deletionTimestamp")], is_complete)
 
 
 async def find_sources(
@@ -73,12 +78,15 @@ async def find_sources(
     """Returns the sources with the label of `deploy`. There are two if the Component has changed its source."""
     sources = []
     for resource, _ in SOURCE_FIELDS:
-        found = await cluster.get_path(resource_path(resource, namespace, name))
-        # Without Flux, its kinds are forbidden for a user with a Role.
-        is_unused_flux_kind = resource == GIT_REPOSITORY and resource != in_use
-        if isinstance(found, KubeFailure) and not (found.permanent and is_unused_flux_kind):
-            raise CommandError(f"cannot read {resource.kind} {namespace}/{name}, so nothing was deleted: {found.text}")
-        if isinstance(found, dict) and is_deployed(found):
+        try:
+            found = await cluster.get_path(resource_path(resource, namespace, name))
+        except RequestFailed as error:
+            # Without Flux, its kinds are forbidden for a user with a Role.
+            if error.failure.permanent and resource == GIT_REPOSITORY and resource != in_use:
+                continue
+            cause = f"cannot read {resource.kind} {namespace}/{name}, so nothing was deleted: {error}"
+            raise CommandError(cause) from None
+        if found and is_deployed(found):
             sources.append(LiveObject(resource, found))
     return sources
 
@@ -125,12 +133,11 @@ async def _reason_to_keep(cluster: CommandClient, source: LiveObject, neighbours
 
 async def _list_flux_users(cluster: CommandClient, resource: ApiResource) -> list[Raw] | None:
     """Returns the objects of a kind that may read a source, or None if they are unknown."""
-    items = await cluster.list_items(resource_path(resource, ""))
-    if not isinstance(items, KubeFailure):
-        return items or []
+    with suppress(RequestFailed):
+        return await cluster.list_items(resource_path(resource, "")) or []
     # A kind that is not installed is forbidden too, because no Role names it.
-    installed = await cluster.resources(fresh=True)
-    if isinstance(installed, KubeFailure) or resource.group in installed.unavailable:
+    installed = await if_readable(cluster.resources(fresh=True))
+    if installed is None or resource.group in installed.unavailable:
         return None
     return None if installed.find(resource.group, resource.kind) else []
 

@@ -13,14 +13,13 @@ from hooks.cli.components.revisions import current_revision, list_revisions, req
 from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.objects.arguments import run_with_objects
-from hooks.cli.objects.component_lookup import annotate_component, component_path, find_component, is_component_kind
+from hooks.cli.objects.component_lookup import annotate_component, find_component, is_component_kind, poll_component
 from hooks.cli.objects.consents import message_with_confirm
 from hooks.cli.objects.keys import advise_command
 from hooks.cli.objects.object_client import CommandError, ObjectClient
 from hooks.cli.objects.views import message_of, parse_component
 from hooks.cli.output.formatting import print_message
 from hooks.cli.remedies import EXPLAIN, RECONCILE
-from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import format_precise
 from hooks.component.model.component import Component, read_component
 from hooks.component.model.gate import waiting_release
@@ -157,10 +156,8 @@ async def _wait_until(
     """Prints the progress of the Component until `is_done` is true. Raises `CommandError` after the timeout."""
     deadline = cluster.clock.monotonic() + args.timeout
     while True:
-        raw = await cluster.get_path(component_path(obj.namespace, obj.name))
-        if raw is None or (isinstance(raw, KubeFailure) and raw.permanent):
-            raise CommandError(f"cannot follow the Component: {raw.text if raw else 'it was deleted'}")
-        if isinstance(raw, dict) and isinstance(live := read_component(raw), Component):
+        raw = await poll_component(cluster, obj)
+        if raw and isinstance(live := read_component(raw), Component):
             message = for_cluster(message_with_confirm(parse_component(raw)), args)
             if is_done(live):
                 progress.print_result(message)

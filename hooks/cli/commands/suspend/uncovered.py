@@ -12,6 +12,7 @@ from hooks.cli.objects.views import ObjectView
 from hooks.common.advice import Advice, Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dig
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import list_first
 
 MAX_NAMED = 12
@@ -67,12 +68,14 @@ async def _find_below(
             if key in visited:
                 continue
             visited.add(key)
-            view = views.get(key) or await reader.get_view(key)
-            if isinstance(view, ObjectView):
+            try:
+                view = views.get(key) or await reader.get_view(key)
+            except RequestFailed:
+                found[key] = None
+                continue
+            if view is not None:
                 found[key] = view
                 pending.append(view)
-            elif view is not None:
-                found[key] = None
     return found
 
 

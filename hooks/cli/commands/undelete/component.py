@@ -29,7 +29,7 @@ from hooks.cli.objects.object_tree import sort_owners_first
 from hooks.cli.objects.views import ObjectView, format_state
 from hooks.cli.output.formatting import print_message, wrap_message
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import capitalize
 from hooks.component.model.names import UNDELETE
 from hooks.component.model.status import Reason
@@ -121,10 +121,12 @@ async def _undelete_dependents(objects: ObjectClient, journal: UndeleteJournal, 
 
 async def _read_dependent(reader: CachedReader, key: Key) -> ObjectView | None:
     """Returns None if the dependent is gone, or if the user may not read it. `report_deletion` has named both."""
-    found = await reader.get_view(key)
-    if isinstance(found, KubeFailure) and not found.permanent:
-        raise CommandError(f"cannot read {key}, whose deletion may continue: {found.text}")
-    return found if isinstance(found, ObjectView) else None
+    try:
+        return await reader.get_view(key)
+    except RequestFailed as error:
+        if error.failure.permanent:
+            return None
+        raise CommandError(f"cannot read {key}, whose deletion may continue: {error}") from None
 
 
 def _too_late_message(key: Key) -> str:

@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
+from contextlib import suppress
 from typing import NamedTuple
 
 from hooks.cli.commands.undelete.component_secrets import find_lost_revisions
@@ -17,7 +18,7 @@ from hooks.cli.output.formatting import print_message
 from hooks.common.advice import Tool
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.model.component import Component
 from hooks.component.model.descriptions import default_kinds, may_hold_data
 from hooks.component.model.kinds import RUN_KINDS, deletes_pvcs
@@ -90,11 +91,16 @@ def _print_group(title: str, names: Sequence[str]) -> None:
 
 async def _fate_of(reader: CachedReader, component: Component, item: Item) -> str:
     """Returns the title under which the dependent is listed, or an empty text if the deletion has not reached it."""
+    if component.status.cluster in (None, LOCAL):
+        with suppress(RequestFailed):
+            return await _read_fate(reader, item)
+    waiting = (other for other in component.status.inventory if other.phase is Phase.SCHEDULED_FOR_DELETION)
+    return "" if any(other.key == item.key for other in waiting) else _UNKNOWN
+
+
+async def _read_fate(reader: CachedReader, item: Item) -> str:
     key, description = item.key, default_kinds()[item.key[:2]]
-    live = await reader.get(key) if component.status.cluster in (None, LOCAL) else KubeFailure("another cluster")
-    if isinstance(live, KubeFailure):
-        waiting = (other for other in component.status.inventory if other.phase is Phase.SCHEDULED_FOR_DELETION)
-        return "" if any(other.key == item.key for other in waiting) else _UNKNOWN
+    live = await reader.get(key)
     if live is None:
         never_written = item.phase is Phase.SCHEDULED_FOR_APPLICATION and item.lastAppliedAt is None
         if never_written or item.key[:2] in RUN_KINDS:
@@ -109,9 +115,12 @@ async def _fate_of(reader: CachedReader, component: Component, item: Item) -> st
 
 async def _note_sources(reader: CachedReader, old: ObjectView) -> None:
     source = source_of(old)
-    found = await reader.get(source) if source else {}
-    if found is None or dig(found, "metadata", "deletionTimestamp"):
-        print_message(f"The source {source} was deleted too. Nothing is applied until you apply or deploy it again.")
+    with suppress(RequestFailed):
+        found = await reader.get(source) if source else {}
+        if found is None or dig(found, "metadata", "deletionTimestamp"):
+            print_message(
+                f"The source {source} was deleted too. Nothing is applied until you apply or deploy it again."
+            )
     applier = old.subject.applier
     if applier.tool not in (Tool.HAND, Tool.COMPONENT):
         print_message(f"If {old.key} is missing from {applier.manifests}, put it back, or it can be deleted again.")

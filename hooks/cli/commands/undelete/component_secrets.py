@@ -5,7 +5,7 @@ cluster.
 """
 
 from hooks.cli.commands.undelete.requests import write
-from hooks.cli.connection.cluster import CommandClient
+from hooks.cli.connection.cluster import CommandClient, is_absent
 from hooks.cli.objects.object_client import require
 from hooks.component.engine.conversion.hooks_secret import find_hooks_secret, hooks_secret_name
 from hooks.component.model.component import Component
@@ -29,7 +29,7 @@ async def hand_over_secrets(cluster: CommandClient, old: Component, new: Compone
 async def find_lost_revisions(cluster: CommandClient, old: Component) -> list[int]:
     """Returns the revisions whose Secret is gone, as after `--cascade=foreground`."""
     stored = (entry for entry in old.status.history if entry.secret)
-    return [entry.revision for entry in stored if await cluster.get_path(_path(old, entry.secret)) is None]
+    return [entry.revision for entry in stored if await is_absent(cluster.get_path(_path(old, entry.secret)))]
 
 
 def _history_names(component: Component) -> list[str]:
@@ -52,7 +52,7 @@ async def _remove_owners(cluster: CommandClient, old: Component, name: str, *, d
 
 
 async def _copy(cluster: CommandClient, old: Component, name: str, new_name: str, *, dry_run: bool = False) -> None:
-    found = require(await cluster.get_path(_path(old, name)), f"cannot read the Secret {name}")
+    found = await require(cluster.get_path(_path(old, name)), f"cannot read the Secret {name}")
     if found is not None:
         copy = found | {"metadata": {"name": new_name, "namespace": old.namespace}}
         await write(cluster, "POST", _path(old), copy, f"copy the Secret {name}", dry_run=dry_run)

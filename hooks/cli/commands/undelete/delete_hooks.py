@@ -30,7 +30,7 @@ async def stop_delete_hooks(objects: ObjectClient, old: Component) -> None:
             continue
         root, plural = ("/apis/batch/v1", "jobs") if item.key[:2] == JOB else ("/api/v1", "pods")
         path, purpose = path_of(root, plural, item.namespace, item.name), f"stop the hook {item.key}"
-        live = require(await cluster.get_path(path), f"cannot {purpose}")
+        live = await require(cluster.get_path(path), f"cannot {purpose}")
         if live is None or dig(live, "metadata", "annotations", HOOK_RUN) != item.hook.id:
             continue
         if item.hook.result is None:

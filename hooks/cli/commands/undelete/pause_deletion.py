@@ -13,6 +13,7 @@ from hooks.aruba.model.annotations import DELETE_POLICY, MODE, SUSPEND, UNDELETE
 from hooks.aruba.model.keys import cloud_key
 from hooks.aruba.model.remedies import KEEP_RESOURCE
 from hooks.cli.commands.undelete import remedies
+from hooks.cli.connection.cluster import if_readable
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.deleters import advise_cancellation, find_deleter, find_pruner, is_namespace_deleting
 from hooks.cli.objects.keys import is_component
@@ -20,7 +21,6 @@ from hooks.cli.objects.object_client import CommandError, ObjectClient, is_recon
 from hooks.cli.objects.views import ObjectView, OwnerIndex
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
 
 HOLD_ANNOTATIONS = MappingProxyType({MODE: "observe", SUSPEND: "false"})
 SOURCE_GRACE = 10.0
@@ -30,8 +30,8 @@ SOURCE_GRACE = 10.0
 async def list_visible_objects(objects: ObjectClient, namespace: str) -> OwnerIndex:
     """Lists all namespaces, or only this one if the user may not see more."""
     path = objects.path(cloud_key("Project", "", ""))
-    response = await objects.cluster.request("GET", path, query={"limit": "1"})
-    forbidden = not isinstance(response, KubeFailure) and response.status_code == 403
+    response = await if_readable(objects.cluster.request("GET", path, query={"limit": "1"}))
+    forbidden = response is not None and response.status_code == 403
     return await objects.list_cloud_objects(namespace if forbidden else "")
 
 

@@ -23,10 +23,9 @@ from hooks.cli.objects.object_client import (
 )
 from hooks.cli.objects.releasing.metadata import read_metadata
 from hooks.cli.objects.views import ObjectView, parse_cloud_object
-from hooks.common.http import Response
 from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from hooks.kube.responses import json_body
 from hooks.kube.transport import JSON, MERGE_PATCH, path_of
@@ -53,26 +52,26 @@ async def check_replaceable(objects: ObjectClient, old: ObjectView) -> None:
         raise CommandError(f"{old.key} has finalizers of other programs: remove {', '.join(finalizers)} first")
     content = _new_object(old)
     content["metadata"]["annotations"] |= _records_for(old, UNKNOWN_UID)
-    response = await _post(objects, old, content, dryRun="All")
-    if not _is_name_taken(response):
-        _check_dry_run(response, f"cannot create {old.key} again")
+    try:
+        await _post(objects, old, content, dryRun="All")
+    except RequestFailed as error:
+        raise _dry_run_error(error.failure, f"cannot create {old.key} again") from None
 
 
 async def check_can_relabel(objects: ObjectClient, user: ObjectView, old: ObjectView) -> None:
     """Checks that `relabel_user` is allowed. The labels are records too, and the user may be in another Namespace."""
     if labels := _moved_labels(user, old, UNKNOWN_UID):
         query, patch = {"fieldManager": FIELD_MANAGER, "dryRun": "All"}, {"metadata": {"labels": labels}}
-        response = await objects.cluster.send(
-            "PATCH", objects.path(user.key), query=query, content=patch, media=MERGE_PATCH
-        )
-        if not (isinstance(response, KubeFailure) and response.code == 404):
-            _check_dry_run(response, f"cannot point {user.key} to the new {old.key}")
+        try:
+            await objects.cluster.send("PATCH", objects.path(user.key), query=query, content=patch, media=MERGE_PATCH)
+        except RequestFailed as error:
+            if error.failure.code != 404:
+                raise _dry_run_error(error.failure, f"cannot point {user.key} to the new {old.key}") from None
 
 
-def _check_dry_run(response: Response | KubeFailure, purpose: str) -> None:
-    if isinstance(response, KubeFailure) and response.code == 403:
-        raise RefusedError(f"{purpose}: {response.text}")
-    require(response, purpose)
+def _dry_run_error(failure: KubeFailure, purpose: str) -> CommandError:
+    error_type = RefusedError if failure.code == 403 else CommandError
+    return error_type(f"{purpose}: {failure.text}")
 
 
 async def recreate_object(objects: ObjectClient, old: ObjectView) -> None:
@@ -102,14 +101,16 @@ async def _set_secret_owner(objects: ObjectClient, old: ObjectView, new: ObjectV
     ]
     for name in dig(old.raw, "status", "connection", "names") or ():
         path = path_of("/api/v1", "secrets", old.key.namespace, name)
-        result: object = await objects.cluster.get_path(path)
-        if isinstance(result, dict) and result.get("type") == CONNECTION:
-            meta = result["metadata"]
-            if all(owner["uid"] == old.uid for owner in meta.get("ownerReferences") or ()):
-                change = {"metadata": {"ownerReferences": owners, "uid": meta["uid"]}}
-                result = await objects.cluster.patch_path(path, change, FIELD_MANAGER)
-        if isinstance(result, KubeFailure) and not result.permanent:
-            raise CommandError(f"cannot keep the Secret {name} of {old.key}: {result.text}")
+        try:
+            secret = await objects.cluster.get_path(path)
+            if secret and secret.get("type") == CONNECTION:
+                meta = secret["metadata"]
+                if all(owner["uid"] == old.uid for owner in meta.get("ownerReferences") or ()):
+                    change = {"metadata": {"ownerReferences": owners, "uid": meta["uid"]}}
+                    await objects.cluster.patch_path(path, change, FIELD_MANAGER)
+        except RequestFailed as error:
+            if not error.failure.permanent:
+                raise CommandError(f"cannot keep the Secret {name} of {old.key}: {error}") from None
 
 
 async def _copy_status(
@@ -128,11 +129,13 @@ async def _copy_status(
         if live is None or live.uid != new.uid or live.resource_id:
             return True
         precondition = {"resourceVersion": live.raw["metadata"]["resourceVersion"]}
-        response = await objects.cluster.patch_path(
-            f"{objects.path(new.key)}/status", {"metadata": precondition, "status": status}, FIELD_MANAGER
-        )
-        if isinstance(response, KubeFailure) and response.permanent:
-            return False
+        try:
+            await objects.cluster.patch_path(
+                f"{objects.path(new.key)}/status", {"metadata": precondition, "status": status}, FIELD_MANAGER
+            )
+        except RequestFailed as error:
+            if error.failure.permanent:
+                return False
         if live.suspended:  # a suspended object does not acknowledge `reconcile-at`
             await objects.cluster.clock.sleep(1)
         else:
@@ -149,21 +152,19 @@ def _without_finalizers(live: ObjectView) -> Raw:
 
 async def _create(objects: ObjectClient, old: ObjectView) -> ObjectView | None:
     """Creates the new object. Returns None if the name is taken."""
-    response = await _post(objects, old, _new_object(old))
-    if _is_name_taken(response):
-        return None
-    created = require(response, f"cannot create {old.key} again")
-    return parse_cloud_object(objects.catalog[old.key.kind], json_body(created))
+    created = await require(_post(objects, old, _new_object(old)), f"cannot create {old.key} again")
+    return None if created is None else parse_cloud_object(objects.catalog[old.key.kind], created)
 
 
-async def _post(objects: ObjectClient, old: ObjectView, content: Raw, **query: str) -> Response | KubeFailure:
+async def _post(objects: ObjectClient, old: ObjectView, content: Raw, **query: str) -> Raw | None:
+    """Returns None if the name is taken. That is checked last, so RBAC and admission have accepted the request."""
     path, query = objects.path(old.key._replace(name="")), {"fieldManager": FIELD_MANAGER, **query}
-    return await objects.cluster.send("POST", path, query=query, content=content, media=JSON)
-
-
-def _is_name_taken(response: Response | KubeFailure) -> bool:
-    """The API server checks the name last, so RBAC and admission have accepted such a request."""
-    return isinstance(response, KubeFailure) and response.code == 409
+    try:
+        return json_body(await objects.cluster.send("POST", path, query=query, content=content, media=JSON))
+    except RequestFailed as error:
+        if error.failure.code == 409:
+            return None
+        raise
 
 
 def _new_object(old: ObjectView) -> Raw:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from hooks.cli.commands.undelete.component_secrets import hand_over_secrets, release_secrets
 from hooks.cli.commands.undelete.component_status import read_saved, status_before_deletion
 from hooks.cli.commands.undelete.requests import write
+from hooks.cli.connection.cluster import if_readable
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.inventory import inventory_of, source_of
 from hooks.cli.objects.object_client import MAX_ATTEMPTS, CommandError, ObjectClient
@@ -89,7 +90,8 @@ async def _wait_for_source_deletion(objects: ObjectClient, old: ObjectView) -> N
     """The new Component would block the deletion of its Blueprint, which could then not be applied again."""
     source = source_of(old)
     for _ in range(SOURCE_TIMEOUT):
-        if source is None or not dig(await CachedReader(objects).get(source), "metadata", "deletionTimestamp"):
+        found = await if_readable(CachedReader(objects).get(source)) if source else None
+        if not dig(found, "metadata", "deletionTimestamp"):
             return
         await objects.cluster.clock.sleep(1)
 
@@ -111,7 +113,7 @@ async def _create(objects: ObjectClient, old: ObjectView, *, dry_run: bool = Fal
 async def _remains(objects: ObjectClient, old: ObjectView, owner: Raw) -> bool:
     """Whether an owner is certain to exist. Otherwise Kubernetes could delete the new Component at once."""
     key = Key(owner["apiVersion"].rpartition("/")[0], owner["kind"], old.key.namespace, owner["name"])
-    found = await CachedReader(objects).get(key)
+    found = await if_readable(CachedReader(objects).get(key))
     return dig(found, "metadata", "uid") == owner["uid"] and not dig(found, "metadata", "deletionTimestamp")
 
 

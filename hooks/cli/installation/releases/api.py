@@ -4,10 +4,10 @@ import json
 from base64 import b64decode, b64encode
 from collections.abc import Callable, Mapping
 
-from hooks.cli.connection.cluster import CommandClient, meta
+from hooks.cli.connection.cluster import CommandClient, meta, patch_existing
 from hooks.cli.objects.object_client import CommandError, require
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, Patched
+from hooks.common.kube_types.results import RequestFailed, Stale
 from hooks.kube.transport import path_of
 
 CORE_API = "/api/v1"
@@ -17,11 +17,11 @@ _PATCH_ATTEMPTS = 3
 
 async def read(cluster: CommandClient, path: str) -> Raw | None:
     """Returns an object, or None only if it certainly does not exist."""
-    return require(await cluster.get_path(path), f"cannot read {path}")
+    return await require(cluster.get_path(path), f"cannot read {path}")
 
 
 async def read_all(cluster: CommandClient, path: str, selector: str = "") -> list[Raw]:
-    return require(await cluster.list_items(path, selector, slim=True), f"cannot list {path}") or []
+    return await require(cluster.list_items(path, selector, slim=True), f"cannot list {path}") or []
 
 
 def object_path(item: Raw) -> str:
@@ -36,10 +36,9 @@ async def create_if_missing(cluster: CommandClient, item: Raw) -> bool:
     collection, _, name = object_path(item).rpartition("/")
     if await read(cluster, f"{collection}/{name}") is not None:
         return False
-    created = await cluster.post(collection, item)
-    if created is None or isinstance(created, KubeFailure):
-        cause = created.text if created else "its Namespace does not exist"
-        raise CommandError(f"cannot create the {item['kind']} {name}: {cause}")
+    problem = f"cannot create the {item['kind']} {name}"
+    if await require(cluster.post(collection, item), problem) is None:
+        raise CommandError(f"{problem}: its Namespace does not exist")
     return True
 
 
@@ -52,10 +51,14 @@ async def write_secret(cluster: CommandClient, namespace: str, name: str, data: 
     """Creates a Secret, or sets these keys of an existing one."""
     item = secret(namespace, name, data)
     if not await create_if_missing(cluster, item):
-        patched = await cluster.patch_path(secret_path(namespace, name), {"data": item["data"]}, MANAGER)
-        if not isinstance(patched, Patched):
-            cause = patched.text if isinstance(patched, KubeFailure) else "it was deleted in the meantime"
-            raise CommandError(f"cannot write the Secret {namespace}/{name}: {cause}")
+        problem = f"cannot write the Secret {namespace}/{name}"
+        await patch(cluster, secret_path(namespace, name), {"data": item["data"]}, problem)
+
+
+async def patch(cluster: CommandClient, path: str, change: Raw, problem: str) -> None:
+    """Changes an object that was just read. `problem` begins the message if that fails."""
+    if isinstance(await require(cluster.patch_path(path, change, MANAGER), problem), Stale):
+        raise CommandError(f"{problem}: it was deleted in the meantime")
 
 
 async def delete_secret(cluster: CommandClient, namespace: str, name: str) -> None:
@@ -63,9 +66,11 @@ async def delete_secret(cluster: CommandClient, namespace: str, name: str) -> No
 
 
 async def delete(cluster: CommandClient, path: str, title: str) -> None:
-    response = await cluster.request("DELETE", path)
-    if isinstance(response, KubeFailure) or not (response.is_success or response.status_code == 404):
-        raise CommandError(f"cannot delete the {title}: run the command again")
+    try:
+        await cluster.send("DELETE", path)
+    except RequestFailed as error:
+        if error.failure.code != 404:
+            raise CommandError(f"cannot delete the {title}: run the command again") from None
 
 
 async def change_finalizers(
@@ -80,10 +85,12 @@ async def change_finalizers(
         if live.get("uid") != uid or change(finalizers) == finalizers:
             return
         metadata = {"uid": uid, "resourceVersion": live["resourceVersion"], "finalizers": change(finalizers)}
-        result = await cluster.patch_path(path, {"metadata": metadata}, MANAGER)
-        if isinstance(result, Patched):
+        try:
+            await patch_existing(cluster, path, {"metadata": metadata}, MANAGER)
+        except RequestFailed as error:
+            cause = error.failure.text
+        else:
             return
-        cause = result.text
     raise CommandError(f"cannot change the finalizers of {path}: {cause}. Run the command again")
 
 
@@ -93,10 +100,10 @@ async def is_allowed(cluster: CommandClient, verb: str, resource: str, user: Raw
     kind = "SubjectAccessReview" if user else "SelfSubjectAccessReview"
     spec = {"resourceAttributes": {"verb": verb, "resource": plural, "group": group}, **(user or {})}
     review = {"apiVersion": "authorization.k8s.io/v1", "kind": kind, "spec": spec}
-    result = await cluster.post(f"/apis/authorization.k8s.io/v1/{kind.lower()}s", review)
-    if not isinstance(result, dict):
-        cause = result.text if result else "the API server does not serve access reviews"
-        raise CommandError(f"cannot check the permission to {verb} {resource}: {cause}")
+    problem = f"cannot check the permission to {verb} {resource}"
+    result = await require(cluster.post(f"/apis/authorization.k8s.io/v1/{kind.lower()}s", review), problem)
+    if result is None:
+        raise CommandError(f"{problem}: the API server does not serve access reviews")
     return bool(result["status"].get("allowed"))
 
 

@@ -7,6 +7,7 @@ Namespaces would let any user plant a release, whose values the administrator wo
 import gzip
 import json
 from base64 import b64encode
+from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 from typing import NamedTuple
 
@@ -20,6 +21,7 @@ from hooks.cli.installation.releases.helm import Helm, Release, effective_values
 from hooks.cli.installation.setup.detection import decode_release, is_uninstalled, release_of
 from hooks.cli.objects.object_client import CommandError
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.kube_types.tool_keys import FLUX_RELEASE
 from hooks.common.parsing.documents import merge_values
 
@@ -117,8 +119,8 @@ async def forget_changed_restrictions(cluster: CommandClient, chart: OperatorCha
     recorded = _read_restrictions(chart, await api.read(cluster, path)) or {}
     effective = effective_values(chart, values)
     if dig(effective, "crds", chart.crd_switch) and merge_values(effective, recorded) != effective:
-        # If this fails, the chart refuses the values with its own message.
-        await cluster.patch_path(path, {"metadata": {"annotations": {RESTRICTIONS: None}}}, api.MANAGER)
+        with suppress(RequestFailed):  # the chart then refuses the values with its own message
+            await cluster.patch_path(path, {"metadata": {"annotations": {RESTRICTIONS: None}}}, api.MANAGER)
 
 
 async def unlock_release(cluster: CommandClient, installation: ChartInstallation, release: Release) -> None:
@@ -138,8 +140,8 @@ async def unlock_release(cluster: CommandClient, installation: ChartInstallation
     record["info"] |= {"status": "failed", "description": "The operation was interrupted"}
     data = api.secret(namespace, name, {"release": b64encode(gzip.compress(json.dumps(record).encode()))})["data"]
     metadata = {"resourceVersion": meta(stored)["resourceVersion"], "labels": {"status": "failed"}}
-    # If this fails, Helm refuses the upgrade with its own message.
-    await cluster.patch_path(api.secret_path(namespace, name), {"metadata": metadata, "data": data}, api.MANAGER)
+    with suppress(RequestFailed):  # Helm then refuses the upgrade with its own message
+        await cluster.patch_path(api.secret_path(namespace, name), {"metadata": metadata, "data": data}, api.MANAGER)
 
 
 def _find_other_manager(found: ChartInstallation, controller: Raw | None, release: Release | None) -> str:

@@ -10,7 +10,7 @@ import zlib
 from base64 import b64decode
 from collections.abc import Collection, Iterable
 
-from hooks.cli.connection.cluster import CRD_API, METACONTROLLER_API, CommandClient, meta
+from hooks.cli.connection.cluster import CRD_API, METACONTROLLER_API, CommandClient, if_readable, is_absent, meta
 from hooks.cli.connection.cluster_guard import SESSION_ANNOTATION
 from hooks.cli.installation.controllers import CONTROLLERS, has_lost_service, is_in_group
 from hooks.cli.installation.operators import CHARTS, INSTALL_LABELS, OperatorChart
@@ -19,7 +19,7 @@ from hooks.cli.installation.setup.steps import InstallMethod, OperatorSetup, Rel
 from hooks.cli.installation.workloads import Workload
 from hooks.common.advice import Applier, Tool
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.kube_types.tool_keys import FLUX_RELEASE, HELM_RELEASE
 from hooks.component.model.names import OBJECT_NAME
 from hooks.kube.rest import METADATA_LIST
@@ -34,8 +34,9 @@ async def find_setup(cluster: CommandClient, chart: OperatorChart) -> OperatorSe
     main_crd = next((crd for crd in crds if meta(crd)["name"] == chart.main_kind), None)
     if any(map(_is_from_local_mode, crds)):
         return OperatorSetup(chart, InstallMethod.LOCAL)
-    marked = await _find_marked_object(cluster, chart)
-    if isinstance(marked, KubeFailure):
+    try:
+        marked = await _find_marked_object(cluster, chart)
+    except RequestFailed:
         return OperatorSetup(chart)
     if marked is None:
         is_foreign = main_crd is not None and release_of(main_crd) is None
@@ -60,7 +61,7 @@ async def find_setup(cluster: CommandClient, chart: OperatorChart) -> OperatorSe
 
 async def is_uninstalled(cluster: CommandClient, chart: OperatorChart) -> bool:
     """Whether the cluster certainly has no more of an operator than what an uninstallation keeps."""
-    return await _find_marked_object(cluster, chart) is None
+    return await is_absent(_find_marked_object(cluster, chart))
 
 
 async def find_controllers_in_use(cluster: CommandClient, leaving: Collection[OperatorChart] = ()) -> list[str]:
@@ -76,12 +77,12 @@ async def find_controllers_in_use(cluster: CommandClient, leaving: Collection[Op
 
 async def runs_local_mode(cluster: CommandClient) -> bool:
     """Whether local mode runs one of the operators in this cluster."""
-    crds = await _list_crds(cluster)
-    return isinstance(crds, list) and any(map(_is_from_local_mode, crds))
+    return any(map(_is_from_local_mode, await _list_crds(cluster)))
 
 
-async def _list_crds(cluster: CommandClient) -> list[Raw] | KubeFailure | None:
-    return await cluster.list_items(f"{CRD_API}/customresourcedefinitions", headers={"Accept": METADATA_LIST})
+async def _list_crds(cluster: CommandClient) -> list[Raw]:
+    path = f"{CRD_API}/customresourcedefinitions"
+    return await if_readable(cluster.list_items(path, headers={"Accept": METADATA_LIST})) or []
 
 
 def _is_from_local_mode(crd: Raw) -> bool:
@@ -104,23 +105,32 @@ def release_of(item: Raw | None) -> tuple[str, str] | None:
     return (name, namespace) if name and namespace else None
 
 
-async def _find_marked_object(cluster: CommandClient, chart: OperatorChart) -> Raw | KubeFailure | None:
-    """Returns an object with the marks of the tool that has installed the operator, or None if there is none."""
-    selector = f"{PART_OF}={chart.name}"
-    controllers = await cluster.list_items(CONTROLLERS, slim=True)
-    roles = await cluster.list_items(_CLUSTER_ROLES, selector, slim=True)
-    own = _in_group(controllers, chart)
-    if own and not roles and await has_lost_service(cluster, own[0]):
+async def _find_marked_object(cluster: CommandClient, chart: OperatorChart) -> Raw | None:
+    """Returns an object with the marks of the tool that has installed the operator, or None if there is none.
+
+    A failed list raises only if the other one has no such object.
+    """
+    listed: dict[str, list[Raw]] = {}
+    failure = None
+    for path, selector in ((CONTROLLERS, ""), (_CLUSTER_ROLES, f"{PART_OF}={chart.name}")):
+        try:
+            listed[path] = await cluster.list_items(path, selector, slim=True) or []
+        except RequestFailed as error:
+            failure = failure or error
+    own, roles = _in_group(listed.get(CONTROLLERS, []), chart), listed.get(_CLUSTER_ROLES)
+    if own and roles == [] and await has_lost_service(cluster, own[0]):
         own = []  # an uninstallation has kept them
     # A chart can leave out its controllers, and those that `controllers` prints have no labels.
     found = [item for item in own if dig(item, "metadata", "labels", PART_OF)]
-    found += [*(roles if isinstance(roles, list) else ()), *own]
-    return found[0] if found else next((item for item in (controllers, roles) if isinstance(item, KubeFailure)), None)
+    found += [*(roles or ()), *own]
+    if failure and not found:
+        raise failure
+    return found[0] if found else None
 
 
-def _in_group(listed: list[Raw] | KubeFailure | None, chart: OperatorChart) -> list[Raw]:
+def _in_group(listed: list[Raw], chart: OperatorChart) -> list[Raw]:
     """Returns the CRDs or controllers whose names end with the API group of the operator."""
-    return [item for item in listed if is_in_group(item, chart)] if isinstance(listed, list) else []
+    return [item for item in listed if is_in_group(item, chart)]
 
 
 def _applier_of(item: Raw) -> Applier:
@@ -136,8 +146,8 @@ async def _read_release(cluster: CommandClient, chart: OperatorChart, marked: Ra
     if not (OBJECT_NAME.fullmatch(name) and OBJECT_NAME.fullmatch(namespace)):
         return None
     selector = f"owner=helm,name={name},status=deployed"
-    secrets = await cluster.list_items(f"/api/v1/namespaces/{namespace}/secrets", selector, slim=True)
-    if not isinstance(secrets, list) or not secrets:
+    secrets = await if_readable(cluster.list_items(f"/api/v1/namespaces/{namespace}/secrets", selector, slim=True))
+    if not secrets:
         return None
     try:
         record = decode_release(secrets[-1])

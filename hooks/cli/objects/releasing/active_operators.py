@@ -1,11 +1,12 @@
 """Finds the operators that would manage an object again after its release. Used by `finalizers`."""
 
 from collections.abc import Iterable
+from contextlib import suppress
 from typing import Any, NamedTuple
 
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.connection.cluster import CRD_API, CommandClient, meta
+from hooks.cli.connection.cluster import CRD_API, CommandClient, if_readable, meta
 from hooks.cli.connection.cluster_guard import SESSION_ANNOTATION
 from hooks.cli.installation.controllers import CONTROLLERS
 from hooks.cli.installation.operators import ARUBA
@@ -15,7 +16,7 @@ from hooks.cli.installation.webhooks import called_service, find_selected_worklo
 from hooks.cli.installation.workloads import Workload, find_predecessors, list_workloads
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import capitalize
 
 
@@ -38,15 +39,20 @@ def explain_stop(operators: Iterable[ActiveOperator]) -> Message:
 
 async def find_active_operators(cluster: CommandClient, kind: Kind) -> list[ActiveOperator]:
     """Returns the operators that act on objects of this kind. A lookup that fails counts as an active operator."""
-    workloads = await list_workloads(cluster)
-    webhooks = await _find_webhooks(cluster, kind, workloads if isinstance(workloads, list) else [])
-    return [*webhooks, *await _find_local_mode(cluster, kind), *_find_go_operators(workloads)]
+    try:
+        workloads = await list_workloads(cluster) or []
+        go_operators = _find_go_operators(workloads)
+    except RequestFailed as error:
+        unknown = f"a possible Go operator (lookup failed: {error})"
+        workloads, go_operators = [], [ActiveOperator(unknown, "make sure that the Go operator is stopped")]
+    return [*await _find_webhooks(cluster, kind, workloads), *await _find_local_mode(cluster, kind), *go_operators]
 
 
 async def _find_webhooks(cluster: CommandClient, kind: Kind, workloads: list[Workload]) -> list[ActiveOperator]:
-    found = await cluster.list_items(CONTROLLERS)
-    if isinstance(found, KubeFailure):
-        unknown = f"a possible CompositeController (lookup failed: {found.text})"
+    try:
+        found = await cluster.list_items(CONTROLLERS)
+    except RequestFailed as error:
+        unknown = f"a possible CompositeController (lookup failed: {error})"
         return [ActiveOperator(unknown, "make sure that the operator is stopped")]
     controllers = [item for item in found or () if _is_parent_kind(kind, dig(item, "spec", "parentResource"))]
     operators = [await _follow_controller(cluster, controller, workloads) for controller in controllers]
@@ -57,11 +63,12 @@ async def _follow_controller(
     cluster: CommandClient, controller: Raw, workloads: list[Workload]
 ) -> ActiveOperator | None:
     """Returns the operator that a controller calls, or None if its Service is deleted or its workload has no Pods."""
-    address = called_service(controller)
-    service = await cluster.get_path(address.api_path) if address else None
-    if address and service is None:
-        return None
-    workload = find_selected_workload(service, address, workloads) if address and isinstance(service, dict) else None
+    workload = None
+    if address := called_service(controller):
+        with suppress(RequestFailed):
+            if (service := await cluster.get_path(address.api_path)) is None:
+                return None
+            workload = find_selected_workload(service, address, workloads)
     if workload is None:
         name = f"the CompositeController {meta(controller)['name']}"
         return ActiveOperator(name, "uninstall the operator (docs/operate/uninstall.md)")
@@ -77,20 +84,14 @@ def _is_parent_kind(kind: Kind, parent: Any) -> bool:
 
 async def _find_local_mode(cluster: CommandClient, kind: Kind) -> list[ActiveOperator]:
     """Finds local mode's built-in Metacontroller, which runs without CompositeControllers."""
-    crd = await cluster.get_path(f"{CRD_API}/customresourcedefinitions/{kind.names.plural}.{GROUP}")
-    if not isinstance(crd, dict) or SESSION_ANNOTATION not in (meta(crd).get("annotations") or {}):
+    crd = await if_readable(cluster.get_path(f"{CRD_API}/customresourcedefinitions/{kind.names.plural}.{GROUP}"))
+    if crd is None or SESSION_ANNOTATION not in (meta(crd).get("annotations") or {}):
         return []
     return [ActiveOperator("local mode's Metacontroller", "in local mode, release only objects that are being deleted")]
 
 
-def _find_go_operators(found: list[Workload] | KubeFailure | None) -> list[ActiveOperator]:
-    if isinstance(found, KubeFailure):
-        return [
-            ActiveOperator(
-                f"a possible Go operator (lookup failed: {found.text})", "make sure that the Go operator is stopped"
-            )
-        ]
-    running = [workload for workload in find_predecessors(ARUBA, found or []) if workload.replicas]
+def _find_go_operators(workloads: list[Workload]) -> list[ActiveOperator]:
+    running = [workload for workload in find_predecessors(ARUBA, workloads) if workload.replicas]
     return [
         ActiveOperator(f"the Go operator ({workload})", scale(workload, 0, "To stop the Go operator"))
         for workload in running

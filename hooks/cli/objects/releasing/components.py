@@ -8,14 +8,14 @@ repeated, and a failure raises `CommandError`.
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from hooks.cli.connection.cluster import CRD_API, CommandClient, meta, path_name
+from hooks.cli.connection.cluster import CRD_API, CommandClient, meta, patch_existing, path_name
 from hooks.cli.installation.controllers import delete_controllers, has_lost_service, read_controllers
 from hooks.cli.installation.operators import COMPONENT
 from hooks.cli.installation.releases import api
 from hooks.cli.installation.setup.remedies import REMOVE_FINALIZERS
 from hooks.cli.objects.object_client import CommandError, require
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import Patched
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import list_first
 from hooks.common.webhook_api.controller import finalizer_name
 from hooks.component.model.conversion.status import is_from_sap
@@ -71,7 +71,7 @@ async def list_objects(
     """Returns all objects of these APIs and plurals, by default the Components and Blueprints."""
     found = []
     for root, plural in collections:
-        items = require(await cluster.list_items(path_of(root, plural, "")), f"Cannot list {plural}")
+        items = await require(cluster.list_items(path_of(root, plural, "")), f"Cannot list {plural}")
         found += [ListedObject(root, plural, item) for item in items or ()]
     return found
 
@@ -149,11 +149,11 @@ def _component_names(objects: list[ListedObject]) -> set[str]:
 async def _add_sap_finalizer(cluster: CommandClient, obj: ListedObject) -> None:
     if obj.plural == "components" and not dig(obj.item, "status", "releaseService"):
         # Otherwise this operator would take the status for one of SAP's, even if that operator never starts.
-        response = await cluster.patch_path(
-            f"{obj.path}/status", {"status": {"releaseService": "Helm"}}, SAP_OPERATOR_NAME
-        )
-        if not isinstance(response, Patched):
-            raise CommandError(f"{obj} was not released: {response.text}. Run the command again")
+        change = {"status": {"releaseService": "Helm"}}
+        try:
+            await patch_existing(cluster, f"{obj.path}/status", change, SAP_OPERATOR_NAME)
+        except RequestFailed as error:
+            raise CommandError(f"{obj} was not released: {error}. Run the command again") from None
     await api.change_finalizers(
         cluster, obj.path, obj.item, lambda names: list(dict.fromkeys([*names, SAP_OPERATOR_NAME]))
     )

@@ -10,7 +10,7 @@ from hooks.aruba.model.phases import GROUP
 from hooks.cli.connection.cluster import CommandClient, meta
 from hooks.cli.objects.releasing.active_operators import ActiveOperator
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, Patched, Stale
+from hooks.common.kube_types.results import Patched, RequestFailed
 from hooks.common.webhook_api.controller import finalizer_name
 
 FIELD_MANAGER = "aruba-hooks-release"
@@ -76,6 +76,13 @@ def read_metadata(kind: Kind, item: Raw) -> OperatorMetadata:
 
 async def release_object(cluster: CommandClient, target: ReleaseTarget, apply: bool) -> ReleaseResult:
     """Releases an object, or reports what a release would change. After a conflict, it reads the object once more."""
+    try:
+        return await _release(cluster, target, apply)
+    except RequestFailed as error:
+        return ReleaseResult(False, error.failure.text)
+
+
+async def _release(cluster: CommandClient, target: ReleaseTarget, apply: bool) -> ReleaseResult:
     previous_uid = target.uid
     for _ in range(MAX_ATTEMPTS):
         item = await cluster.get_path(target.path)
@@ -83,8 +90,6 @@ async def release_object(cluster: CommandClient, target: ReleaseTarget, apply: b
             if previous_uid:
                 return ReleaseResult(True, "deleted in the meantime")
             return ReleaseResult(False, "this object does not exist")
-        if isinstance(item, KubeFailure):
-            return ReleaseResult(False, item.text)
         uid = str(meta(item).get("uid", ""))
         if previous_uid and uid != previous_uid:
             return ReleaseResult(True, "deleted in the meantime; the new object of the same name is not changed")
@@ -109,7 +114,7 @@ async def _try_release(cluster: CommandClient, target: ReleaseTarget, item: Raw,
     response = await cluster.patch_path(target.path, _build_patch(item, metadata), FIELD_MANAGER)
     if isinstance(response, Patched):
         return ReleaseResult(True, f"released; {_describe_effect(target, metadata)}{_in_flight_warning(target)}", lines)
-    return None if isinstance(response, Stale) else ReleaseResult(False, response.text)
+    return None
 
 
 def _refusal_message(operator: ActiveOperator) -> str:

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked
+from hooks.common.kube_types.results import RequestFailed, unless_refused
 from hooks.component.controllers.deletion.terminating_namespace import namespace_is_terminating
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import Release
@@ -16,7 +16,7 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.helm_hooks import SplitManifests, read_hooks
 from hooks.component.engine.read.validation import read_defaults
 from hooks.component.model.component import Component
-from hooks.component.model.faults import FaultError, refused, require
+from hooks.component.model.faults import Fault, FaultError, refused
 from hooks.component.model.resources import COMPONENT, NAMESPACES
 from hooks.component.model.status import Operation, OperationStage
 from hooks.component.stored.release import release_secret_name
@@ -65,12 +65,12 @@ async def _validate_hooks(
 ) -> tuple[Dependent, ...]:
     if component.spec is None:
         raise FaultError(refused(component.fault))
-    defaults = require(
-        read_defaults(component.spec, component.namespace, rollout.attempt_id, advisor=component.advisor)
-    )
-    resources = checked(await rollout.client.resources(fresh=True))
+    defaults = read_defaults(component.spec, component.namespace, rollout.attempt_id, advisor=component.advisor)
+    if isinstance(defaults, Fault):
+        raise FaultError(defaults)
+    resources = await rollout.client.resources(fresh=True)
     hooks = read_hooks(SplitManifests([], stored), (event,), defaults._replace(stored=True), resources)
-    return require(hooks).get(event, ())
+    return hooks.get(event, ())
 
 
 def _skip_hooks(component: Component, event: str, namespace: str, ports: Ports) -> tuple[()]:
@@ -83,10 +83,8 @@ def _skip_hooks(component: Component, event: str, namespace: str, ports: Ports) 
 async def _find_terminating(namespaces: Iterable[str], rollout: Rollout) -> str | None:
     """Returns a Namespace that is terminating or deleted. A Namespace that may not be read counts as active."""
     for name in filter(None, namespaces):
-        found = await rollout.client.get(NAMESPACES, "", name)
-        if isinstance(found, KubeFailure) and found.permanent:
-            continue
-        found = checked(found)
-        if found is None or found["metadata"].get("deletionTimestamp"):
-            return name
+        with unless_refused():
+            found = await rollout.client.get(NAMESPACES, "", name)
+            if found is None or found["metadata"].get("deletionTimestamp"):
+                return name
     return None

@@ -5,7 +5,7 @@ from dataclasses import replace
 from http import HTTPStatus
 
 from hooks.common.advice import Message
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, none_if_refused, or_failure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, unless_refused
 from hooks.common.text import list_first
 from hooks.component.clusters.remotes import no_slot_failure
 from hooks.component.clusters.target import TargetCluster
@@ -55,10 +55,11 @@ async def delete_component(component: Component, ports: Ports) -> Outcome:
     records, propagation = (*inventory, *component.hooks), Propagation.DELETE
     has_delete_hooks = bool(operation and operation.deleteHooksIn)
     if reads_lease := has_delete_hooks or any(item.deletePolicy is not DeletePolicy.ORPHAN for item in records):
-        found = await ports.cascade.read_propagation(component)
-        if isinstance(found, KubeFailure):
-            return await _handle_failure(found, component, ports)
-        if (propagation := found) is Propagation.ORPHAN:  # stored first: the Lease can vanish with its Namespace
+        try:
+            propagation = await ports.cascade.read_propagation(component)
+        except RequestFailed as error:
+            return await _handle_failure(error.failure, component, ports)
+        if propagation is Propagation.ORPHAN:  # stored first: the Lease can vanish with its Namespace
             changes = StatusChanges(
                 inventory=_with_orphan_policy(inventory),
                 hooks=_with_orphan_policy(component.hooks),
@@ -69,9 +70,10 @@ async def delete_component(component: Component, ports: Ports) -> Outcome:
     result = await delete_inventory(component, propagation, ports)
     if result is not DELETED:
         return await _with_undelete_advice(_with_permission_advice(result), component, ports)
-    # A refusal does not block the deletion.
-    none_if_refused(await or_failure(_delete_release(component, ports)))
-    none_if_refused(await or_failure(ports.history.clear(component)))
+    with unless_refused():  # a refusal does not block the deletion
+        await _delete_release(component, ports)
+    with unless_refused():
+        await ports.history.clear(component)
     if not reads_lease:  # otherwise this pass has seen that the Lease is gone or still has its owner
         await ports.cascade.delete_lease(component)
     return DELETED
@@ -165,7 +167,8 @@ async def _handle_failure(failure: KubeFailure, component: Component, ports: Por
     records = (*component.status.inventory, *component.hooks)
     all_inside = not remote and all(item.namespace == namespace for item in records)
     if all_inside and await namespace_is_terminating(component, ports):
-        none_if_refused(await or_failure(release_finalizers(component, ports)))
+        with unless_refused():
+            await release_finalizers(component, ports)
         return DELETED
     return failed(explain(failure.text, _abandon_advice(component)), failure.code)
 

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable, Iterator
 
 from hooks.common.kube_types.objects import Raw, dig, is_deleting
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.model.component import Component
@@ -29,8 +29,9 @@ async def leaves_volumes(component: Component, ports: Ports) -> bool:
     except FaultError:
         return not await ports.clusters.is_gone(component)
     for namespace in sorted({namespace for namespace, _ in claims}):
-        listed = await target.client.list(PVCS, namespace=namespace, metadata_only=True)
-        if isinstance(listed, KubeFailure):
+        try:
+            listed = await target.client.list(PVCS, namespace=namespace, metadata_only=True)
+        except RequestFailed:
             return True
         names = [pvc["metadata"]["name"] for pvc in listed if not is_deleting(pvc)]
         if any(re.fullmatch(pattern, name) for place, pattern in claims if place == namespace for name in names):

@@ -9,7 +9,6 @@ from collections.abc import Iterator
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import checked
 from hooks.common.text import list_first
 from hooks.component.controllers.desired.damaged_text import was_applied
 from hooks.component.controllers.desired.rendering import Desired
@@ -18,7 +17,7 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import remedies
 from hooks.component.model.component import Component
 from hooks.component.model.confirmation import Confirmation
-from hooks.component.model.faults import Fault, refused
+from hooks.component.model.faults import FaultError, refused
 from hooks.component.model.messages import explain
 from hooks.component.model.status import OperationStage
 from hooks.component.render.generated.fields import GENERATED_SUFFIX, decoded_fields
@@ -26,8 +25,8 @@ from hooks.component.render.sops.ciphertext_check import find_encrypted_fields
 from hooks.kube.interface import ClusterClient
 
 
-async def check_ciphertext(component: Component, desired: Desired, client: ClusterClient) -> Fault | None:
-    """At rest, it needs no request."""
+async def check_ciphertext(component: Component, desired: Desired, client: ClusterClient) -> None:
+    """Raises the question as `FaultError`. At rest, it needs no request."""
     state: dict[str, object] = {}
     for dependent in _find_unapplied(component, desired):
         if not find_encrypted_fields(dependent.body):
@@ -39,11 +38,11 @@ async def check_ciphertext(component: Component, desired: Desired, client: Clust
             state[str(Key.of(live))] = meta["uid"], version, dependent.digest.partition("@")[0]
     confirmation = Confirmation("decryption", state)
     if not state or confirmation.is_given(component):
-        return None
+        return
     cause = f"Text that is encrypted with SOPS would replace plain text in {list_first(sorted(state))}"
     keep = component.advisor.for_component(remedies.KEEP_DECRYPTING)
     confirm = confirmation.advise(component, remedies.CONFIRM_DECRYPTION)
-    return refused(explain(f"{cause}, so nothing is applied", keep, confirm))
+    raise FaultError(refused(explain(f"{cause}, so nothing is applied", keep, confirm)))
 
 
 def _find_unapplied(component: Component, desired: Desired) -> Iterator[Dependent]:
@@ -58,13 +57,13 @@ def _find_unapplied(component: Component, desired: Desired) -> Iterator[Dependen
 async def _read_running(component: Component, dependent: Dependent, client: ClusterClient) -> Raw | None:
     """Reads the object, or else the one that it succeeds. A generator of kustomize gives new content a new name."""
     key = dependent.key
-    resource = checked(await client.resources()).find_any_version(key.group, key.kind, dependent.version)
+    resource = (await client.resources()).find_any_version(key.group, key.kind, dependent.version)
     if resource is None:
         return None
     needed = (item.key for item in component.status.inventory if item.is_needed)
     predecessors = (other for other in needed if other != key and _without_hash(other) == _without_hash(key))
     for candidate in (key, *predecessors):
-        if live := checked(await client.get(resource, candidate.namespace, candidate.name)):
+        if live := await client.get(resource, candidate.namespace, candidate.name):
             return live
     return None
 

@@ -15,7 +15,7 @@ from hooks.component.controllers.stores.releases import Release
 from hooks.component.controllers.takeover.check import describe_update
 from hooks.component.engine.act.rollout import NewDependents
 from hooks.component.engine.decide.release.hook_steps import is_run_of
-from hooks.component.engine.observe.concurrency import gather_or_fail
+from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.kinds import read_owner_and_kinds
 from hooks.component.engine.observe.live import read_live_objects
 from hooks.component.engine.read.dependent import Dependent
@@ -23,7 +23,7 @@ from hooks.component.engine.read.helm_hooks import events_of, split_hooks
 from hooks.component.model.annotations import applied_digest
 from hooks.component.model.component import Component
 from hooks.component.model.digest import digest
-from hooks.component.model.faults import Fault, refused
+from hooks.component.model.faults import Fault, FaultError, refused
 from hooks.component.model.helm import ROLLBACK_EVENTS
 from hooks.component.model.messages import sentences
 from hooks.component.model.status import Item, OperationStage, Phase
@@ -63,16 +63,16 @@ def _find_concerned(
 
 async def check_text(
     component: Component, desired: Desired, release: Release, client: ClusterClient, ports: Ports
-) -> Fault | None:
+) -> None:
     """Refuses the damaged objects and Helm hooks that are new or would change. At rest, it needs no request."""
     warnings = desired.rendered.warnings
     if not warnings:
-        return None
+        return
     last = component.status.operation
     has_same_inputs = last is not None and last.digest == desired.rendered.inputs
     is_restored = _repeats_restored_release(component, desired, release)
     if not (has_same_inputs or is_restored) and (fault := refuse_skipped_files(warnings)):
-        return fault
+        raise FaultError(fault)
     is_running = desired.operation.stage is not OperationStage.DONE
     hooks = [hook for group in desired.hooks.values() for hook in group] if is_running else []
     objects = [obj for obj in desired.objects.values() if not obj.unmanaged]
@@ -87,7 +87,8 @@ async def check_text(
     changed = await _find_changed(component, unknown, client, ports) if unknown else []
     if is_running:
         changed += sorted(set(_find_rollback_hooks(component, desired)) - concerned.keys())
-    return refuse_damaged_text(warnings, changed, desired.namespace)
+    if fault := refuse_damaged_text(warnings, changed, desired.namespace):
+        raise FaultError(fault)
 
 
 def was_applied(dependent: Dependent, record: Item | None) -> bool:
@@ -124,7 +125,7 @@ async def _find_changed(
         has_digest = applied_digest(live) == dependent.digest
         return not has_digest and bool(await describe_update(dependent, live, existing, client))
 
-    verdicts = await gather_or_fail(map(would_change, dependents))
+    verdicts = await run_concurrently(map(would_change, dependents))
     return [obj.key for obj, is_changed in zip(dependents, verdicts, strict=True) if is_changed]
 
 

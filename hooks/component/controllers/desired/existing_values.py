@@ -6,7 +6,6 @@ from typing import NamedTuple
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import checked
 from hooks.common.times import parse_time
 from hooks.component.controllers.desired.own_writes import DATA_KINDS
 from hooks.component.controllers.desired.rendering import Desired
@@ -14,7 +13,7 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.fields.ignored_fields import with_live_values
 from hooks.component.engine.decide.fields.managed_fields import HELM_MANAGERS
-from hooks.component.engine.observe.concurrency import gather_or_fail
+from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.kinds import read_owner
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.annotations import applied_digest
@@ -138,10 +137,10 @@ async def _read_live(
 ) -> dict[Key, Raw]:
     """Objects of other owners are no concern until they are recorded, because nothing is written before that."""
     owner = await read_owner(component, ports.kube)
-    resources = checked(await client.resources())
+    resources = await client.resources()
     served = ((obj.key, resources.find_any_version(*obj.key[:2], obj.version)) for obj in dependents)
     reads = (client.get(kind, key.namespace, key.name) for key, kind in served if kind)
-    found = {Key.of(obj): obj for obj in await gather_or_fail(reads) if obj}
+    found = {Key.of(obj): obj for obj in await run_concurrently(reads) if obj}
     recorded = {item.key for item in component.status.inventory}
 
     def is_own(key: Key, obj: Raw) -> bool:

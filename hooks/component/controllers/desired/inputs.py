@@ -6,7 +6,7 @@ from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.conversion.digests import effective_digest, is_only_resumed, keep_sap_source_digest
 from hooks.component.model.component import Component
-from hooks.component.model.faults import FaultError, invalid, missing, require
+from hooks.component.model.faults import FaultError, invalid, missing
 from hooks.component.sources.registry import source_objects
 from hooks.component.sources.secrets import ReferencedData, read_secrets
 from hooks.component.sources.source import FetchedSource
@@ -46,6 +46,8 @@ async def load_secrets(component: Component, ports: Ports) -> ReferencedData:
     """Reads the Secrets that the spec names, and registers their values with the redactor."""
     if component.spec is None:
         raise FaultError(invalid(component.fault))
-    secrets = require(await read_secrets(component.namespace, component.spec, ports.client))
+    secrets = await read_secrets(component.namespace, component.spec, ports.client)
+    if not isinstance(secrets, ReferencedData):
+        raise FaultError(secrets)
     component.redactor.learn_texts(secrets.sensitive)
     return secrets

@@ -8,7 +8,7 @@ from hooks.common.json_depth import KEPT_DEPTH, is_too_deep, truncate_depth
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, or_failure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.kube_types.tool_keys import HELM_RELEASE, MANAGED_BY
 from hooks.component.clusters.lookup_reader import MAX_LIST_ITEMS, Lookup, LookupReader
 from hooks.component.clusters.remotes import catch_malformed, no_slot_failure
@@ -51,14 +51,16 @@ class QueryResolver(NamedTuple):
     chart_crds: Container[Key] = ()
     """The CRDs from the chart's folder `crds`."""
 
-    async def answer(self, query: Query) -> Answer | KubeFailure:
+    async def answer(self, query: Query) -> Answer:
         """Answers a query. A permanent failure is an answer too, so that the error names the calling template."""
         try:
-            value = await or_failure(self._resolve(query))
+            value = await self._resolve(query)
         except (BadInput, KubeconfigError) as fault:
             return None, str(fault)
-        if isinstance(value, KubeFailure):
-            return (None, value.text) if value.permanent else value
+        except RequestFailed as error:
+            if not error.failure.permanent:
+                raise
+            return None, error.failure.text
         if is_too_deep(value, KEPT_DEPTH):  # the worker could not read the answer
             value = truncate_depth(value)
         self.redactor.learn(value)
@@ -79,8 +81,6 @@ class QueryResolver(NamedTuple):
                 return await client.version()
             case ("resources", *_):
                 served = await client.resources(fresh=True)  # so that all replicas render the same
-                if isinstance(served, KubeFailure):
-                    return served
                 return api_resources(served.all_versions(), served.unavailable)
         found = await self._query_cluster(*query)
         match found, query:
@@ -90,7 +90,7 @@ class QueryResolver(NamedTuple):
 
     def _in_view(self, found: Any, query: Query) -> Any:
         _, api_version, kind, namespace, name, kubeconfig = query
-        if self.view is None or kubeconfig or isinstance(found, KubeFailure):
+        if self.view is None or kubeconfig:
             return found
         if isinstance(found, list):
             return [self.view.show(Key.of(item), item) for item in found]
@@ -124,20 +124,18 @@ class QueryResolver(NamedTuple):
         holds_slot = self.target.location.server != LOCAL
         async with nullcontext(True) if holds_slot else clusters.remotes.slot(remote.server, namespace) as has_slot:
             if not has_slot:
-                return no_slot_failure(remote.server)
-            check = await remote.cluster_id()
-            found: Any = check
-            if not isinstance(check, KubeFailure):
-                found = await catch_malformed(self._look_up(remote.new_client(), query))
-        # The status must show that the remote cluster is unreachable, because the user can repair that.
-        return found._replace(permanent=not found.throttled) if isinstance(found, KubeFailure) else found
+                raise RequestFailed(no_slot_failure(remote.server))
+            try:
+                await remote.cluster_id()
+                return await catch_malformed(self._look_up(remote.new_client(), query))
+            except RequestFailed as error:
+                # The status must show that the remote cluster is unreachable, because the user can repair that.
+                raise RequestFailed(error.failure._replace(permanent=not error.failure.throttled)) from None
 
-    async def _look_up(self, client: ClusterClient, query: Sequence[str]) -> Raw | list[Raw] | KubeFailure | None:
+    async def _look_up(self, client: ClusterClient, query: Sequence[str]) -> Raw | list[Raw] | None:
         """Reads an `object` or a `list`. `selector` is the object's name, or the label selector of the list."""
         query_type, api_version, kind, namespace, selector, kubeconfig = query
         resource = await self._find_resource(client, api_version, kind)
-        if isinstance(resource, KubeFailure):
-            return resource
         namespace = namespace if resource.namespaced else ""
         if query_type == "object" and resource.namespaced and not namespace:
             return None
@@ -150,12 +148,10 @@ class QueryResolver(NamedTuple):
             raise BadInput(message)
         return found
 
-    async def _find_resource(self, client: ClusterClient, api_version: str, kind: str) -> ApiResource | KubeFailure:
+    async def _find_resource(self, client: ClusterClient, api_version: str, kind: str) -> ApiResource:
         group, _, version = api_version.rpartition("/")
         for fresh in (False, True):
             served = await client.resources(fresh)
-            if isinstance(served, KubeFailure):
-                return served
             if group not in served.unavailable and (found := served.find(group, kind, version)):
                 return found
             if group in served.unavailable and fresh:

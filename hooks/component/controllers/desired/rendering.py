@@ -14,7 +14,7 @@ from hooks.common.deadline import time_left
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.common.kube_types.secrets import with_stored_data
 from hooks.common.parsing.documents import merge_values
 from hooks.common.parsing.text import normalize_text
@@ -54,7 +54,7 @@ from hooks.component.engine.report.outcome import RETRY_DELAY
 from hooks.component.fair_share import NamespaceBusyError
 from hooks.component.model.component import Component, creation_time
 from hooks.component.model.conversion.operation import has_used_older_helm, has_used_only_floats
-from hooks.component.model.faults import FaultError, invalid, missing, require
+from hooks.component.model.faults import FaultError, invalid, missing
 from hooks.component.model.helm import DELETE_EVENTS, TEST, annotations_of
 from hooks.component.model.names import INTEGER_VALUES, TEST_AT
 from hooks.component.model.owners import OwnerId
@@ -198,7 +198,10 @@ async def render_and_validate(
 
 def _read_defaults(component: Component, digest: str) -> DependentDefaults:
     assert component.spec is not None, "the caller has checked the spec"
-    return require(read_defaults(component.spec, component.namespace, digest, component.annotations, component.advisor))
+    defaults = read_defaults(component.spec, component.namespace, digest, component.annotations, component.advisor)
+    if not isinstance(defaults, DependentDefaults):
+        raise FaultError(defaults)
+    return defaults
 
 
 def _stays_in_namespace(component: Component, keys: Iterable[Key], hooks: Sequence[Raw], default: str) -> bool:
@@ -226,12 +229,12 @@ async def _with_other_hooks(
     holders = [hook for hook in parts.hooks if hook["kind"] in ("Secret", "ConfigMap")] if is_checked else []
     if not (has_tests or holders):
         return desired
-    resources = checked(await target.client.resources())
-    tests = require(read_hooks(parts, (TEST,) if has_tests else (), defaults, resources))
+    resources = await target.client.resources()
+    tests = read_hooks(parts, (TEST,) if has_tests else (), defaults, resources)
     data_hooks: dict[Key, Dependent] = {}
     for holder in holders:
         with suppress(FaultError):
-            by_event = require(read_hooks(parts._replace(hooks=[holder]), events_of(holder), defaults, resources))
+            by_event = read_hooks(parts._replace(hooks=[holder]), events_of(holder), defaults, resources)
             data_hooks |= {hook.key: hook for group in by_event.values() for hook in group}
     return desired._replace(tests=tests.get(TEST, ()), data_hooks=tuple(data_hooks.values()))
 
@@ -263,8 +266,8 @@ async def validate_stored(
     validated = await _validate(component, enabled, (*events, *DELETE_EVENTS), rendered, defaults, target)
     tests: tuple[Dependent, ...] = ()
     if component.spec.runTests and not (done or operation.rollback):
-        resources = checked(await target.client.resources())
-        tests = require(read_hooks(enabled, (TEST,), defaults, resources)).get(TEST, ())
+        resources = await target.client.resources()
+        tests = read_hooks(enabled, (TEST,), defaults, resources).get(TEST, ())
     return Desired(
         rendered,
         operation,
@@ -344,7 +347,7 @@ async def _render_source(
         )
         ends_at = asyncio.get_running_loop().time() + time_left(ports.clock)
         async with asyncio.timeout_at(ends_at + 0.1):  # the pool stops first, because it knows the cause
-            result = checked(await ports.steps.render(cache_key, job._replace(ends_at=ends_at), resolver.answer))
+            result = await ports.steps.render(cache_key, job._replace(ends_at=ends_at), resolver.answer)
     except BadInput as fault:
         return RenderResult([], str(fault))
     except NamespaceBusyError:
@@ -377,20 +380,23 @@ async def _validate(
     target: TargetCluster,
 ) -> tuple[dict[Key, Dependent], HooksByEvent]:
     """Returns the dependents by key, and the hooks of these events."""
-    resources = checked(await target.client.resources(fresh=False))
+    resources = await target.client.resources(fresh=False)
     try:
         objects, hooks = await _read_manifests(component, parts, events, rendered, defaults, resources)
     except FaultError:  # a kind that is unknown may have been installed a moment ago
-        resources = checked(await target.client.resources(fresh=True))
+        resources = await target.client.resources(fresh=True)
         with suppress(RequestFailed):
             defaults = defaults._replace(kinds=await read_kinds(resources, target.client))
         objects, hooks = await _read_manifests(component, parts, events, rendered, defaults, resources)
     inventory = component.status.inventory
     prunable = without_hook_records(inventory, _kinds_and_names(parts.hooks))
-    require(check_pruning(prunable, objects, component.namespace, component.advisor))
-    require(check_argo_hooks(inventory, objects, rendered.crds is not None, defaults))
     hook_objects = {hook.key: hook for group in hooks.values() for hook in group}
-    require(check_status_size(component.raw, (*inventory, *component.hooks), (*objects, *hook_objects.values())))
+    if fault := (
+        check_pruning(prunable, objects, component.namespace, component.advisor)
+        or check_argo_hooks(inventory, objects, rendered.crds is not None, defaults)
+        or check_status_size(component.raw, (*inventory, *component.hooks), (*objects, *hook_objects.values()))
+    ):
+        raise FaultError(fault)
     return inherit_digests(objects, inventory, defaults.component_digest), hooks
 
 
@@ -405,7 +411,7 @@ async def _read_manifests(
     assert component.spec is not None, "the caller has checked the spec"
     read = partial(read_objects, parts, rendered.crds or (), bool(component.spec.skipCrds), defaults, resources)
     objects = await asyncio.to_thread(read) if len(parts.objects) > MAX_INLINE_OBJECTS else read()
-    return require(objects), require(read_hooks(parts, events, defaults, resources))
+    return objects, read_hooks(parts, events, defaults, resources)
 
 
 def _status_without_inventory(status: Raw) -> ComponentStatus:

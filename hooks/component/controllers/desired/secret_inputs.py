@@ -5,7 +5,7 @@ from collections.abc import Awaitable, Callable
 from contextlib import suppress
 
 from hooks.common.deadline import half_of_time_left
-from hooks.common.kube_types.results import KubeFailure, or_failure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.parsing.documents import read_values
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.component.controllers.desired.inputs import Inputs
@@ -69,9 +69,10 @@ async def _render_secret_fields(
     decrypts = bool(inputs.secrets.keys and rendered.secrets)
     if not (any(secret) or looks_up_secrets or decrypts or ("seed",) in rendered.queries):
         return {}
-    with half_of_time_left(ports.clock):
-        decoy = await or_failure(render(secret))
-    if isinstance(decoy, KubeFailure):
+    try:
+        with half_of_time_left(ports.clock):
+            decoy = await render(secret)
+    except RequestFailed:
         return None
     return await asyncio.to_thread(find_secret_fields, rendered.objects, decoy.objects, component.redactor)
 

@@ -30,7 +30,7 @@ from hooks.component.engine.report.outcome import Attempt
 from hooks.component.engine.report.status import attempt_fields
 from hooks.component.model.component import Component
 from hooks.component.model.digest import short_digest
-from hooks.component.model.faults import Fault, FaultError, require
+from hooks.component.model.faults import FaultError
 from hooks.component.model.status import Operation, OperationResult
 from hooks.component.render.files import files_below, resolve_path
 from hooks.component.render.generated.check import Reason, Stored
@@ -71,13 +71,14 @@ async def _render_checked(renders: _Renders, component: Component) -> Desired | 
     except FaultError as error:
         advice = (*error.fault.advice, *renders.seed.advice.advice)
         raise FaultError(error.fault._replace(advice=advice)) from None
-    require(check_complete(component, desired.rendered, desired.objects, desired.hook_names))
+    if fault := check_complete(component, desired.rendered, desired.objects, desired.hook_names):
+        raise FaultError(fault)
     result = await renders.check_values(desired)
     if isinstance(result, Question):
-        require(await renders.check_text(desired._replace(objects=dict(result.objects))))  # no answer would help
+        await renders.check_text(desired._replace(objects=dict(result.objects)))  # no answer would help
         return result
-    require(await renders.check_text(result))  # the kept values decide whether an object changes
-    require(await renders.check_ciphertext(result))
+    await renders.check_text(result)  # the kept values decide whether an object changes
+    await renders.check_ciphertext(result)
     return renders.with_result(result)._replace(seed_fingerprint=renders.seed.fingerprint)
 
 
@@ -264,12 +265,11 @@ class _Renders:
         keeper = ValueKeeper(component, stored, existing, is_release_lost)
         return await keeper.keep_or_ask(desired, partial(self._render, self._continued))
 
-    async def check_text(self, desired: Desired) -> Fault | None:
-        client = self._target.client
-        return await check_text(self._component, desired, self._release, client, self._ports)
+    async def check_text(self, desired: Desired) -> None:
+        await check_text(self._component, desired, self._release, self._target.client, self._ports)
 
-    async def check_ciphertext(self, desired: Desired) -> Fault | None:
-        return await check_ciphertext(self._component, desired, self._target.client)
+    async def check_ciphertext(self, desired: Desired) -> None:
+        await check_ciphertext(self._component, desired, self._target.client)
 
     def _find_waiver(self) -> Reason | None:
         status = self._component.status

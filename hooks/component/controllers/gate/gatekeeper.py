@@ -40,7 +40,7 @@ from hooks.component.engine.read.helm_hooks import events_of
 from hooks.component.engine.report.gate import describe_secrets, describe_wait, with_gate_status
 from hooks.component.engine.report.outcome import MUST_STORE, NextPass, Outcome, StatusChanges, fault_result
 from hooks.component.model.component import Component
-from hooks.component.model.faults import Fault, FaultError, or_fault
+from hooks.component.model.faults import Fault, FaultError
 from hooks.component.model.gate import read_approval
 from hooks.component.model.helm import TEST
 from hooks.component.model.status import Gate, GatedRelease, Operation, PendingChange, Reason, State, WaitingRelease
@@ -142,8 +142,8 @@ class Gatekeeper:
         differences = await self._compare(running, desired, approved)
         if Difference.POD_ANNOTATION in differences and Difference.OTHER not in differences and approved.are_current:
             # A random value or the time only restarts the Pods. Neither changes within the running operation.
-            continued = await or_fault(self._render_as(operation))
-            if isinstance(continued, Desired):
+            with suppress(FaultError):
+                continued = await self._render_as(operation)
                 differences = await self._compare(running, continued, approved)
         return is_rotation(differences, has_approved_templates=approved.are_current)
 

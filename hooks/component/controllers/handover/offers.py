@@ -5,7 +5,7 @@ from collections.abc import Iterable, Mapping
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import checked, none_if_refused
+from hooks.common.kube_types.results import unless_refused
 from hooks.common.text import list_first
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
@@ -20,7 +20,7 @@ from hooks.component.engine.decide.handover.offers import (
 )
 from hooks.component.engine.decide.handover.takers import can_hand_over
 from hooks.component.engine.decide.pruning.inventory_verdicts import Deletions
-from hooks.component.engine.observe.concurrency import gather_or_fail
+from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.kinds import read_owner_and_kinds
 from hooks.component.engine.observe.live import read_live_objects
 from hooks.component.engine.read.dependent import Dependent
@@ -58,7 +58,7 @@ class OfferReader:
         if not contested:
             return Offers(ancestors=ancestors)
         names = sorted(set(contested.values()))
-        givers = dict(zip(names, await gather_or_fail(map(self._read_giver, names)), strict=True))
+        givers = dict(zip(names, await run_concurrently(map(self._read_giver, names)), strict=True))
         owners = {key: giver for key, name in contested.items() if (giver := givers[name])}
         offers = find_offers(self._taker, owners, live, self._ports.kube.now())
         for key in (*offers.givers, *offers.expected):
@@ -70,7 +70,7 @@ class OfferReader:
         uids: set[str] = set()
         raw: Raw | None = self._taker.raw
         while raw and (name := parent_of(raw)):
-            raw = checked(await self._ports.kube.get_shared(COMPONENT.plural, name.namespace, name.name))
+            raw = await self._ports.kube.get_shared(COMPONENT.plural, name.namespace, name.name)
             if raw is None or raw["metadata"]["uid"] in uids:
                 break
             uids.add(raw["metadata"]["uid"])
@@ -90,7 +90,7 @@ class OfferReader:
     async def _read_component(self, name: Key) -> Component | None:
         if name.namespace != self._taker.namespace and not allows_other_namespaces(self._ports):
             return None
-        found = checked(await self._ports.kube.get_shared(COMPONENT.plural, name.namespace, name.name))
+        found = await self._ports.kube.get_shared(COMPONENT.plural, name.namespace, name.name)
         return next(iter(_readable([found])), None)
 
     async def wake_givers(self) -> None:
@@ -99,13 +99,14 @@ class OfferReader:
             status = self._taker.status
             recorded = sorted(item.key for item in status.inventory if item.is_needed)
             cause = self._taker.uid, status.revision, recorded, sorted(self._keys)
-            await self._ports.labels.wake(self._givers.values(), cause)
+            await self._ports.labels.wake_if_possible(self._givers.values(), cause)
 
 
 async def read_predecessor(component: Component, rendered: Iterable[Key], ports: Ports) -> Component | None:
     """Returns the Component whose new name this one is."""
-    listed = await ports.client.list(COMPONENT, namespace=component.namespace, selector=DROPPED)
-    dropped = none_if_refused(listed) or []
+    dropped = []
+    with unless_refused():
+        dropped = await ports.client.list(COMPONENT, namespace=component.namespace, selector=DROPPED)
     return find_predecessor(rendered, (other for other in _readable(dropped) if other.name != component.name))
 
 
@@ -118,7 +119,7 @@ async def check_handed_over(component: Component, target: TargetCluster, ports: 
     inventory = component.status.inventory
     owned = await read_live_objects(inventory, {}, owner, resources, target.client)
     missing = ((item, resources.find(item.group, item.kind)) for item in inventory if item.key not in owned)
-    others = await gather_or_fail(
+    others = await run_concurrently(
         target.client.get(resource, item.namespace, item.name) for item, resource in missing if resource
     )
     found = {Key.of(live): name for live in others if live and (name := other_owner(live, owner))}

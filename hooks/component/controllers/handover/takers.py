@@ -5,7 +5,6 @@ from itertools import starmap
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import checked
 from hooks.component.controllers.handover.offers import allows_other_namespaces
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.handover.progress import needed_objects, recorded_objects, unwritten_entries
@@ -40,7 +39,7 @@ class TakerReader:
         """Tells them that the stored status offers the objects. They may have reported a conflict before."""
         if self._found and self._claimants:
             offered = sorted(item.key for item in self._giver.status.inventory if not item.is_needed)
-            await self._ports.labels.wake(self._claimants.values(), (self._giver.uid, offered))
+            await self._ports.labels.wake_if_possible(self._claimants.values(), (self._giver.uid, offered))
 
     async def _read(self, dropped: Mapping[Key, Raw]) -> Takers:
         artifact = self._source.status.artifact
@@ -72,8 +71,8 @@ class TakerReader:
     async def _list_components(self) -> list[Raw]:
         kube, plural = self._ports.kube, COMPONENT.plural
         if allows_other_namespaces(self._ports):
-            return list(checked(await kube.list_objects(plural, "")))
-        return list(checked(await kube.list_in_namespace(plural, self._giver.namespace, "")))
+            return await kube.list_objects(plural, "")
+        return await kube.list_in_namespace(plural, self._giver.namespace, "")
 
     async def _read_contents(self, key: Key, live: Raw) -> dict[Key, Raw]:
         """Returns the key, and for a child Component those of all objects below it, each with its Component."""
@@ -104,7 +103,7 @@ class TakerReader:
     async def _get(self, name: Key) -> Raw | None:
         if name.namespace != self._giver.namespace and not allows_other_namespaces(self._ports):
             return None
-        return checked(await self._ports.kube.get_shared(COMPONENT.plural, name.namespace, name.name))
+        return await self._ports.kube.get_shared(COMPONENT.plural, name.namespace, name.name)
 
 
 def _describe_wait(peer: Raw) -> str:

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from contextlib import suppress
 
-from hooks.common.kube_types.results import RequestFailed, or_failure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import one_line
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.ports import Ports
@@ -37,7 +37,8 @@ async def record_revision(
     # A lookup can change the objects within one revision.
     if existing and existing.manifests == manifests_digest:
         with suppress(FaultError):  # a revision whose Secret is lost is stored again
-            await or_failure(ports.history.read_packed(component, existing))
+            with suppress(RequestFailed):
+                await ports.history.read_packed(component, existing)
             return outcome
     content = await desired.prepare_stored()
     artifact, chart, values = find_origin()
@@ -94,8 +95,9 @@ async def trim_history(component: Component, result: Outcome, ports: Ports) -> O
     surplus = (entry for entry in surplus_revisions(component) if entry is not rollback_target)
     deleted = set()
     for entry in surplus:
-        failure = await or_failure(ports.history.remove(component, entry.secret)) if entry.secret else None
-        if failure is None:
+        with suppress(RequestFailed):
+            if entry.secret:
+                await ports.history.remove(component, entry.secret)
             deleted.add((entry.revision, entry.secret))
     history = component.status.history if result.changes.history is None else result.changes.history
     remaining = tuple(entry for entry in history if (entry.revision, entry.secret) not in deleted)

@@ -5,9 +5,11 @@ names those whose live Secret has the older value, which leaves out the password
 """
 
 from collections import defaultdict
+from contextlib import suppress
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dict_at
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.kube_types.secrets import unwrap_base64
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
@@ -62,8 +64,9 @@ async def describe_older_keys(operation: Operation, revision: StoredManifests, t
     wanted = _read_secrets(revision) if recorded else {}
     parts = []
     for key, names in names_by_secret.items():
-        live = await target.client.get(SECRET, key.namespace, key.name)
-        data = _read_data(live) if isinstance(live, dict) else {}
+        data = {}
+        with suppress(RequestFailed):
+            data = _read_data(await target.client.get(SECRET, key.namespace, key.name) or {})
         if older := [name for name in names if name in data and data[name] == wanted.get(key, {}).get(name)]:
             parts.append(f"{', '.join(older)} in {key}")
     if not parts:

@@ -7,7 +7,7 @@ The current source is rendered only to see whether a change ends the rollback.
 from contextlib import suppress
 
 from hooks.common.advice import Message
-from hooks.common.kube_types.results import KubeFailure, checked, or_failure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.ciphertext import check_ciphertext
 from hooks.component.controllers.desired.inputs import Inputs
@@ -41,7 +41,7 @@ from hooks.component.engine.decide.rollback.history import (
 from hooks.component.engine.report.outcome import AT_ONCE, Outcome, StatusChanges, failed, fault_result, retry_soon
 from hooks.component.model import remedies
 from hooks.component.model.component import Component, ready_reason
-from hooks.component.model.faults import Fault, FaultError, or_fault, refused, require
+from hooks.component.model.faults import Fault, FaultError, refused
 from hooks.component.model.messages import describe_rolling_back, explain, sentences
 from hooks.component.model.revisions import find_revision
 from hooks.component.model.status import Operation, OperationStage, Reason, State
@@ -67,12 +67,10 @@ async def continue_rollback(
     if request:
         rejected = None if _has_waiting_release(component) else rendered  # a waiting release may be the fix
         started = await _start_rollback(component, operation, request, rejected, release, ports)
-        if (
-            isinstance(inputs, Inputs)
-            and started.changes.operation
-            and not _compares_manifests(started.changes.operation)
-        ):
-            checked(source)  # after a failed request, the next render would end this rollback and apply the source
+        rollback = started.changes.operation
+        rejects_nothing = rollback is not None and not _compares_manifests(rollback)
+        if rejects_nothing and isinstance(inputs, Inputs) and isinstance(source, KubeFailure):
+            raise RequestFailed(source)  # the next render would end this rollback and apply the source
         return started
     operation = with_recovery_noted(with_skipped_hooks(operation, component), component)
     if rendered:
@@ -164,8 +162,12 @@ async def _render_source(
     if not (has_changed or (compares and operation.stage is OperationStage.DONE)):
         return None
     compared_as = comparison_operation(operation) if compares else None
-    result = await or_failure(or_fault(render_desired(component, inputs, release, target, ports, compared_as)))
-    return result if has_changed or isinstance(result, Desired) else None
+    try:
+        return await render_desired(component, inputs, release, target, ports, compared_as)
+    except FaultError as error:
+        return error.fault if has_changed else None
+    except RequestFailed as error:
+        return error.failure if has_changed else None
 
 
 def _digest_render(desired: Desired) -> ManifestDigests:
@@ -249,7 +251,7 @@ async def _apply_revision(
     stored = await ports.history.read(component, entry)
     updated = await keep_passwords(component, stored, release, ports)
     desired = await validate_stored(component, operation, updated, release.private, target)
-    require(await check_ciphertext(component, desired, target.client))
+    await check_ciphertext(component, desired, target.client)
     in_source = rendered.objects if rendered else None
     operation = with_removed(operation, desired.objects.values(), in_source, component.status.inventory)
     operation = await with_older_keys(operation, component, updated, release, ports)

@@ -9,11 +9,12 @@ also has an entry in its `managedFields` that owns the finalizer `orphan` in adv
 when that finalizer is removed, so an entry that is still there proves an ordinary deletion.
 """
 
+from contextlib import suppress
 from datetime import timedelta
 from enum import Enum, auto
 
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.times import parse_time
 from hooks.component.controllers.stores.leases import LeaseStore, describe_refusal
 from hooks.component.model.component import Component
@@ -47,10 +48,12 @@ class CascadeDetector:
             await self._add_marker_entry(component)
         if component.status.state is State.PROCESSING:  # these passes are frequent, and another one follows
             return None
-        result = await leases.ensure(_lease_manifest(component), is_new=component.status.observedGeneration <= 0)
-        if isinstance(result, KubeFailure) and result.permanent:
-            effect = "Objects that hold no data may be deleted despite --cascade=orphan"
-            return describe_refusal(effect, component.namespace, result)
+        try:
+            await leases.ensure(_lease_manifest(component), is_new=component.status.observedGeneration <= 0)
+        except RequestFailed as error:
+            if error.failure.permanent:
+                effect = "Objects that hold no data may be deleted despite --cascade=orphan"
+                return describe_refusal(effect, component.namespace, error.failure)
         return None
 
     async def _add_marker_entry(self, component: Component) -> None:
@@ -60,14 +63,16 @@ class CascadeDetector:
         entry |= {"fieldsType": "FieldsV1", "fieldsV1": {"f:metadata": {"f:finalizers": {'v:"orphan"': {}}}}}
         entries = [*(meta.get("managedFields") or ()), entry]
         change = {"metadata": {"managedFields": entries, "resourceVersion": meta["resourceVersion"]}}
-        await self._client.patch(COMPONENT, component.raw, change)
+        with suppress(RequestFailed):
+            await self._client.patch(COMPONENT, component.raw, change)
 
-    async def read_propagation(self, component: Component) -> Propagation | KubeFailure:
+    async def read_propagation(self, component: Component) -> Propagation:
         if "orphan" in component.foreign_finalizers:
             return Propagation.ORPHAN
-        lease = await self._client.get(LEASES, component.namespace, _lease_name(component))
-        if isinstance(lease, KubeFailure):
-            return lease._replace(text=f"cannot check for --cascade=orphan: {lease.text}")
+        try:
+            lease = await self._client.get(LEASES, component.namespace, _lease_name(component))
+        except RequestFailed as error:
+            raise RequestFailed(error.failure._replace(text=f"cannot check for --cascade=orphan: {error}")) from None
         if lease is not None and not lease["metadata"].get("ownerReferences"):
             return Propagation.ORPHAN
         is_proven = _has_marker_entry(component) or (lease is not None and _predates_deletion(lease, component))
@@ -75,9 +80,10 @@ class CascadeDetector:
 
     async def delete_lease(self, component: Component) -> None:
         """Deletes the Lease if it has no owner, because the garbage collector would then leave it behind."""
-        lease = await self._client.get(LEASES, component.namespace, _lease_name(component))
-        if isinstance(lease, dict) and not lease["metadata"].get("ownerReferences"):
-            await self._client.delete(LEASES, lease)
+        with suppress(RequestFailed):
+            lease = await self._client.get(LEASES, component.namespace, _lease_name(component))
+            if lease and not lease["metadata"].get("ownerReferences"):
+                await self._client.delete(LEASES, lease)
 
 
 def can_lose_data(component: Component) -> bool:

@@ -3,11 +3,14 @@
 All have the label `stored-for`. So the one request with which a pass checks its own Lease also shows the others.
 """
 
+from contextlib import suppress
+
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.model.component import Component
 from hooks.component.model.digest import short_digest
+from hooks.component.model.faults import fail_if_stale
 from hooks.component.model.names import LOCAL, STORED_FOR
 from hooks.component.model.resources import LEASES, WORKLOAD_KINDS
 from hooks.kube.interface import ClusterClient
@@ -27,14 +30,14 @@ class LeaseStore:
         inventory = component.status.inventory if component.status.cluster in (None, LOCAL) else ()
         workloads = (item for item in inventory if item.key[:2] in WORKLOAD_KINDS)
         self._namespaces = {item.namespace for item in workloads if not item.is_unwritten}
-        self._listed: dict[str, dict[str, Raw] | KubeFailure] = {}
+        self._listed: dict[str, dict[str, Raw]] = {}
 
     async def list_near_workloads(self) -> list[Raw]:
         """Returns the labelled Leases in the Namespaces of the applied workloads, as far as they can be listed."""
         listings = await run_concurrently(self._list(namespace) for namespace in sorted(self._namespaces))
         return [lease for listing in listings for lease in listing.values()]
 
-    async def ensure(self, manifest: Raw, *, is_new: bool = False) -> Raw | KubeFailure:
+    async def ensure(self, manifest: Raw, *, is_new: bool = False) -> Raw:
         """Returns the Lease, which is created if it is missing. `is_new` saves the read if it is unlikely to exist."""
         label = {STORED_FOR: _label_value(self.component)}
         meta = manifest["metadata"] | {"labels": manifest["metadata"].get("labels", {}) | label}
@@ -42,26 +45,25 @@ class LeaseStore:
         result = found or await self.client.create(LEASES, manifest | {"metadata": meta})
         if is_new and isinstance(result, Stale):  # an earlier pass has created it, but its status was not stored
             return await self.ensure(manifest)
-        if isinstance(result, dict) and STORED_FOR not in (result["metadata"].get("labels") or {}):
-            await self.client.patch(LEASES, result, {"metadata": {"labels": label}})
-        return KubeFailure(result.text) if isinstance(result, Stale) else result
+        lease = fail_if_stale(result)
+        if STORED_FOR not in (lease["metadata"].get("labels") or {}):
+            with suppress(RequestFailed):
+                await self.client.patch(LEASES, lease, {"metadata": {"labels": label}})
+        return lease
 
-    async def _find(self, namespace: str, name: str) -> Raw | KubeFailure | None:
+    async def _find(self, namespace: str, name: str) -> Raw | None:
         """A listing proves no absence: it can be refused or outdated, and a Lease can lack the label."""
         listed = await self._list(namespace) if namespace in self._namespaces else {}
         return listed.get(name) or await self.client.get(LEASES, namespace, name)
 
     async def _list(self, namespace: str) -> dict[str, Raw]:
-        found = await self.search(namespace)
-        return {} if isinstance(found, KubeFailure) else found
-
-    async def search(self, namespace: str) -> dict[str, Raw] | KubeFailure:
-        """Returns the labelled Leases of a Namespace by name."""
+        """Returns the labelled Leases of a Namespace by name, or none if they cannot be listed."""
         if namespace not in self._listed:
             selector = f"{STORED_FOR}={_label_value(self.component)}"
-            found = await self.client.search(LEASES, namespace=namespace, selector=selector)
-            by_name = found if isinstance(found, KubeFailure) else {lease["metadata"]["name"]: lease for lease in found}
-            self._listed[namespace] = by_name
+            found = []
+            with suppress(RequestFailed):
+                found = await self.client.search(LEASES, namespace=namespace, selector=selector)
+            self._listed[namespace] = {lease["metadata"]["name"]: lease for lease in found}
         return self._listed[namespace]
 
 

@@ -1,12 +1,14 @@
 """Reads and creates the operator's random key. The seeds of random functions follow from it, and it seals releases."""
 
 from base64 import b64decode, b64encode
+from contextlib import suppress
 from secrets import token_bytes
 from typing import NamedTuple
 
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale
+from hooks.component.model.faults import fail_if_stale
 from hooks.component.model.resources import NAMESPACES
 from hooks.component.names import KEY_SECRET
 from hooks.component.sources.secrets import SECRET
@@ -24,7 +26,7 @@ class RandomKey(NamedTuple):
 
     async def read(self) -> bytes | None:
         """Returns None if the Secret does not exist. The key of a damaged Secret may be too short."""
-        secret = checked(await self.client.get(SECRET, self.namespace, KEY_SECRET))
+        secret = await self.client.get(SECRET, self.namespace, KEY_SECRET)
         return None if secret is None else _key_of(secret)
 
     async def read_or_create(self) -> bytes:
@@ -43,13 +45,15 @@ class RandomKey(NamedTuple):
         """Creates the key. The first replica that needs it wins."""
         content = {"immutable": True, "data": {"key": b64encode(token_bytes(KEY_BYTES)).decode()}}
         secret = _manifest(SECRET, name=KEY_SECRET, namespace=self.namespace) | content
-        result = await self.client.create(SECRET, secret)
-        if isinstance(result, KubeFailure):  # webhooks outside the cluster have no Namespace yet
-            await self.client.create(NAMESPACES, _manifest(NAMESPACES, name=self.namespace))
+        try:
+            result = await self.client.create(SECRET, secret)
+        except RequestFailed:  # webhooks outside the cluster have no Namespace yet
+            with suppress(RequestFailed):
+                await self.client.create(NAMESPACES, _manifest(NAMESPACES, name=self.namespace))
             result = await self.client.create(SECRET, secret)
         if isinstance(result, Stale) and (key := await self.read()) is not None:
             return key
-        return _key_of(checked(KubeFailure(result.text) if isinstance(result, Stale) else result))
+        return _key_of(fail_if_stale(result))
 
 
 def _key_of(secret: Raw) -> bytes:

@@ -15,19 +15,12 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import (
-    KubeFailure,
-    RequestFailed,
-    Stale,
-    checked,
-    failure_of,
-    none_if_refused,
-    or_failure,
-)
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, unless_refused
 from hooks.component.controllers.stores.random_key import RandomKey
 from hooks.component.engine.conversion.hooks_secret import HooksSecret, find_hooks_secret
 from hooks.component.engine.decide.release.operation import NO_OPERATION
 from hooks.component.model.component import Component
+from hooks.component.model.faults import fail_if_stale
 from hooks.component.model.status import OperationStage
 from hooks.component.sources.secrets import SECRET
 from hooks.component.stored.manifests import StoredManifests, unpack_manifests
@@ -70,7 +63,9 @@ class ReleaseStore(NamedTuple):
 
     async def load(self, component: Component) -> Release:
         """A Secret that the operator may not read counts as missing. The attempt to write it then reports the cause."""
-        secret = none_if_refused(await or_failure(self.get_secret(component)))
+        secret = None
+        with unless_refused():
+            secret = await self.get_secret(component)
         if (record := read_record(secret)) is None:
             return Release(secret)
         if secret and _is_outdated(record, component):
@@ -84,7 +79,7 @@ class ReleaseStore(NamedTuple):
         return Release(secret, record, trusted, is_verified=False) if trusted and is_sealed_copy_lost else verified
 
     async def get_secret(self, component: Component) -> Raw | None:
-        return checked(await self.client.get(SECRET, component.namespace, release_secret_name(component.name)))
+        return await self.client.get(SECRET, component.namespace, release_secret_name(component.name))
 
     async def verify(self, component: Component, release: Release) -> Release:
         """Returns the release with the values of the sealed copy, or without values if that cannot be opened."""
@@ -136,14 +131,14 @@ class ReleaseStore(NamedTuple):
             secret = {"apiVersion": SECRET.api_version, "kind": SECRET.kind, "metadata": metadata, "type": SECRET_TYPE}
             result = await self.client.create(SECRET, secret | {"data": data})
         elif release.secret.get("type") != SECRET_TYPE:
-            result = KubeFailure("a Secret of another type has this name", permanent=True)
+            raise RequestFailed(KubeFailure("a Secret of another type has this name", permanent=True))
         elif release.secret.get("data") == data:
             return release.secret
         else:
             result = await self.client.replace(SECRET, release.secret | {"data": data})
         if isinstance(result, Stale):
             raise RequestFailed(KubeFailure(f"the Secret {name} was changed during this reconciliation"))
-        return checked(result)
+        return result
 
     async def delete(self, component: Component, *, keeps_values: bool) -> None:
         """With `keeps_values`, the generated values stay for the next Component of this name."""
@@ -161,7 +156,7 @@ class ReleaseStore(NamedTuple):
             parts = {RECORD_KEY: ended.pack()} | {key: part for key, part in values.items() if part}
             await self._write_parts(component, Release(secret), parts)
         else:
-            checked(failure_of(await self.client.delete(SECRET, secret)))
+            fail_if_stale(await self.client.delete(SECRET, secret))
 
     async def _unseal(self, component: Component, sealed: bytes) -> bytes | None:
         key = await self.key.read()

@@ -21,11 +21,11 @@ from hashlib import sha256
 from itertools import count, islice
 
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import RequestFailed, checked, failure_of, none_if_refused, or_failure
+from hooks.common.kube_types.results import RequestFailed, unless_refused
 from hooks.component.controllers.stores.random_key import KEY_BYTES, RandomKey
-from hooks.component.engine.observe.concurrency import gather_or_fail
+from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.model.component import Component
-from hooks.component.model.faults import FaultError, refused, require
+from hooks.component.model.faults import FaultError, fail_if_stale, refused
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.status import Revision
 from hooks.component.sources.secrets import SECRET
@@ -64,10 +64,10 @@ class HistoryStore:
         self, component: Component, entry: Revision
     ) -> tuple[StoredManifests, dict[str, str] | None] | None:
         """Returns the manifests and the digests of the values, as far as they can be read."""
-        found = await self._client.get(SECRET, component.namespace, entry.secret) if entry.secret else None
-        if not isinstance(found, dict):
-            return None
         try:
+            found = await self._client.get(SECRET, component.namespace, entry.secret) if entry.secret else None
+            if found is None:
+                return None
             packed = await self._open(component, found, entry)
         except (FaultError, RequestFailed):
             return None
@@ -77,12 +77,15 @@ class HistoryStore:
         """Returns the compressed manifests, if the Secret still matches the digest in the status."""
         if not entry.secret:
             raise FaultError(refused(f"revision {entry.revision} was not stored: {entry.message}"))
-        found = checked(await self._client.get(SECRET, component.namespace, entry.secret))
+        found = await self._client.get(SECRET, component.namespace, entry.secret)
         return await self._open(component, found, entry)
 
     async def _open(self, component: Component, secret: Raw | None, entry: Revision) -> bytes:
         key = await self._key.read() if is_sealed(secret) else None
-        return require(open_revision(secret, entry, revision_owner(component.namespace, component.name), key))
+        packed = open_revision(secret, entry, revision_owner(component.namespace, component.name), key)
+        if not isinstance(packed, bytes):
+            raise FaultError(packed)
+        return packed
 
     async def write(
         self, component: Component, manifests: StoredManifests, values: dict[str, str], entry: Revision
@@ -130,19 +133,21 @@ class HistoryStore:
         meta = {"name": name, "namespace": component.namespace}
         secret: Raw = {"apiVersion": SECRET.api_version, "kind": SECRET.kind, "metadata": meta}
         secret |= {"type": SECRET_TYPE, "data": data}
-        found = checked(await self._client.get(SECRET, component.namespace, name))
+        found = await self._client.get(SECRET, component.namespace, name)
         if found and found.get("type") != SECRET_TYPE:
             raise FaultError(refused(f"a Secret of another type has the name {name}: rename that Secret"))
         if found:
             result = await self._client.replace(SECRET, found | {"data": data})
         else:
             result = await self._client.create(SECRET, secret)
-        checked(failure_of(result))
+        fail_if_stale(result)
 
     async def _seal_index(self, component: Component, entries: Sequence[Revision]) -> bytes | None:
         """Returns None without a usable key. A rollback needs no index, so the revision is stored all the same."""
-        key = none_if_refused(await or_failure(self._key.read_or_create()))
-        if key is None or len(key) < KEY_BYTES:
+        key = b""
+        with unless_refused():
+            key = await self._key.read_or_create()
+        if len(key) < KEY_BYTES:
             return None
         packed = pack_json([entry.model_dump(mode="json", exclude_defaults=True) for entry in entries])
         return seal(key, _index_owner(component), packed)
@@ -150,7 +155,7 @@ class HistoryStore:
     async def find_secrets(self, component: Component, uid: str, names: Iterable[str]) -> dict[str, Raw]:
         """Returns the history's Secrets of an earlier Component by name: those named after its UID, and `names`."""
         candidates = sorted({*_possible_names(uid), *islice(names, len(_NUMBERS))})
-        found = await gather_or_fail(self._get_secret(component, name) for name in candidates)
+        found = await run_concurrently(self._get_secret(component, name) for name in candidates)
         return {name: secret for name, secret in zip(candidates, found, strict=True) if secret}
 
     async def read_index(self, component: Component, secrets: Iterable[Raw]) -> list[Revision]:
@@ -164,13 +169,13 @@ class HistoryStore:
         return [Revision.model_validate(entry) for entry in newest]
 
     async def _get_secret(self, component: Component, name: str) -> Raw | None:
-        found = checked(await self._client.get(SECRET, component.namespace, name))
+        found = await self._client.get(SECRET, component.namespace, name)
         return found if found and found.get("type") == SECRET_TYPE else None
 
     async def remove(self, component: Component, name: str) -> None:
         """Deletes a revision's Secret. A Secret of another type is kept, even if the status names it."""
         if found := await self._get_secret(component, name):
-            checked(failure_of(await self._client.delete(SECRET, found)))
+            fail_if_stale(await self._client.delete(SECRET, found))
 
     async def clear(self, component: Component) -> None:
         """Deletes all Secrets, including those that a lost status would have named."""
@@ -180,10 +185,10 @@ class HistoryStore:
         if not history and not (component.spec and component.spec.rollback):
             return
         names = sorted({*(entry.secret for entry in history if entry.secret), *_possible_names(component.uid)})
-        await gather_or_fail(self.remove(component, name) for name in names)
+        await run_concurrently(self.remove(component, name) for name in names)
 
     async def clear_gate(self, component: Component) -> None:
-        await gather_or_fail(self.remove(component, name) for name in gate_secret_names(component.name))
+        await run_concurrently(self.remove(component, name) for name in gate_secret_names(component.name))
 
 
 def _index_owner(component: Component) -> str:

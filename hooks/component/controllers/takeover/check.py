@@ -10,7 +10,7 @@ from collections.abc import Mapping
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, is_deleting
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale
 from hooks.common.kube_types.tool_keys import APP_INSTANCE, ARGO_INSTALLATION, MANAGED_BY, TOOL_KEYS
 from hooks.common.text import list_first, one_line
 from hooks.component.controllers.takeover.replaced import Loss
@@ -21,7 +21,7 @@ from hooks.component.engine.decide.applying.shared_crds import uses_shared_crd
 from hooks.component.engine.decide.fields.drift import without_fields_of_controllers
 from hooks.component.engine.decide.fields.ignored_fields import with_live_values
 from hooks.component.engine.decide.fields.managed_fields import is_managed_by_argo, is_managed_by_other_tool
-from hooks.component.engine.observe.concurrency import gather_or_fail
+from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.kinds import find_kinds
 from hooks.component.engine.observe.ownership import refuses_adoption
 from hooks.component.engine.read.argo_order import find_ignored_order
@@ -63,7 +63,7 @@ async def check_takeover(
     expects_all = compared and first_apply and (operation.takeover is not None or rendered.crds is None)
     missing = [dependent for key, dependent in existing.new.items() if expects_all and key not in existing.live]
     updates = (_diff_update(existing.new[key], live, existing, rollout) for key, live in compared.items())
-    differences = await gather_or_fail(updates)
+    differences = await run_concurrently(updates)
     differences += [f"create {dependent.key}" for dependent in missing if not dependent.tracks_result]
     tool = _ARGO if any(map(is_managed_by_argo, compared.values())) else _HELM_OR_FLUX
     if tool == _ARGO:
@@ -127,15 +127,18 @@ async def describe_update(dependent: Dependent, live: Raw, existing: NewDependen
     meta = update.body["metadata"]
     labels = meta["labels"] | {OWNER_ID: owner.label}
     update = update._replace(body=update.body | {"metadata": meta | {"labels": labels}})
-    after = await try_update(update, live, resource, client)
+    try:
+        after = await try_update(update, live, resource, client)
+    except RequestFailed as error:
+        if not error.failure.permanent:
+            raise
+        return f"fail to update {key} ({one_line(error.failure.text, _MAX_ERROR_LENGTH)})"
     if isinstance(after, Stale):
         raise RequestFailed(KubeFailure(f"{key} changed during a dry run of its update"))
-    if isinstance(after, KubeFailure) and after.permanent:
-        return f"fail to update {key} ({one_line(after.text, _MAX_ERROR_LENGTH)})"
     marks = _TOOL_METADATA
     if is_managed_by_argo(live) and APP_INSTANCE not in labels:
         marks |= {APP_INSTANCE}
-    fields = changed_fields(_without_marks(live, marks), _without_marks(checked(after), marks))
+    fields = changed_fields(_without_marks(live, marks), _without_marks(after, marks))
     return f"change {key} in {list_first(fields)}" if fields else ""
 
 

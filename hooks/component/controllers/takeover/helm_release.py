@@ -19,12 +19,12 @@ from typing import NamedTuple
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, is_deleting
-from hooks.common.kube_types.results import checked, none_if_refused, or_failure
+from hooks.common.kube_types.results import unless_refused
 from hooks.common.parsing.documents import find_objects
 from hooks.common.times import parse_time
 from hooks.component.controllers.takeover.chart_comparison import is_same_chart, version_with_digest
 from hooks.component.engine.decide.fields.managed_fields import RELEASE_NAME
-from hooks.component.engine.observe.concurrency import gather_or_fail
+from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.model.annotations import own_delete_policy
@@ -113,11 +113,12 @@ def _has_trailing_blanks(name: str, record: Raw) -> bool:
 async def _read_last_record(name: str, namespaces: Sequence[str], client: ClusterClient) -> _LastRecord | None:
     for namespace in dict.fromkeys(namespaces):
         selector = f"owner=helm,name={name}"
-        found = await client.list(SECRET, selector=selector, namespace=namespace, metadata_only=True)
-        records = by_revision(none_if_refused(found) or [])
+        records, secret = {}, None
+        with unless_refused():
+            records = by_revision(await client.list(SECRET, selector=selector, namespace=namespace, metadata_only=True))
+            secret = await client.get(SECRET, namespace, records[max(records)]["name"]) if records else None
         if not records:
             continue
-        secret = none_if_refused(await client.get(SECRET, namespace, records[max(records)]["name"]))
         record = await asyncio.to_thread(unpack_record, secret) if secret else {}
         if record.get("namespace", namespace) == namespaces[0]:
             return _LastRecord({number: meta["labels"].get("status") for number, meta in records.items()}, record)
@@ -170,9 +171,9 @@ async def is_installed(dependents: Iterable[Dependent], name: str, owner: OwnerI
     candidates = [obj for obj in applied if own_delete_policy(obj.body) is None]
     running = {obj.key for obj in candidates if obj.key[:2] in workloads and not obj.tracks_result}
     samples = sorted(candidates, key=lambda obj: obj.key not in running)[:SAMPLE_SIZE]
-    found = none_if_refused(await or_failure(_read_live(samples, client)))
-    if found is None:
-        return False
+    found = {}
+    with unless_refused():
+        found = await _read_live(samples, client)
     present = [live for live in found.values() if not is_deleting(live) and HOOK not in annotations_of(live)]
     own_name = owner.text.partition("/")[2]  # after a restore, the objects have the ID of the old cluster
     own = {Key.of(obj) for obj in present if owner_of(obj).partition("/")[2] == own_name}
@@ -182,7 +183,7 @@ async def is_installed(dependents: Iterable[Dependent], name: str, owner: OwnerI
 
 
 async def _read_live(dependents: Iterable[Dependent], client: ClusterClient) -> dict[Key, Raw]:
-    resources = checked(await client.resources())
+    resources = await client.resources()
     served = ((resources.find_any_version(*obj.key[:2], obj.version), obj.key) for obj in dependents)
-    found = await gather_or_fail(client.get(kind, key.namespace, key.name) for kind, key in served if kind)
+    found = await run_concurrently(client.get(kind, key.namespace, key.name) for kind, key in served if kind)
     return {Key.of(live): live for live in found if live}

@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import RequestFailed, checked, none_if_refused
+from hooks.common.kube_types.results import RequestFailed, unless_refused
 from hooks.common.text import list_first, one_line
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
@@ -79,9 +79,9 @@ class ReplacedReader:
 
     async def _get(self, key: Key) -> Raw | None:
         client = self._ports.client if key.namespace == self._component.namespace else self._target.local_client
-        resources = checked(await client.resources())
+        resources = await client.resources()
         resource = resources.find(key.group, key.kind)
-        return resource and checked(await client.get(resource, key.namespace, key.name))
+        return resource and await client.get(resource, key.namespace, key.name)
 
     async def _find_similar(self, kind: AppliedKind) -> list[FluxObject]:
         """Finds the replaced object if no label names it, as when all objects are rendered into another Namespace."""
@@ -91,10 +91,12 @@ class ReplacedReader:
 
     async def _list_installed(self, kind: AppliedKind) -> list[FluxObject]:
         client = self._ports.client
-        resources = checked(await client.resources())
+        resources = await client.resources()
         resource = resources.find(kind.group, kind.kind)
-        listed = await client.list(resource, namespace=self._component.namespace) if resource else []
-        found = map(FluxObject, none_if_refused(listed) or [])
+        listed = []
+        with unless_refused():
+            listed = await client.list(resource, namespace=self._component.namespace) if resource else []
+        found = map(FluxObject, listed)
         return [flux for flux in found if flux.inventory or flux.get("history", "status")]
 
     def _has_same_folder(self, flux: FluxObject) -> bool:

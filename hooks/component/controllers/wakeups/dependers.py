@@ -10,9 +10,10 @@ deletion also polls.
 """
 
 from collections.abc import Collection
+from contextlib import suppress
 
 from hooks.common.kube_types.objects import Raw, dig, is_deleting
-from hooks.common.kube_types.results import KubeFailure, checked, or_failure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.controllers.dependencies import LiveDependencies
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.search import depends_on_label
@@ -29,7 +30,7 @@ async def wake_dependers(dependency: Raw, ports: Ports) -> None:
     label, state = depends_on_label(component_key_of(dependency)), _state_of(dependency)
     outdated = await ports.search.find_dependers(dependency, unseen=state)
     remaining = (raw for raw in outdated if not is_deleting(raw))
-    checked(await ports.labels.set_labels(remaining, {label: state}))
+    await ports.labels.set_labels(remaining, {label: state})
 
 
 class DependencyWatch:
@@ -45,11 +46,9 @@ class DependencyWatch:
         """Writes the labels. That starts another pass, which sees what has changed since `found` was read."""
         stored = {name: state for name, state in labels_of(self._raw).items() if name.startswith(DEPENDS_ON_PREFIX)}
         wanted = {depends_on_label(name): _state_of(raw) for name, raw in found.items()}
-        failures = await run_concurrently(self._label_dependency(raw) for raw in found.values() if raw)
+        await run_concurrently(self._label_dependency(raw) for raw in found.values() if raw)
         if stored != wanted:
-            changes = dict.fromkeys(stored) | wanted
-            failures.append(await self._ports.labels.set_labels([self._raw], changes))
-        self.must_poll = any(failures)
+            await self._set_labels(self._raw, dict.fromkeys(stored) | wanted)
         await self._wake_deleting({label.removeprefix(DEPENDS_ON_PREFIX) for label in stored.keys() - wanted.keys()})
 
     async def announce(self, status: Raw) -> None:
@@ -62,25 +61,32 @@ class DependencyWatch:
         lets_others_start = is_ready(after) or (not waits_for_readiness(after) and has_applied_version(after))
         if _is_labelled(after) or not (is_new or (lets_others_start and _state_of(after) != _state_of(self._raw))):
             return
-        # Also after a failure, because a needless label does no harm.
-        if await or_failure(self._ports.search.find_dependers(after)):
-            await self._label_dependency(after)
+        with suppress(RequestFailed):  # it is labelled after a failure too, because a needless label does no harm
+            if not await self._ports.search.find_dependers(after):
+                return
+        await self._label_dependency(after)
 
     async def unsubscribe(self) -> None:
         """Wakes the dependencies whose deletion may wait for this Component, which is about to be gone."""
         await self._wake_deleting({short_id(name) for name in self._ports.dependencies.allowed_names(self._raw)})
 
-    async def _label_dependency(self, raw: Raw) -> KubeFailure | None:
-        labels = {HAS_DEPENDERS: short_id(component_key_of(raw))}
-        return None if _is_labelled(raw) else await self._ports.labels.set_labels([raw], labels)
+    async def _label_dependency(self, raw: Raw) -> None:
+        if not _is_labelled(raw):
+            await self._set_labels(raw, {HAS_DEPENDERS: short_id(component_key_of(raw))})
+
+    async def _set_labels(self, raw: Raw, labels: Raw) -> None:
+        try:
+            await self._ports.labels.set_labels([raw], labels)
+        except RequestFailed:
+            self.must_poll = True
 
     async def _wake_deleting(self, short_ids: Collection[str]) -> None:
         """Wakes those of these Components that are being deleted. A failure is ignored, because they also poll."""
         if not short_ids:
             return
         ports, meta = self._ports, self._raw["metadata"]
-        found = await or_failure(ports.search.find_dependencies(self._raw, short_ids))
-        if not isinstance(found, KubeFailure):
+        with suppress(RequestFailed):
+            found = await ports.search.find_dependencies(self._raw, short_ids)
             await ports.labels.wake(filter(is_deleting, found), (meta["uid"], meta.get("generation")))
 
 

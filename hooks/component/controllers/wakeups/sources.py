@@ -13,7 +13,6 @@ from math import inf
 
 from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import Raw, dig, is_deleting
-from hooks.common.kube_types.results import checked
 from hooks.common.times import parse_time
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.search import SourceName
@@ -42,9 +41,9 @@ async def wake_flux_users(source: Raw, kind: flux.FluxKind, ports: Ports) -> flo
     users = await ports.search.find_source_users(SourceName(kind.field, meta["namespace"], meta["name"]))
     if isinstance(version, SourceStatus) and not is_deleting(source):
         outdated = outdated_users(users, ("digest",), version.digest or "", just_changed=unchanged_for < FETCH_TIME)
-        checked(await ports.labels.wake(outdated, version.digest))
+        await ports.labels.wake(outdated, version.digest)
     else:
-        checked(await ports.labels.wake(users, (meta["uid"], meta.get("generation"), has_failed)))
+        await ports.labels.wake(users, (meta["uid"], meta.get("generation"), has_failed))
     return RECHECK_DELAY if unchanged_for < RECHECK_DELAY else None
 
 

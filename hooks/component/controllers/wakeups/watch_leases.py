@@ -10,12 +10,13 @@ deleted removes its Leases first, which is cheaper.
 """
 
 from collections.abc import Container, Iterable, Mapping
+from contextlib import suppress
 from typing import NamedTuple
 
 from hooks.common.deadline import time_limit
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.leases import LeaseStore, describe_refusal
 from hooks.component.engine.observe.concurrency import run_concurrently
@@ -92,11 +93,12 @@ async def _ensure_all(manifests: Mapping[Key, Raw], new: Container[Key], leases:
     """
     is_complete = True
     for key, manifest in manifests.items():
-        lease = await leases.ensure(manifest, is_new=key in new)
-        if isinstance(lease, KubeFailure):
-            if lease.permanent:
+        try:
+            lease = await leases.ensure(manifest, is_new=key in new)
+        except RequestFailed as error:
+            if error.failure.permanent:
                 effect = f"The operator needs up to {MISSING_LEASE_POLL:.0f} s to notice a deletion of {key}"
-                message = describe_refusal(effect, key.namespace, lease)
+                message = describe_refusal(effect, key.namespace, error.failure)
                 ports.kube.record_event(leases.component.raw, COMPONENT.kind, True, "NoLease", message)
             return False
         is_complete &= has_both_owners(lease)  # otherwise the webhook `wake` is about to delete it
@@ -121,7 +123,8 @@ async def _delete_unneeded(leases: LeaseStore, needed: Container[Key]) -> None:
         return watched is not None and watched.component == name and watched.workload not in needed
 
     unneeded = filter(is_unneeded, await leases.list_near_workloads())
-    await run_concurrently(leases.client.delete(LEASES, lease) for lease in unneeded)
+    with suppress(RequestFailed):
+        await run_concurrently(leases.client.delete(LEASES, lease) for lease in unneeded)
 
 
 def _lease_manifest(component: Component, key: Key, uid: str, cluster_id: str) -> Raw:

@@ -7,7 +7,7 @@ is also checked again later, because a running pass may still store an older res
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import checked, none_if_refused
+from hooks.common.kube_types.results import unless_refused
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.wakeups.watch_leases import has_both_owners, read_watched
 from hooks.component.engine.decide.wakeups import Reaction, react_to_workload
@@ -22,7 +22,7 @@ async def on_workload(live: Raw, ports: Ports) -> float | None:
 
     The status of its Component can be outdated. That can delay a wake-up by one poll, but not prevent it.
     """
-    cluster_id = checked(await ports.kube.cluster_id())
+    cluster_id = await ports.kube.cluster_id()
     namespace, _, name = owner_of(live).partition("/")[2].partition("/")
     if not is_owned_by(live, owner_id(cluster_id, namespace, name)):  # its Component is in another cluster
         return None
@@ -32,7 +32,7 @@ async def on_workload(live: Raw, ports: Ports) -> float | None:
     reaction = react_to_workload(component, live, ports.clock.now())
     if reaction is Reaction.WAKE:
         cause = live["metadata"]["uid"], live["metadata"]["resourceVersion"]
-        checked(await ports.labels.wake([component.raw], cause))
+        await ports.labels.wake([component.raw], cause)
     return MAX_POLL_DELAY if reaction is Reaction.LOOK_AGAIN else None
 
 
@@ -43,5 +43,6 @@ async def on_lease(lease: Raw, ports: Ports) -> None:
         return
     component = await ports.search.find_owner(watched.workload, watched.component)
     woken = [component.raw] if component and not component.deleting else []
-    checked(await ports.labels.wake(woken, lease["metadata"]["uid"]))
-    none_if_refused(await ports.client.delete(LEASES, lease))
+    await ports.labels.wake(woken, lease["metadata"]["uid"])
+    with unless_refused():
+        await ports.client.delete(LEASES, lease)

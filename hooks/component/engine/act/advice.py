@@ -5,15 +5,16 @@ The server gives the same code and reason for most of these errors, so they are 
 
 import re
 from collections.abc import Iterator
+from contextlib import suppress
 from typing import NamedTuple
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale
 from hooks.common.text import list_first, one_line
-from hooks.component.engine.act.dry_run import is_invalid, try_update
+from hooks.component.engine.act.dry_run import try_update
 from hooks.component.engine.act.replacement_advice import explain_replacement
 from hooks.component.engine.act.resizing import VolumeResizer
 from hooks.component.engine.act.stored_versions import is_refused_for_stored_version
@@ -29,7 +30,7 @@ from hooks.component.model.names import UPDATE_POLICY
 from hooks.component.model.owners import OwnerId, is_owned_by
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
 from hooks.component.model.workloads import value_at
-from hooks.kube.interface import ClusterClient, WriteResult
+from hooks.kube.interface import ClusterClient
 
 IMMUTABLE_ERRORS = ("immutable", "updates to", "may not change", "may not be changed", "cannot change")
 """Phrases with which the API server refuses to change a field of an existing object."""
@@ -60,7 +61,7 @@ def is_denied_by_admission(failure: KubeFailure) -> bool:
 
 class RefusedWrite(NamedTuple):
     failure: KubeFailure
-    explanation: Message
+    explanation: Message = Message()
 
     @property
     def message(self) -> Message:
@@ -76,28 +77,26 @@ class RefusalExplainer(NamedTuple):
     kinds: Kinds
     client: ClusterClient
 
-    async def explain(self, failure: KubeFailure, step: Step, resource: ApiResource) -> RefusedWrite | KubeFailure:
-        """Returns the failure of a creation or an update, with an explanation if there is one."""
+    async def explain(self, failure: KubeFailure, step: Step, resource: ApiResource) -> Message:
+        """Explains the failure of a creation or an update. The message is empty if there is nothing to add."""
         assert step.dependent is not None
+        dependent, text = step.dependent, failure.server_message
         if failure.needs_grant:  # it has its own next step
-            return failure
-        if denied := _NO_CLOUD_ROLE.search(failure.server_message):
-            return RefusedWrite(failure, _advise_cloud_role(**denied.groupdict()))
-        dependent, text, explanation = step.dependent, failure.server_message, Message()
+            return Message()
+        if denied := _NO_CLOUD_ROLE.search(text):
+            return _advise_cloud_role(**denied.groupdict())
         if denial := _ADMISSION_DENIAL.search(text):  # its own text can look like any of the other errors
             way_out = "change the manifest as it demands, or ask an administrator for an exception"
-            explanation = Message(f"the {denial[0]} forbids this: {way_out}")
-        elif dependent.removed_version and is_invalid(await self._try_create(dependent, resource)):
+            return Message(f"the {denial[0]} forbids this: {way_out}")
+        if dependent.removed_version and await self._try_create(dependent, resource) in (400, 422):
             way_out = f": {OTHER_REVISION_ADVICE}" if self.advisor.has_stored_manifests else ""
-            explanation = Message(f"{describe_misfit(dependent)}{way_out}")
-        elif DUPLICATE_KEY_ERROR in text:
+            return Message(f"{describe_misfit(dependent)}{way_out}")
+        if DUPLICATE_KEY_ERROR in text:
             cause = "a list has two entries with the same key, which server-side apply does not accept: remove one"
-            explanation = explain(cause, self._replace_policy(dependent, "keep both"))
-        elif ALLOCATED_ERROR in text and dependent.key[:2] == SERVICE:
-            explanation = await self._explain_allocation(dependent.body, resource)
-        elif step.action is WriteAction.UPDATE:
-            explanation = await self._explain_update(failure, step, resource)
-        return RefusedWrite(failure, explanation) if explanation else failure
+            return explain(cause, self._replace_policy(dependent, "keep both"))
+        if ALLOCATED_ERROR in text and dependent.key[:2] == SERVICE:
+            return await self._explain_allocation(dependent.body, resource)
+        return await self._explain_update(failure, step, resource) if step.action is WriteAction.UPDATE else Message()
 
     async def _explain_update(self, failure: KubeFailure, step: Step, resource: ApiResource) -> Message:
         dependent, live = step.dependent, step.live
@@ -108,15 +107,20 @@ class RefusalExplainer(NamedTuple):
             advice = self.advisor.for_component(remedy, {"spec": {"skipCrds": True}})
             return explain("the CRD drops a version in which existing objects may be stored", advice)
         if not any(phrase in failure.server_message for phrase in IMMUTABLE_ERRORS):
-            if failure.code != 422 or not await self._is_valid(dependent, resource):
+            if failure.code != 422 or await self._try_create(dependent, resource) != 409:
                 return Message()
             # Only a dry run tells a field that is left over from a rule that compares the old and the new value.
-            replaced = await try_update(dependent._replace(update=UpdatePolicy.REPLACE), live, resource, self.client)
-            if isinstance(replaced, dict):
+            replacing = dependent._replace(update=UpdatePolicy.REPLACE)
+            try:
+                replaced = await try_update(replacing, live, resource, self.client)
+            except RequestFailed as error:
+                if error.failure.code != 422:
+                    return Message()
+            else:
+                if isinstance(replaced, Stale):
+                    return Message()
                 cause = "the manifest is valid, but conflicts with a field that only the live object has: remove that"
                 return explain(cause, self._replace_policy(dependent, "remove all such fields"))
-            if not isinstance(replaced, KubeFailure) or replaced.code != 422:
-                return Message()
         keep = self.advisor.for_dependent(remedies.KEEP_LIVE_VALUE, dependent.key)
         change = await self._explain_stateful_set(dependent, live, resource)
         recreate = step.consent or self._recreation(step, live)
@@ -141,17 +145,17 @@ class RefusalExplainer(NamedTuple):
     async def _explain_stateful_set(self, dependent: Dependent, live: Raw, resource: ApiResource) -> Message:
         if dependent.key[:2] != STATEFUL_SET:
             return Message()
-        created = await self._try_create(dependent, resource)
-        can_create = not isinstance(created, KubeFailure) or created.code != 422  # a quota counts the live one too
+        can_create = await self._try_create(dependent, resource) != 422  # a quota counts the live one too
         resizer = VolumeResizer(self.client, self.owner)
         return await explain_replacement(dependent, live, can_create, resizer, self.advisor)
 
-    async def _is_valid(self, dependent: Dependent, resource: ApiResource) -> bool:
-        """The API server says that an object exists only after all its other checks."""
-        return isinstance(await self._try_create(dependent, resource), Stale)
-
-    async def _try_create(self, dependent: Dependent, resource: ApiResource) -> WriteResult:
-        return await self.client.try_create(resource, dependent.body)
+    async def _try_create(self, dependent: Dependent, resource: ApiResource) -> int:
+        """Returns the status code of a dry run. The API server says 409 (it exists) only after all its other checks."""
+        try:
+            result = await self.client.try_create(resource, dependent.body)
+        except RequestFailed as error:
+            return error.failure.code
+        return 409 if isinstance(result, Stale) else 201
 
     def _recreation(self, step: Step, live: Raw) -> Message:
         """Returns how to get a new object, unless it is known to hold data, or is protected.
@@ -186,10 +190,13 @@ class RefusalExplainer(NamedTuple):
     async def _explain_allocation(self, body: Raw, services: ApiResource) -> Message:
         """Names the Service that has a node port or an address which the manifest asks for."""
         key, wanted = Key.of(body), set(_allocations(body))
-        found = await self.client.list(services)
-        if isinstance(found, KubeFailure):  # a ServiceAccount may see only its Namespace
-            found = await self.client.list(services, namespace=key.namespace)
-        for other in found if isinstance(found, list) else ():
+        found = []
+        with suppress(RequestFailed):
+            try:
+                found = await self.client.list(services)
+            except RequestFailed:  # a ServiceAccount may see only its Namespace
+                found = await self.client.list(services, namespace=key.namespace)
+        for other in found:
             if Key.of(other) != key and (shared := sorted(wanted.intersection(_allocations(other)))):
                 text = f"{Key.of(other)} already uses {' and '.join(shared)}"
                 if not is_owned_by(other, self.owner):

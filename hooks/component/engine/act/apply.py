@@ -10,7 +10,7 @@ from hooks.common.deadline import time_left
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, Stale, checked, or_failure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale
 from hooks.common.reconcile.ports import PassClock
 from hooks.component.engine.act.advice import DUPLICATE_KEY_ERROR, RefusalExplainer, RefusedWrite
 from hooks.component.engine.act.deletion_guards import Blocked, Kept, check_crd, check_flux_object, check_namespace
@@ -60,7 +60,7 @@ class StaleObject(NamedTuple):
     live: Raw | None
 
 
-StepResult = Raw | None | Blocked | Kept | StaleObject | RefusedWrite | KubeFailure
+StepResult = Raw | None | Blocked | Kept | StaleObject | RefusedWrite
 OUT_OF_TIME = Blocked("not all objects fit into one reconciliation; the next one starts immediately")
 THROTTLED = Blocked("the Kubernetes API is throttling requests (429): waiting before the next attempt")
 _REFUSAL_CODES = (400, 403, 422)
@@ -117,25 +117,31 @@ class DependentWriter:
         if step.dependent is None or resource is None or self.throttled or is_late:
             return None
         owned = step.dependent._replace(body=self._with_ownership(step.dependent))
-        if step.action is WriteAction.UPDATE and step.live:
-            update = owned._replace(body=without_displaced(owned.body, step.live))
-            result = await try_update(update, step.live, resource, self.client)
-        elif step.live or owned.update in (UpdatePolicy.REPLACE, UpdatePolicy.RECREATE):
-            result = await self.client.try_create(resource, owned.body)
-        else:
-            result = await apply_with_null_retry(self.client.try_apply, resource, owned.body)
-        if not isinstance(result, KubeFailure):
-            return None
-        if result.throttled:
-            self._note_throttle(result)
-        return result
+        try:
+            if step.action is WriteAction.UPDATE and step.live:
+                update = owned._replace(body=without_displaced(owned.body, step.live))
+                await try_update(update, step.live, resource, self.client)
+            elif step.live or owned.update in (UpdatePolicy.REPLACE, UpdatePolicy.RECREATE):
+                await self.client.try_create(resource, owned.body)
+            else:
+                await apply_with_null_retry(self.client.try_apply, resource, owned.body)
+        except RequestFailed as error:
+            if error.failure.throttled:
+                self._note_throttle(error.failure)
+            return error.failure
+        return None
 
     async def _execute_unless_throttled(self, step: Step) -> StepResult:
-        result: StepResult = self.throttled or await or_failure(self._execute(step))
-        if not isinstance(result, KubeFailure) or not result.throttled:
-            return result
-        self._note_throttle(result)
-        return THROTTLED
+        """A failure becomes the result of its step, so that the other writes of the pass are still recorded."""
+        if self.throttled:
+            return THROTTLED
+        try:
+            return await self._execute(step)
+        except RequestFailed as error:
+            if not error.failure.throttled:
+                return RefusedWrite(error.failure)
+            self._note_throttle(error.failure)
+            return THROTTLED
 
     def _note_throttle(self, throttle: KubeFailure) -> None:
         self.throttled = max(self.throttled or throttle, throttle, key=lambda failure: failure.retry_after or 0)
@@ -147,19 +153,22 @@ class DependentWriter:
         resource = _find_resource(step, self.resources) or await self._rediscover(step)
         if not isinstance(resource, ApiResource):
             return resource
-        result = await self._write(step, resource)
-        if isinstance(result, KubeFailure) and step.action in (WriteAction.CREATE, WriteAction.UPDATE):
-            explainer = RefusalExplainer(self.advisor, self.owner, self.kinds, self.client)
-            return await explainer.explain(result, step, resource)
+        try:
+            result = await self._write(step, resource)
+        except RequestFailed as error:
+            if step.action in (WriteAction.CREATE, WriteAction.UPDATE):
+                explainer = RefusalExplainer(self.advisor, self.owner, self.kinds, self.client)
+                if explanation := await explainer.explain(error.failure, step, resource):
+                    return RefusedWrite(error.failure, explanation)
+            raise
         if not isinstance(result, Stale):
             return result
-        return StaleObject(checked(await self.client.get(resource, key.namespace, key.name)))
+        return StaleObject(await self.client.get(resource, key.namespace, key.name))
 
     async def _rediscover(self, step: Step) -> ApiResource | Blocked:
         """Asks the API server again for a kind that it did not serve a moment ago."""
-        resources = checked(await self.client.resources(fresh=True))
-        self.resources = resources
-        found, item = _find_resource(step, resources), step.item
+        self.resources = await self.client.resources(fresh=True)
+        found, item = _find_resource(step, self.resources), step.item
         return found or Blocked(f"{item.key}: the API server does not serve {item.kind} in {item.api_version} yet")
 
     async def _write(self, step: Step, resource: ApiResource) -> StepResult | Stale:
@@ -178,23 +187,24 @@ class DependentWriter:
 
     async def _update_or_adapt(self, dependent: Dependent, item: Item, live: Raw, resource: ApiResource) -> WriteResult:
         """Updates the object. Some refusals are answered with a second request that has the same intent."""
-        result = await self._update(dependent, live, resource)
-        if not isinstance(result, KubeFailure):
-            return result
-        if is_refused_for_stored_version(result):
-            changed = await forget_stored_versions(dependent.body, resource, self.client)
-            return await self._update(dependent, changed, resource) if changed else result
-        if item.updatePolicy is UpdatePolicy.REPLACE and DUPLICATE_KEY_ERROR in result.server_message:
-            # Drift is corrected with server-side apply, which rejects such a manifest.
-            return await self._update(dependent._replace(update=UpdatePolicy.REPLACE), live, resource)
-        if result.code in _REFUSAL_CODES and is_reapply(dependent, live):
-            return await self._reapply_as_admitted(dependent, live, resource)
-        return result
+        try:
+            return await self._update(dependent, live, resource)
+        except RequestFailed as error:
+            failure = error.failure
+            if is_refused_for_stored_version(failure):
+                if changed := await forget_stored_versions(dependent.body, resource, self.client):
+                    return await self._update(dependent, changed, resource)
+            elif item.updatePolicy is UpdatePolicy.REPLACE and DUPLICATE_KEY_ERROR in failure.server_message:
+                # Drift is corrected with server-side apply, which rejects such a manifest.
+                return await self._update(dependent._replace(update=UpdatePolicy.REPLACE), live, resource)
+            elif failure.code in _REFUSAL_CODES and is_reapply(dependent, live):
+                return await self._reapply_as_admitted(dependent, live, resource)
+            raise
 
     async def _reapply_as_admitted(self, dependent: Dependent, live: Raw, resource: ApiResource) -> WriteResult:
         """Reads the object first, because the plan has only the metadata of some kinds."""
         key = dependent.key
-        complete = checked(await self.client.get(resource, key.namespace, key.name))
+        complete = await self.client.get(resource, key.namespace, key.name)
         if complete and (admitted := with_admitted_values(dependent, live, complete)):
             return await self._update(admitted, complete, resource)
         return Stale(f"{key} has changed")
@@ -204,39 +214,50 @@ class DependentWriter:
         return Kept(f"{step.item.key} is kept for {step.item.keptFor}", result) if isinstance(result, dict) else result
 
     async def _create(self, dependent: Dependent, resource: ApiResource) -> WriteResult | RefusedWrite:
-        result, namespace = await self._send_create(dependent, resource), dependent.key.namespace
-        if not isinstance(result, KubeFailure) or result.throttled or not namespace:
-            return result
-        if await self.client.get(NAMESPACES, "", namespace) is not None:
-            return result
+        namespace = dependent.key.namespace
+        try:
+            return await self._send_create(dependent, resource)
+        except RequestFailed as error:
+            if error.failure.throttled or not namespace or not await self._is_namespace_missing(namespace):
+                raise
         if not self.create_namespaces:
             text = f"Namespace {namespace} does not exist, and spec.missingNamespacesPolicy is DoNotCreate"
             advice = self.advisor.for_dependent(remedies.CREATE_NAMESPACE, Key(*NAMESPACE, "", namespace))
             return RefusedWrite(KubeFailure(text), advice)
         body = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}}  # no owner, so it is kept
-        created = await self.client.create(NAMESPACES, body)
-        return created if isinstance(created, KubeFailure) else await self._send_create(dependent, resource)
+        await self.client.create(NAMESPACES, body)
+        return await self._send_create(dependent, resource)
+
+    async def _is_namespace_missing(self, name: str) -> bool:
+        try:
+            return await self.client.get(NAMESPACES, "", name) is None
+        except RequestFailed:
+            return False
 
     async def _send_create(self, dependent: Dependent, resource: ApiResource) -> WriteResult:
         body = self._with_ownership(dependent)
         if dependent.update in (UpdatePolicy.REPLACE, UpdatePolicy.RECREATE):
             return await self.client.create(resource, body)
         fenced = _with_metadata(body, resourceVersion=ABSENT_VERSION)
-        result = await apply_with_null_retry(self.client.apply, resource, fenced)
-        # Only an existing object causes this error, and the API server merges before it checks the fence.
-        return Stale(f"{dependent.key} exists") if has_removed_version(result) else result
+        try:
+            return await apply_with_null_retry(self.client.apply, resource, fenced)
+        except RequestFailed as error:
+            if not has_removed_version(error.failure):
+                raise
+            # Only an existing object causes this error, and the API server merges before it checks the fence.
+            return Stale(f"{dependent.key} exists")
 
     async def _update(self, dependent: Dependent, live: Raw, resource: ApiResource) -> WriteResult:
         owned = dependent._replace(body=self._with_ownership(dependent))
         if dependent.update is UpdatePolicy.REPLACE:
             return await self.client.replace(resource, build_replacement(owned, live))
         if not await self._would_lose_managers(owned, live, resource):
-            result = await self._apply(owned, live, resource)
-            if not has_removed_version(result):
-                return result
+            try:
+                return await self._apply(owned, live, resource)
+            except RequestFailed as error:
+                if not has_removed_version(error.failure):
+                    raise
         served = await self.client.resources(fresh=True)
-        if isinstance(served, KubeFailure):
-            return served
         return await self._apply(owned, live, resource, served)
 
     async def _would_lose_managers(self, dependent: Dependent, live: Raw, resource: ApiResource) -> bool:
@@ -247,7 +268,11 @@ class DependentWriter:
         entries = prepare_managed_fields(live, dependent) or ()
         if all(entry.get("apiVersion") == resource.api_version for entry in entries):
             return False
-        return has_removed_version(await self.client.try_apply(resource, dependent.body))
+        try:
+            await self.client.try_apply(resource, dependent.body)
+        except RequestFailed as error:
+            return has_removed_version(error.failure)
+        return False
 
     async def _apply(
         self, dependent: Dependent, live: Raw, resource: ApiResource, served: ApiResources | None = None
@@ -285,15 +310,16 @@ class DependentWriter:
 
     async def _check_deletion(
         self, step: Step, live: Raw, resource: ApiResource
-    ) -> Blocked | Kept | RefusedWrite | KubeFailure | None:
+    ) -> Blocked | Kept | RefusedWrite | None:
         """Checks that the replacement can be created, and that no needed object is deleted along with this one."""
         item = step.item
         if step.dependent is not None:
-            dry_run = await self.client.try_create(resource, self._with_ownership(step.dependent))
-            refusal = dry_run.server_message if isinstance(dry_run, KubeFailure) else ""
-            if isinstance(dry_run, KubeFailure) and not any(phrase in refusal for phrase in HELD_BY_PREDECESSOR):
-                text = f"it is kept, because its new manifest failed a dry run: {dry_run.text}"
-                return dry_run._replace(text=text)
+            try:
+                await self.client.try_create(resource, self._with_ownership(step.dependent))
+            except RequestFailed as error:
+                if not any(phrase in error.failure.server_message for phrase in HELD_BY_PREDECESSOR):
+                    text = f"it is kept, because its new manifest failed a dry run: {error}"
+                    raise RequestFailed(error.failure._replace(text=text)) from None
         if item.managedTypes:
             blocked = await check_crd(item, live, self.resources, self.advisor, self.client)
             return Kept(blocked.text, needed_by="the objects of its kind") if blocked and step.may_keep else blocked
@@ -337,15 +363,14 @@ def _record_result(applied: ApplyResult, step: Step, result: StepResult) -> None
     key = step.item.key
     if isinstance(result, Blocked):
         applied.waits.append(explain(result.text, result.advice))
-    elif isinstance(result, KubeFailure | RefusedWrite):
-        refusal = result if isinstance(result, RefusedWrite) else RefusedWrite(result, Message())
-        is_further_grant = applied.needs_grant and refusal.failure.needs_grant
-        reason = "it needs a permission too" if is_further_grant else refusal.message.cause.rstrip(".")
+    elif isinstance(result, RefusedWrite):
+        is_further_grant = applied.needs_grant and result.failure.needs_grant
+        reason = "it needs a permission too" if is_further_grant else result.message.cause.rstrip(".")
         cause = f"cannot {step.action.value} {key}: {reason}"
-        applied.needs_grant |= refusal.failure.needs_grant
-        applied.faults.append(about(key, cause, refusal.message.with_cause("")))
+        applied.needs_grant |= result.failure.needs_grant
+        applied.faults.append(about(key, cause, result.message.with_cause("")))
         applied.refused.add(key)
-        applied.error_code = applied.error_code or refusal.failure.code
+        applied.error_code = applied.error_code or result.failure.code
     elif isinstance(result, Kept):
         applied.items[key] = step.item.model_copy(
             update={"deletePolicy": DeletePolicy.ORPHAN, "keptFor": result.needed_by or step.item.keptFor}

@@ -9,8 +9,8 @@ from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, checked, or_failure
-from hooks.component.engine.observe.concurrency import gather_or_fail
+from hooks.common.kube_types.results import RequestFailed
+from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.live import find_instance
 from hooks.component.engine.observe.ownership import describe_owner
 from hooks.component.engine.read.described import find_switch
@@ -49,7 +49,7 @@ class Kept(NamedTuple):
 
 async def check_namespace(
     namespace: Raw, owner: OwnerId, kinds: Kinds, advisor: Advisor, client: ClusterClient
-) -> Kept | Blocked | KubeFailure | None:
+) -> Kept | Blocked | None:
     """Reads all objects in the Namespace. Returns None if the Namespace may be deleted."""
     key = Key.of(namespace)
 
@@ -60,22 +60,22 @@ async def check_namespace(
             advisor.for_dependent(remedies.ORPHAN, key),
         )
 
-    resources = await client.resources(fresh=True)
-    if isinstance(resources, KubeFailure):
-        return resources if resources.throttled else cannot_check(resources.text)
-    if resources.unavailable:
-        return cannot_check(f"API discovery is currently unavailable for {min(resources.unavailable)}")
-
-    async def list_kind(resource: ApiResource) -> list[Raw] | KubeFailure:
+    async def list_kind(resource: ApiResource) -> list[Raw]:
         protections = kinds[resource.group, resource.kind].protectedBy
         needs_fields = any(switch.field for switch in protections)
         return await client.list(resource, namespace=key.name, metadata_only=not needs_fields)
 
-    # A kind that cannot be deleted is only a view of something else, such as metrics.
-    served = (kind for kind in resources if kind.namespaced and {"list", "delete"} <= kind.verbs)
-    lists = await or_failure(gather_or_fail(list_kind(kind) for kind in served if kind.kind not in _DERIVED_KINDS))
-    if isinstance(lists, KubeFailure):
-        return lists if lists.throttled else cannot_check(lists.text)
+    try:
+        resources = await client.resources(fresh=True)
+        if resources.unavailable:
+            return cannot_check(f"API discovery is currently unavailable for {min(resources.unavailable)}")
+        # A kind that cannot be deleted is only a view of something else, such as metrics.
+        served = (kind for kind in resources if kind.namespaced and {"list", "delete"} <= kind.verbs)
+        lists = await run_concurrently(list_kind(kind) for kind in served if kind.kind not in _DERIVED_KINDS)
+    except RequestFailed as error:
+        if error.failure.throttled:
+            raise
+        return cannot_check(error.failure.text)
     for live in (live for listing in lists for live in listing):
         if reason := _reason_to_keep(live, namespace, owner, kinds):
             return Kept(
@@ -140,7 +140,7 @@ async def check_flux_object(
     """
     if flux.get("suspend") or not flux.deletes or resources.find(COMPONENT.group, COMPONENT.kind) is None:
         return None
-    components = checked(await client.as_itself().list(COMPONENT, namespace=flux.key.namespace))
+    components = await client.as_itself().list(COMPONENT, namespace=flux.key.namespace)
     successor = next(filter(flux.shares_objects_with, components), None)
     if successor is None:
         return None

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig, is_deleting
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.common.text import list_first
 from hooks.component.engine.act.forecast import RemovalForecast, forecast_removal, forecast_without_reading, read_pvcs
 from hooks.component.engine.decide.pruning.data_loss import (
@@ -44,10 +44,10 @@ class PreviewAccess(NamedTuple):
     resources: ApiResources
     client: ClusterClient
 
-    async def read(self, item: Item) -> Raw | KubeFailure | None:
+    async def read(self, item: Item) -> Raw | None:
         resource = self.resources.find(item.group, item.kind)
         if resource is None and any(name.partition("/")[0] == item.group for name in self.resources.unavailable):
-            return KubeFailure("its API group is down")
+            raise RequestFailed(KubeFailure("its API group is down"))
         return await self.client.get(resource, item.namespace, item.name) if resource else None
 
 
@@ -252,11 +252,18 @@ def _with_loss(deletion: Deletion, root: DeletedObject, inner: Sequence[DeletedO
 
 async def _read_objects(items: Sequence[Item], access: PreviewAccess) -> tuple[dict[Key, Raw], dict[Key, str]]:
     """Returns the objects that exist, and why each of the others that may exist cannot be read."""
+
+    async def read(item: Item) -> Raw | str | None:
+        try:
+            return await access.read(item)
+        except RequestFailed as error:
+            return "you cannot read it" if error.failure.permanent else error.failure.text
+
     live: dict[Key, Raw] = {}
     unread: dict[Key, str] = {}
-    for item, found in zip(items, await run_concurrently(map(access.read, items)), strict=True):
-        if isinstance(found, KubeFailure):
-            unread[item.key] = "you cannot read it" if found.permanent else found.text
+    for item, found in zip(items, await run_concurrently(map(read, items)), strict=True):
+        if isinstance(found, str):
+            unread[item.key] = found
         elif found:
             live[item.key] = found
     return live, unread

@@ -5,7 +5,7 @@ from typing import Any
 
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.common.parsing.documents import merge_values
 from hooks.component.engine.decide.fields.managed_fields import (
     REMOVED_VERSION_ERROR,
@@ -26,9 +26,12 @@ async def try_update(dependent: Dependent, live: Raw, resource: ApiResource, cli
     """Returns the object as the operator's update would leave it, apart from its owner ID and digest."""
     if dependent.update is UpdatePolicy.REPLACE:
         return await client.try_replace(resource, build_replacement(dependent, live))
-    applied = await apply_with_null_retry(client.try_apply, resource, dependent.body)
     entries = prepare_managed_fields(live, dependent)
-    if has_removed_version(applied):
+    try:
+        applied = await apply_with_null_retry(client.try_apply, resource, dependent.body)
+    except RequestFailed as error:
+        if not has_removed_version(error.failure):
+            raise
         return await _try_merging(dependent, live, entries or live["metadata"]["managedFields"], resource, client)
     if entries is None or not isinstance(applied, dict):
         return applied
@@ -48,14 +51,9 @@ async def _try_merging(
     return await client.try_set(resource, dict.fromkeys(live) | merged)
 
 
-def has_removed_version(result: WriteResult) -> bool:
+def has_removed_version(failure: KubeFailure) -> bool:
     """Says whether an apply has failed because `managedFields` names a version that the CRD no longer has."""
-    return isinstance(result, KubeFailure) and REMOVED_VERSION_ERROR in result.server_message
-
-
-def is_invalid(result: WriteResult) -> bool:
-    """Says whether a creation was refused for the manifest itself. That check precedes the one for a live object."""
-    return isinstance(result, KubeFailure) and result.code in (400, 422)
+    return REMOVED_VERSION_ERROR in failure.server_message
 
 
 async def try_removing_reclaimed(
@@ -92,11 +90,12 @@ async def apply_with_null_retry(
 
     A create drops such nulls, but server-side apply does not. Many charts render them for empty values.
     """
-    result = await apply(resource, body)
-    refuses_null = isinstance(result, KubeFailure) and _NULL_ERROR in result.server_message
-    if refuses_null and (cleaned := _without_nulls(body)) != body:
-        return await apply(resource, cleaned)
-    return result
+    try:
+        return await apply(resource, body)
+    except RequestFailed as error:
+        if _NULL_ERROR in error.failure.server_message and (cleaned := _without_nulls(body)) != body:
+            return await apply(resource, cleaned)
+        raise
 
 
 def _without_nulls(value: Any) -> Any:

@@ -1,13 +1,14 @@
 """Predicts what passes would do to dependents, for the mode `observe` and previews. Its only writes are dry runs."""
 
 from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from typing import NamedTuple
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, is_deleting
-from hooks.common.kube_types.results import RequestFailed, checked, or_failure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.engine.decide.applying.jobs import PURGE_PHASES
 from hooks.component.engine.decide.applying.object_steps import may_recreate
 from hooks.component.engine.decide.applying.records import mark_unneeded
@@ -50,7 +51,7 @@ async def forecast_writes(
     """Returns a verb for each object that would be written. `wanted` is empty in a deletion."""
     unmanaged = frozenset(key for key, obj in wanted.items() if obj.unmanaged)
     wanted = {key: obj for key, obj in wanted.items() if not obj.unmanaged}
-    resources = checked(await client.resources())
+    resources = await client.resources()
     live = await read_live_objects(component.status.inventory, wanted, owner, resources, client)
     kinds = await find_kinds(wanted, live, resources, client)
     items, policies = {item.key: item for item in component.status.inventory}, delete_policies(component, kinds)
@@ -154,10 +155,13 @@ async def read_pvcs(
         is_checked = key[:2] == NAMESPACE or needs_pvc_check(key, snapshot.policies.kinds, snapshot.deleting)
         if key in found or not (is_checked or (key.namespace and key[:2] not in RUN_KINDS)):
             continue
-        failure = await or_failure(finder.find([live]))
-        if failure and not client.is_preview:
-            raise RequestFailed(failure)
-        pvcs = OwnedPvcs(unknown=may_hold_data(key)) if failure else finder.found[key]
+        try:
+            await finder.find([live])
+            pvcs = finder.found[key]
+        except RequestFailed:
+            if not client.is_preview:
+                raise
+            pvcs = OwnedPvcs(unknown=may_hold_data(key))
         found[key] = pvcs if is_checked else _without_protection(pvcs)
     return found
 
@@ -193,8 +197,10 @@ async def _try_reapply(dependent: Dependent, resources: ApiResources, client: Cl
     """Finds drift and differences from SAP's render with a dry run: only the API server knows the defaults."""
     group, kind, namespace, name = dependent.key
     resource = resources.find(group, kind, dependent.version)
-    before = resource and await client.get(resource, namespace, name)
-    after = resource and await client.try_apply(resource, dependent.body)
+    before = after = None
+    with suppress(RequestFailed):
+        before = resource and await client.get(resource, namespace, name)
+        after = resource and await client.try_apply(resource, dependent.body)
     if not isinstance(before, dict) or not isinstance(after, dict):
         return "possibly fail to reapply"
     ignored = {"metadata": None, "status": None}

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import one_line
 from hooks.component.model.kinds import DEPLOYMENT, JOB
 from hooks.component.model.pods import blocks_workload, event_time, find_problem, without_output
@@ -40,19 +40,23 @@ class PodCauseReader(NamedTuple):
         labels = dig(workload, "spec", "selector", "matchLabels")
         if not labels:
             return []
-        pods = await self.client.list(
-            _PODS,
-            namespace=Key.of(workload).namespace,
-            selector=",".join(f"{name}={value}" for name, value in labels.items()),
-            summary=without_output,
-            limit=MAX_PODS,
-        )
-        return [] if isinstance(pods, KubeFailure) else [pod for pod in pods if _belongs_to(pod, workload)]
+        try:
+            pods = await self.client.list(
+                _PODS,
+                namespace=Key.of(workload).namespace,
+                selector=",".join(f"{name}={value}" for name, value in labels.items()),
+                summary=without_output,
+                limit=MAX_PODS,
+            )
+        except RequestFailed:
+            return []
+        return [pod for pod in pods if _belongs_to(pod, workload)]
 
     async def _last_warning(self, pod: Raw, pattern: str) -> str:
         uid, namespace = pod["metadata"]["uid"], pod["metadata"]["namespace"]
-        events = await self.client.list(_EVENTS, namespace=namespace, fields={"involvedObject.uid": uid})
-        if isinstance(events, KubeFailure):
+        try:
+            events = await self.client.list(_EVENTS, namespace=namespace, fields={"involvedObject.uid": uid})
+        except RequestFailed:
             return ""
         for event in sorted(events, key=event_time, reverse=True):
             is_warning = dig(event, "involvedObject", "uid") == uid and event.get("type") == "Warning"

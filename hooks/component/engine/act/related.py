@@ -7,7 +7,7 @@ from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.confirmed_data import ConfirmedData
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig, is_deleting
-from hooks.common.kube_types.results import KubeFailure, checked, none_if_refused
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, unless_refused
 from hooks.common.text import MAX_LISTED
 from hooks.component.engine.act.contents import find_cleared
 from hooks.component.engine.act.deletion_preview import PreviewAccess
@@ -21,7 +21,7 @@ from hooks.component.engine.decide.pruning.keep_or_delete import Verdict
 from hooks.component.engine.decide.rollback.irreversible import RollbackManifests, adapt_to_rollback, find_missing
 from hooks.component.engine.decide.steps import Plan, RelatedState, Snapshot, WriteAction
 from hooks.component.engine.decide.volumes.volume_growth import VolumeGrowth, needs_growth_check
-from hooks.component.engine.observe.concurrency import gather_or_fail
+from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.leaving_parents import find_leaving_with_parent
 from hooks.component.engine.observe.relations import Relatives
 from hooks.component.engine.observe.relatives import add_peers, list_kinds, read_relatives
@@ -136,13 +136,16 @@ class RelatedReader:
         return self._cleared or {}
 
     async def _read_config(self) -> dict[Key, Raw]:
-        async def read_source(key: Key) -> Raw | KubeFailure | None:
-            found = await self._get(key)
-            if isinstance(found, KubeFailure) and found.permanent:
-                return found._replace(text=f"cannot read {key}, which {RESTART_POLICY} needs: {found.text}")
-            return found
+        async def read_source(key: Key) -> Raw | None:
+            try:
+                return await self._get(key)
+            except RequestFailed as error:
+                if not error.failure.permanent:
+                    raise
+                text = f"cannot read {key}, which {RESTART_POLICY} needs: {error}"
+                raise RequestFailed(error.failure._replace(text=text)) from None
 
-        found = await gather_or_fail(map(read_source, self._sources))
+        found = await run_concurrently(map(read_source, self._sources))
         return {Key.of(obj): obj for obj in found if obj}
 
     async def _find_pvcs_awaiting_pod(self, snapshot: Snapshot) -> frozenset[Key]:
@@ -157,12 +160,14 @@ class RelatedReader:
             is_unbound = live and dig(live, "status", "phase") in (None, "Pending") and not is_deleting(live)
             if not (live and name and is_unbound) or _SELECTED_NODE in annotations_of(live):
                 continue
-            found = await self._get(Key(*STORAGE_CLASS, "", name))
-            if isinstance(found, KubeFailure) and found.permanent:
+            try:
+                storage_class = await self._get(Key(*STORAGE_CLASS, "", name))
+                waits = dig(storage_class, "volumeBindingMode") == "WaitForFirstConsumer"
+            except RequestFailed as error:
+                if not error.failure.permanent:
+                    raise
                 others = (obj for obj in self._dependents.values() if obj.key.namespace == key.namespace)
                 waits = any(key.name in claim_names(obj.body) for obj in others)
-            else:
-                waits = dig(checked(found), "volumeBindingMode") == "WaitForFirstConsumer"
             if waits:
                 late.add(key)
         return frozenset(late)
@@ -214,11 +219,18 @@ class RelatedReader:
                 growths[manifest.key] = growth
         return growths
 
-    async def _get(self, key: Key) -> Raw | KubeFailure | None:
+    async def _get(self, key: Key) -> Raw | None:
+        """Reads each object once in a pass, also if that fails."""
         if key not in self._objects:
             resource = self._resources.find(key.group, key.kind)
-            self._objects[key] = resource and await self._client.get(resource, key.namespace, key.name)
-        return self._objects[key]
+            try:
+                self._objects[key] = resource and await self._client.get(resource, key.namespace, key.name)
+            except RequestFailed as error:
+                self._objects[key] = error.failure
+        found = self._objects[key]
+        if isinstance(found, KubeFailure):
+            raise RequestFailed(found)
+        return found
 
     async def _list(
         self, kind: tuple[str, str], namespace: str, selector: str = "", metadata_only: bool = False
@@ -226,10 +238,12 @@ class RelatedReader:
         """Returns None if the Component may not list the objects."""
         query = kind, namespace, selector, metadata_only
         if query not in self._lists and (resource := self._resources.find(*kind)):
-            found = await self._client.list(
-                resource, namespace=namespace, selector=selector, metadata_only=metadata_only
-            )
-            self._lists[query] = none_if_refused(found)
+            found = None
+            with unless_refused():
+                found = await self._client.list(
+                    resource, namespace=namespace, selector=selector, metadata_only=metadata_only
+                )
+            self._lists[query] = found
         return self._lists.get(query)
 
 

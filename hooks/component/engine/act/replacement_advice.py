@@ -6,7 +6,7 @@ from typing import Any
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure, or_failure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import list_first
 from hooks.component.engine.act.resizing import VolumeResizer, size_patch
 from hooks.component.engine.decide.volumes.immutable_fields import find_immutable_changes
@@ -33,9 +33,12 @@ async def explain_replacement(
     cause = "; ".join((f"a field cannot be changed: {fields}", *effects))
     if not can_create or not all(change.is_safe for change in changes):
         return Message(cause)
-    claims = await or_failure(resizer.check_claims(update, live, has_owner)) if size_changes(update.body, live) else []
-    if isinstance(claims, VolumeGrowth | KubeFailure):
-        return Message(f"{cause}; {claims.refusal if isinstance(claims, VolumeGrowth) else claims.text}")
+    try:
+        claims = await resizer.check_claims(update, live, has_owner) if size_changes(update.body, live) else []
+    except RequestFailed as error:
+        return Message(f"{cause}; {error}")
+    if isinstance(claims, VolumeGrowth):
+        return Message(f"{cause}; {claims.refusal}")
     needs_new_pods = any(change.needs_new_pods for change in changes)
     pods = tuple(f"{update.key.name}-{ordinal}" for ordinal in ordinals_of(live) if needs_new_pods)
     return explain(cause, _advise(update.key, pods, claims, advisor))

@@ -6,7 +6,7 @@ from typing import Any
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig, is_deleting
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.component.engine.act.deletion_guards import Blocked
 from hooks.component.engine.act.dry_run import try_update
 from hooks.component.engine.decide.fields.ignored_fields import with_live_values
@@ -19,6 +19,7 @@ from hooks.component.engine.decide.volumes.volume_growth import (
     size_changes,
 )
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.faults import fail_if_stale
 from hooks.component.model.kinds import deletes_pvcs
 from hooks.component.model.owners import OwnerId, is_foreign
 from hooks.component.model.resources import PVCS
@@ -44,12 +45,12 @@ class VolumeResizer:
         if refusal := describe_shrinking(key, changes):
             return VolumeGrowth(refusal)
         same_sizes = with_live_values(update._replace(ignored=(CLAIM_SIZES,)), live)
-        updated = await try_update(same_sizes, live, resource, self._client)
-        if isinstance(updated, Stale):
-            raise RequestFailed(KubeFailure(updated.text))
-        if isinstance(updated, KubeFailure) and updated.permanent:
+        try:
+            updated = fail_if_stale(await try_update(same_sizes, live, resource, self._client))
+        except RequestFailed as error:
+            if not error.failure.permanent:
+                raise
             return None
-        updated = checked(updated)
         if holds_back_pods(updated, live):
             text = "it must be replaced for that, which would give the Pods below its partition the new revision"
             return _refusal(key, f"{text}: change the size when the rollout is finished, or set the partition to 0")
@@ -63,13 +64,13 @@ class VolumeResizer:
         claims = await self.check_claims(update, live, lambda pvc: Key.of(pvc) in wanted)
         if not isinstance(claims, list):
             return claims
-        for result in (
-            await self._client.try_create(resource, update.body),
-            await self._client.try_delete(resource, live),
-        ):
-            if isinstance(result, KubeFailure) and result.permanent:
-                return _refusal(key, f"it cannot be replaced: {result.text}")
-            checked(result)
+        try:
+            await self._client.try_create(resource, update.body)
+            await self._client.try_delete(resource, live)
+        except RequestFailed as error:
+            if not error.failure.permanent:
+                raise
+            return _refusal(key, f"it cannot be replaced: {error}")
         return VolumeGrowth(carried=carried_fields(manifest.body, updated), claims=tuple(claims))
 
     async def check_claims(
@@ -77,17 +78,21 @@ class VolumeResizer:
     ) -> list[tuple[Key, Any]] | VolumeGrowth:
         """Returns the PVCs to expand. A PVC that has a manifest of its own gets its size from that manifest."""
         key = update.key
-        pvcs = await self._client.list(PVCS, namespace=key.namespace)
-        if isinstance(pvcs, KubeFailure) and pvcs.permanent:
-            return _refusal(key, f"its PersistentVolumeClaims cannot be listed: {pvcs.text}")
-        pvcs = checked(pvcs)
+        try:
+            pvcs = await self._client.list(PVCS, namespace=key.namespace)
+        except RequestFailed as error:
+            if not error.failure.permanent:
+                raise
+            return _refusal(key, f"its PersistentVolumeClaims cannot be listed: {error}")
         own = [pvc for pvc in pvcs if not (has_manifest(pvc) or is_foreign(pvc, self._owner) or is_deleting(pvc))]
         claims = []
         for pvc, size in claims_to_expand(live, size_changes(update.body, live), own):
-            result = await self._client.try_patch(PVCS, pvc, size_patch(size))
-            if isinstance(result, KubeFailure) and result.permanent:
-                return _refusal(key, _describe_claim_error(pvc, result))
-            checked(result)
+            try:
+                await self._client.try_patch(PVCS, pvc, size_patch(size))
+            except RequestFailed as error:
+                if not error.failure.permanent:
+                    raise
+                return _refusal(key, _describe_claim_error(pvc, error.failure))
             claims.append((Key.of(pvc), size))
         return claims
 
@@ -103,9 +108,10 @@ class VolumeResizer:
                 "kind": PVCS.kind,
                 "metadata": {"namespace": key.namespace, "name": key.name},
             }
-            result = await self._client.patch(PVCS, pvc, size_patch(size))
-            if isinstance(result, KubeFailure):
-                return result._replace(text=f"cannot expand {key}: {result.text}")
+            try:
+                await self._client.patch(PVCS, pvc, size_patch(size))
+            except RequestFailed as error:
+                raise RequestFailed(error.failure._replace(text=f"cannot expand {key}: {error}")) from None
         meta = live["metadata"]
         if deletes_pvcs(live, "whenDeleted"):
             policy = {"persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Retain"}}

@@ -12,6 +12,7 @@ from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
 from hooks.common.kube_types.objects import Raw, is_deleting
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.engine.act.apply import ApplyListener, ApplyResult, DependentWriter
 from hooks.component.engine.act.related import RelatedReader, prepare_rollback
 from hooks.component.engine.act.wave_check import WaveChecker
@@ -352,7 +353,10 @@ async def _note_deleted_owner(plan: Plan, snapshot: Snapshot, rollout: Rollout) 
         return plan
     if parts[1] != owner.namespace and not rollout.sees_other_namespaces:
         return plan
-    if await rollout.kube.get_shared(COMPONENT.plural, parts[1], parts[2]) is not None:
+    try:
+        if await rollout.kube.get_shared(COMPONENT.plural, parts[1], parts[2]) is not None:
+            return plan
+    except RequestFailed:
         return plan
     remark = Message(f"Component {parts[1]}/{parts[2]} no longer exists, but has left objects behind")
     return plan._replace(faults=(remark, *(without_advice(fault, remedies.MOVE) for fault in plan.faults)))

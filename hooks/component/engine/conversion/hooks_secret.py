@@ -7,8 +7,8 @@ from typing import NamedTuple
 
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import checked, failure_of
 from hooks.component.model.component import Component
+from hooks.component.model.faults import fail_if_stale
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.kube.interface import ClusterClient
 
@@ -34,9 +34,9 @@ class HooksSecret(NamedTuple):
     async def read(self) -> Raw | None:
         """Returns the Secret, which has the packed hooks under their digest, as the stored release does."""
         name = hooks_secret_name(self.component.uid)
-        found = checked(await self.client.get(_SECRET, self.component.namespace, name))
+        found = await self.client.get(_SECRET, self.component.namespace, name)
         return found if found and found.get("type") == HOOKS_SECRET_TYPE else None
 
     async def delete(self) -> None:
         if found := await self.read():
-            checked(failure_of(await self.client.delete(_SECRET, found)))
+            fail_if_stale(await self.client.delete(_SECRET, found))

@@ -11,7 +11,7 @@ from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
 from hooks.common.kube_types.objects import Raw, is_deleting
-from hooks.common.kube_types.results import checked, none_if_refused
+from hooks.common.kube_types.results import unless_refused
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.component import Component
 from hooks.component.model.descriptions import Kinds, default_kinds
@@ -26,7 +26,9 @@ _COMMON_DOMAINS = (SAP_OPERATOR_NAME, "kubernetes.io", "k8s.io", "helm.sh")
 
 async def read_kinds(resources: ApiResources, client: ClusterClient, fresh: bool = False) -> Kinds:
     """Without the permission to list CRDs, only the default descriptions apply."""
-    found = none_if_refused(await client.crd_annotations(KIND_DESCRIPTION, fresh))
+    found = {}
+    with unless_refused():
+        found = await client.crd_annotations(KIND_DESCRIPTION, fresh)
     if not found:
         return default_kinds()
     names = {f"{resource.plural}.{resource.group}": (resource.group, resource.kind) for resource in resources}
@@ -68,7 +70,7 @@ def _has_added_metadata(live: Raw, manifest: Raw) -> bool:
 
 async def read_owner(component: Component, kube: OwnCluster) -> OwnerId:
     """Returns the Component's owner ID, which includes the cluster's ID."""
-    cluster_id = checked(await kube.cluster_id())
+    cluster_id = await kube.cluster_id()
     owner = owner_id(cluster_id, component.namespace, component.name)
     if not component.former_cluster:
         return owner
@@ -91,7 +93,7 @@ async def _served_kinds(component: Component, client: ClusterClient) -> ApiResou
     """
     inventory = (*component.status.inventory, *component.hooks)
     defines_kinds = bool(component.additional_types) or any(item.managedTypes for item in inventory)
-    resources = checked(await client.resources(fresh=defines_kinds))
+    resources = await client.resources(fresh=defines_kinds)
     if defines_kinds or all(resources.find(*item.key[:2]) for item in inventory):
         return resources
-    return checked(await client.resources(fresh=True))
+    return await client.resources(fresh=True)

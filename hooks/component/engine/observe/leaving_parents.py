@@ -5,18 +5,19 @@ in a later wave, or with a Component that waits for this one. The Component can,
 """
 
 from collections.abc import Awaitable, Callable, Collection, Mapping
+from contextlib import suppress
 
 from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, is_deleting
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.kube_types.tool_keys import CONFIRMATION_REQUIRED
 from hooks.component.engine.read.described import find_switch, referenced_keys
 from hooks.component.model.descriptions import Kinds
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.owners import owner_of
 
-Get = Callable[[Key], Awaitable[Raw | KubeFailure | None]]
+Get = Callable[[Key], Awaitable[Raw | None]]
 
 
 async def find_leaving_with_parent(
@@ -40,9 +41,10 @@ def _asks_whether_to_keep(key: Key, obj: Raw, kinds: Kinds) -> bool:
 
 
 async def _has_deleted_component(key: Key, cluster: str, get: Get) -> bool:
-    obj = await get(key)
-    match owner_of(obj).split("/") if isinstance(obj, dict) else ():
-        case [owner_cluster, namespace, name] if owner_cluster == cluster:
-            component = await get(Key(*COMPONENT_KIND, namespace, name))
-            return isinstance(component, dict) and is_deleting(component)
+    with suppress(RequestFailed):
+        obj = await get(key)
+        match owner_of(obj).split("/") if obj else ():
+            case [owner_cluster, namespace, name] if owner_cluster == cluster:
+                component = await get(Key(*COMPONENT_KIND, namespace, name))
+                return component is not None and is_deleting(component)
     return False

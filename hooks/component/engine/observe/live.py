@@ -12,8 +12,8 @@ from typing import NamedTuple
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, none_if_refused
-from hooks.component.engine.observe.concurrency import gather_or_fail
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
+from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.descriptions import GroupKind
 from hooks.component.model.kinds import BINDING_KINDS, COMPONENT_KIND, CRD, RBAC_GROUP, covers_kind
@@ -63,7 +63,7 @@ async def read_live_objects(
         full_kinds |= BINDING_KINDS  # a removed child keeps its permissions
     reader = _LiveReader(client, owner, full_kinds)
     to_list = _keys_to_list(inventory, dependents, absent).items()
-    lists = await gather_or_fail(reader.list_owned(served[kind], keys) for kind, keys in to_list if kind in served)
+    lists = await run_concurrently(reader.list_owned(served[kind], keys) for kind, keys in to_list if kind in served)
     live = {Key.of(found): found for listing in lists for found in listing}
     missing = [key for key in _keys_to_get(inventory, dependents, absent) if key not in live and (key[:2]) in served]
     live |= await reader.get_by_name(missing, served)
@@ -131,7 +131,9 @@ class _LiveReader(NamedTuple):
         """Returns at least those of these objects that have the owner label."""
         selector = f"{OWNER_ID}={self.owner.label}"
         if len(keys) <= MAX_LISTS_BY_NAME and keys[0][:2] != CRD:
-            lists = await gather_or_fail(self._list(resource, key.namespace, [key], selector, key.name) for key in keys)
+            lists = await run_concurrently(
+                self._list(resource, key.namespace, [key], selector, key.name) for key in keys
+            )
             return [obj for listing in lists for obj in listing]
         namespaces = sorted({key.namespace for key in keys})
         found: list[Raw] = []
@@ -145,7 +147,7 @@ class _LiveReader(NamedTuple):
         groups: dict[tuple[ApiResource, str], list[Key]] = {}
         for key in keys:
             groups.setdefault((served[key[:2]], key.namespace), []).append(key)
-        lists = await gather_or_fail(
+        lists = await run_concurrently(
             self._list(resource, namespace, inside) if len(inside) > MAX_SINGLE_GETS else self._get(resource, inside)
             for (resource, namespace), inside in groups.items()
         )
@@ -156,19 +158,21 @@ class _LiveReader(NamedTuple):
         self, resource: ApiResource, namespace: str, keys: Sequence[Key], selector: str = "", name: str = ""
     ) -> Sequence[Raw]:
         kind = resource.group, resource.kind
-        if kind == CRD and selector and kind not in self.full_kinds:  # the schemas of a chart can have many megabytes
-            found = await self.client.list_with_status(resource, selector)
-        else:
+        try:
+            if kind == CRD and selector and kind not in self.full_kinds:  # a chart's schemas can have many megabytes
+                return await self.client.list_with_status(resource, selector)
             meta_only = kind in _METADATA_ONLY and kind not in self.full_kinds
             by_name = {"metadata.name": name} if name else None
-            found = await self.client.list(
+            return await self.client.list(
                 resource, selector=selector, namespace=namespace, fields=by_name, metadata_only=meta_only
             )
-        listed = none_if_refused(found)
-        return await self._get(resource, keys) if listed is None else listed
+        except RequestFailed as error:
+            if not error.failure.permanent:
+                raise
+        return await self._get(resource, keys)
 
     async def _get(self, resource: ApiResource, keys: Sequence[Key]) -> list[Raw]:
-        found = await gather_or_fail(self.client.get(resource, key.namespace, key.name) for key in keys)
+        found = await run_concurrently(self.client.get(resource, key.namespace, key.name) for key in keys)
         return [obj for obj in found if obj is not None]
 
 
@@ -178,7 +182,7 @@ async def find_instance(
     """Returns an object of one of these types that matches the label selector, or None if there is none."""
     for resource in resources:
         if "list" in resource.verbs and covers_kind(types, resource.group, resource.version, resource.kind):
-            found = checked(await client.list(resource, selector=selector, metadata_only=True, limit=1))
+            found = await client.list(resource, selector=selector, metadata_only=True, limit=1)
             if found:
                 return Key.of(found[0])
     return None

@@ -3,10 +3,10 @@
 from collections.abc import Container, Iterable
 from dataclasses import dataclass, field
 
-from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, is_deleting
-from hooks.common.kube_types.results import KubeFailure, checked, none_if_refused, or_failure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
 from hooks.component.model.descriptions import Kinds, default_kinds, may_hold_data
@@ -40,7 +40,7 @@ class PvcFinder:
     client: ClusterClient
     kinds: Kinds = field(default_factory=default_kinds)
     found: dict[Key, OwnedPvcs] = field(default_factory=dict)
-    _pvcs: dict[str, list[Raw] | KubeFailure] = field(default_factory=dict)
+    _pvcs: dict[str, list[Raw] | None] = field(default_factory=dict)
     _owners: dict[str, Raw | KubeFailure | None] = field(default_factory=dict)
 
     async def find(self, owners: Iterable[Raw]) -> None:
@@ -54,30 +54,39 @@ class PvcFinder:
         """A kind that may not be listed is left out. The operator deletes no Namespace that it cannot check."""
         served = (self.resources.find(*kind) for kind in self.kinds if self.kinds[kind].data and kind != COMPONENT_KIND)
         namespaced = [resource for resource in served if resource and resource.namespaced]
-        requests = (self.client.list(resource, namespace=namespace) for resource in namespaced)
-        lists = await run_concurrently(requests)
-        found = (obj for listing in lists for obj in none_if_refused(listing) or ())
+        lists = await run_concurrently(self._list(resource, namespace) for resource in namespaced)
+        found = (obj for listing in lists for obj in listing or ())
         contents = tuple(obj for obj in found if not (has_owner(obj) or is_deleting(obj)))
         return OwnedPvcs(contents=contents, is_empty=all(listing == [] for listing in lists))
+
+    async def _list(self, resource: ApiResource, namespace: str, metadata_only: bool = False) -> list[Raw] | None:
+        """Returns None if the kind may not be listed."""
+        try:
+            return await self.client.list(resource, namespace=namespace, metadata_only=metadata_only)
+        except RequestFailed as error:
+            if not error.failure.permanent:
+                raise
+            return None
 
     async def _find_owned(self, live: Raw) -> OwnedPvcs:
         key, resource = Key.of(live), self.resources.find(*PVC)
         if resource is None:
             return NO_PVCS
         if key.namespace not in self._pvcs:
-            listed = await self.client.list(resource, namespace=key.namespace, metadata_only=True)
-            self._pvcs[key.namespace] = listed
-        pvcs = none_if_refused(self._pvcs[key.namespace])
+            self._pvcs[key.namespace] = await self._list(resource, key.namespace, metadata_only=True)
+        pvcs = self._pvcs[key.namespace]
         is_usual_owner = may_own_pvcs(key, self.kinds)
         if pvcs is None:
             return OwnedPvcs(unknown=is_usual_owner)
         owned, unknown = [], False
         for pvc in (pvc for pvc in pvcs if not is_deleting(pvc)):
-            is_owned = none_if_refused(await or_failure(self._is_owned_by(pvc, live["metadata"]["uid"])))
-            if is_owned is None:
+            try:
+                if await self._is_owned_by(pvc, live["metadata"]["uid"]):
+                    owned.append(pvc)
+            except RequestFailed as error:
+                if not error.failure.permanent:
+                    raise
                 unknown = is_usual_owner
-            elif is_owned:
-                owned.append(pvc)
         needed = any(Key.of(pvc) in self.wanted or is_foreign(pvc, self.owner) for pvc in owned)
         return OwnedPvcs(tuple(owned), needed, unknown)
 
@@ -90,14 +99,20 @@ class PvcFinder:
             reference = pending.pop()
             if reference["uid"] not in visited:
                 visited.add(reference["uid"])
-                owner = checked(await self._read_owner(reference, pvc["metadata"]["namespace"]))
+                owner = await self._read_owner(reference, pvc["metadata"]["namespace"])
                 pending += (owner["metadata"].get("ownerReferences") or ()) if owner else ()
         return False
 
-    async def _read_owner(self, reference: Raw, namespace: str) -> Raw | KubeFailure | None:
+    async def _read_owner(self, reference: Raw, namespace: str) -> Raw | None:
         kind = reference["apiVersion"].rpartition("/")[0], reference["kind"]
         resource = None if kind == POD else self.resources.find(*kind)
         if resource and reference["uid"] not in self._owners:
             scope = namespace if resource.namespaced else ""
-            self._owners[reference["uid"]] = await self.client.get(resource, scope, reference["name"])
-        return self._owners.get(reference["uid"])
+            try:
+                self._owners[reference["uid"]] = await self.client.get(resource, scope, reference["name"])
+            except RequestFailed as error:
+                self._owners[reference["uid"]] = error.failure
+        found = self._owners.get(reference["uid"])
+        if isinstance(found, KubeFailure):
+            raise RequestFailed(found)
+        return found

@@ -9,8 +9,8 @@ from typing import TypeVar
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, none_if_refused
-from hooks.component.engine.observe.concurrency import gather_or_fail
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, unless_refused
+from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.relations import Relations, Relatives
 from hooks.component.engine.read.described import content_parents
 from hooks.component.model.descriptions import GroupKind, Kinds, target_kind
@@ -41,10 +41,15 @@ async def read_relatives(
     namespaces = sorted({key.namespace for key in keys} - {""})
 
     async def get_namespace(name: str) -> Raw | None:
-        return none_if_refused(await client.as_itself().get(NAMESPACES, "", name))
+        try:
+            return await client.as_itself().get(NAMESPACES, "", name)
+        except RequestFailed as error:
+            if not error.failure.permanent:
+                raise
+            return None
 
     listed = await list_kinds(wanted, namespaces, resources, client)
-    found = await gather_or_fail(map(get_namespace, namespaces))
+    found = await run_concurrently(map(get_namespace, namespaces))
     objects = {**listed.objects, **{Key.of(obj): obj for obj in found if obj}}
     members = {key: child for key, child in records if not _has_left(objects.get(key), child)}
     return listed._replace(objects=objects, members=members)
@@ -72,28 +77,27 @@ async def list_kinds(
             return []
         if (found := await list_in(resource, "")) is not None:
             return found
-        lists = await gather_or_fail(list_in(resource, name) for name in namespaces)
+        lists = await run_concurrently(list_in(resource, name) for name in namespaces)
         unread[kind] = frozenset(name for name, listing in zip(namespaces, lists, strict=True) if listing is not None)
         return [obj for listing in lists for obj in listing or ()]
 
     if down := sorted({group for group, _ in wanted} & resources.unavailable):
         raise RequestFailed(KubeFailure(f"API discovery is currently unavailable for {down[0]}"))
-    lists = await gather_or_fail(map(list_kind, sorted(wanted)))
+    lists = await run_concurrently(map(list_kind, sorted(wanted)))
     objects = {Key.of(obj): obj for listing in lists for obj in listing}
     return Relatives(objects, unread=unread, is_preview=client.is_preview)
 
 
-async def _try_identities(
-    client: ClusterClient, read: Callable[[ClusterClient], Awaitable[T | KubeFailure]]
-) -> T | None:
+async def _try_identities(client: ClusterClient, read: Callable[[ClusterClient], Awaitable[T]]) -> T | None:
     """Reads as the operator. A restricted operator may have fewer permissions than the Component's ServiceAccount.
 
     Returns None if both are refused.
     """
-    found = await read(own := client.as_itself())
-    if isinstance(found, KubeFailure) and found.permanent and own.transport is not client.transport:
-        found = await read(client)
-    return none_if_refused(found)
+    own = client.as_itself()
+    for reader in (own,) if own.transport is client.transport else (own, client):
+        with unless_refused():
+            return await read(reader)
+    return None
 
 
 async def add_peers(
@@ -125,7 +129,7 @@ async def add_peers(
 
 async def _read_all(keys: Iterable[Key], resources: ApiResources, client: ClusterClient) -> list[Raw]:
     served = ((resources.find(*key[:2]), key) for key in sorted(keys))
-    found = await gather_or_fail(_get(resource, key, client) for resource, key in served if resource)
+    found = await run_concurrently(_get(resource, key, client) for resource, key in served if resource)
     return [obj for obj in found if obj]
 
 

@@ -13,7 +13,7 @@ from hooks.component.engine.read.validation import DependentDefaults, read_depen
 from hooks.component.model import names
 from hooks.component.model.annotations import AnnotationReader
 from hooks.component.model.digest import digest
-from hooks.component.model.faults import Fault
+from hooks.component.model.faults import Fault, FaultError
 from hooks.component.model.helm import DELETE_EVENTS, TEST, TEST_EVENTS, annotation_values, annotations_of
 from hooks.component.model.kinds import CRD, RUN_KINDS
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
@@ -72,7 +72,7 @@ def _patched_order(hook: Raw) -> int | None:
 
 def read_hooks(
     parts: SplitManifests, events: Iterable[str], defaults: DependentDefaults, resources: ApiResources
-) -> HooksByEvent | Fault:
+) -> HooksByEvent:
     """Validates the hooks of these events. Each event is a set of its own, so two can use the same name."""
     by_event = {}
     for event in events:
@@ -82,18 +82,18 @@ def read_hooks(
             continue
         validated = read_dependents(list(unique.values()), defaults, resources, [*parts.objects, *parts.hooks])
         if isinstance(validated, Fault):
-            return validated
+            raise FaultError(validated)
         by_event[event] = tuple(sorted(map(_as_hook, validated), key=_sort_key))
     return by_event
 
 
 def read_objects(
     parts: SplitManifests, crds: Sequence[str], skip_crds: bool, defaults: DependentDefaults, resources: ApiResources
-) -> tuple[Dependent, ...] | Fault:
+) -> tuple[Dependent, ...]:
     """Validates the regular objects. A skipped CRD is treated as moved, so that it is kept if it exists."""
     valid = read_dependents(parts.objects, defaults, resources, parts.hooks)
     if isinstance(valid, Fault):
-        return valid
+        raise FaultError(valid)
     if defaults.argo_order:
         valid = with_argo_order(valid)
     if not crds:

@@ -4,7 +4,10 @@ By default, an object has the name of its kind in lower case, and refers to the 
 Its UID is `<name>-uid`, and the ID of its resource is `<name>-id`.
 """
 
+from contextlib import contextmanager
 from dataclasses import replace
+
+import pytest
 
 from hooks.aruba.engine.decide.assessment import assess
 from hooks.aruba.engine.decide.step import Step
@@ -27,11 +30,12 @@ from hooks.aruba.model.phases import API_VERSION, GROUP
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.wire import Listing, ProjectVisibility, Reading
 from hooks.common.kube_types.labels import selector_matches
-from hooks.common.kube_types.results import KubeFailure, Patched
+from hooks.common.kube_types.results import KubeFailure, Patched, RequestFailed
 from hooks.common.kube_types.secrets import secret_value_of
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.webhook_api.controller import finalizer_name
 from hooks.common.webhook_api.requests import Parent, SyncCall
+from hooks.kube.own_kinds import OwnKinds
 from tests.unit.aruba.engine.builders import CATALOG, NOW, PREFIX, FrozenClock, time_ago
 
 TENANT = "own-tenant"
@@ -149,6 +153,20 @@ def assessment_of(subject, *others, state=ResourceState.GONE, live=None, **live_
     return assess(ctx, Observation(state, live), Diff(), (Dependents(), None), {})
 
 
+def respond(prepared):
+    """Returns a prepared response, or raises it if it is a failure."""
+    if isinstance(prepared, KubeFailure):
+        raise RequestFailed(prepared)
+    return prepared
+
+
+@contextmanager
+def raises_kube_down():
+    with pytest.raises(RequestFailed) as raised:
+        yield
+    assert raised.value.failure == KUBE_DOWN
+
+
 class PreparedKube(KubePort):
     """Serves fixed objects and records the writes. The read with the number `failing_read` fails."""
 
@@ -164,7 +182,7 @@ class PreparedKube(KubePort):
 
     def _respond(self, result):
         self.reads += 1
-        return self.read_failure if self.reads == self.failing_read else result
+        return respond(self.read_failure if self.reads == self.failing_read else result)
 
     def _of_kind(self, plural):
         [kind] = (str(kind) for kind in CATALOG if kind.names.plural == plural)
@@ -182,6 +200,7 @@ class PreparedKube(KubePort):
         return self._respond(found.get(name) or namespace(name))
 
     get_shared = get_object
+    gather = OwnKinds.gather
 
     async def cluster_id(self):
         return "cluster"
@@ -194,16 +213,16 @@ class PreparedKube(KubePort):
 
     async def delete(self, plural, namespace, name, uid):
         self.writes.append(("delete", f"{plural}/{namespace}/{name}", uid))
-        return self.write_failure
+        return respond(self.write_failure)
 
     async def patch_metadata(self, target, annotations, labels):
         self.writes.append(("annotate", target.uid, annotations))
         stored = next((raw for raw in self._objects if raw["metadata"].get("uid") == target.uid), {})
-        return self.patch_failures.get(target.uid) or self.write_failure or Patched(stored)
+        return respond(self.patch_failures.get(target.uid) or self.write_failure or Patched(stored))
 
     async def set_finalizers(self, target, finalizers):
         self.writes.append(("set finalizers", target.uid, finalizers))
-        return self.write_failure or Patched({})
+        return respond(self.write_failure or Patched({}))
 
 
 class PreparedCloud:

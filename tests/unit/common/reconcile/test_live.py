@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.kube_types.results import Stale
 from hooks.common.reconcile.fencing import SchemaChanged, check_fresh, patch_if_fresh, patch_metadata
 from hooks.common.webhook_api.requests import Parent  # Metacontroller's name for the object of a webhook call
 from tests.support.types import Object
@@ -32,10 +32,10 @@ LIVE: Object = {
 
 
 class FakeKube:
-    def __init__(self, found: Object | KubeFailure | None = LIVE) -> None:
+    def __init__(self, found: Object | None = LIVE) -> None:
         self._found = found
 
-    async def get_object(self, *_where: Any) -> Object | KubeFailure | None:
+    async def get_object(self, *_where: Any) -> Object | None:
         return self._found
 
 
@@ -112,16 +112,15 @@ async def test_missing_or_additional_fields_mean_another_schema(object_in_call: 
         (with_change("metadata", uid="u-2"), Stale),
         (with_change("metadata", resourceVersion="8"), Stale),
         (with_change("metadata", deletionTimestamp="2026-07-01T09:00:00Z"), Stale),
-        (KubeFailure("the API server is down"), KubeFailure),
     ],
 )
 async def test_a_call_is_fresh_only_if_the_same_version_of_the_same_object_is_read(found, result):
-    assert isinstance(await check_fresh(FakeKube(found), "vpcs", Parent.model_validate(LIVE), None), result)
+    assert isinstance(await check_fresh(FakeKube(found), "vpcs", Parent.model_validate(LIVE)), result)
 
 
 async def test_an_object_without_a_version_is_not_patched():
     parent = Parent.model_validate(with_change("metadata", resourceVersion=None))
-    assert isinstance(await patch_metadata(FakeKube(), "vpcs", parent, None, {"a": "b"}, {}), Stale)
+    assert isinstance(await patch_metadata(FakeKube(), "vpcs", parent, {"a": "b"}, {}), Stale)
 
 
 async def test_a_forged_call_is_not_patched_when_the_conditional_patch_does_not_apply():
@@ -130,4 +129,4 @@ async def test_a_forged_call_is_not_patched_when_the_conditional_patch_does_not_
             return None
 
     forged = Parent.model_validate(with_change("spec", tenant="t-200"))
-    assert isinstance(await patch_if_fresh(UnequalKube(), "vpcs", forged, None, {"a": "b"}, {}), Stale)
+    assert isinstance(await patch_if_fresh(UnequalKube(), "vpcs", forged, {"a": "b"}, {}), Stale)

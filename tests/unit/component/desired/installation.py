@@ -11,7 +11,7 @@ from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.desired.state import render_or_ask
 from hooks.component.controllers.storing import ReleaseWriter
 from hooks.component.model.digest import digest
-from hooks.component.model.faults import or_fault
+from hooks.component.model.faults import FaultError
 from hooks.component.model.names import CONFIRM
 from hooks.component.model.status import OperationStage, SourceStatus
 from hooks.component.render.generated.fields import field_texts
@@ -65,7 +65,10 @@ class Installation(PreparedStores):
         source = FetchedSource(SourceStatus(), files)
         inputs = Inputs(source, ReferencedData((), {}, {}, {}), digest(template))
         release = await self.load(self.component)
-        return await or_fault(step(self.component, inputs, release, self.target, self))
+        try:
+            return await step(self.component, inputs, release, self.target, self)
+        except FaultError as error:
+            return error.fault
 
     async def asks_about(self, template):
         result = await self.render(template)

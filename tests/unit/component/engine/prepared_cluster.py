@@ -2,7 +2,7 @@
 
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale
 from tests.unit.component.engine.deletions import API_VERSIONS, DESCRIPTIONS, NOW, OURS, by_key, live
 
 UNAVAILABLE = KubeFailure("the API server is down", code=503)
@@ -27,6 +27,7 @@ class PreparedCluster:
     """
 
     is_preview = False
+    transport = None
 
     def __init__(self, *objects, served=SERVED, failures=None):
         self.objects = by_key(objects)
@@ -38,7 +39,10 @@ class PreparedCluster:
 
     def respond(self, request, result=None):
         self.requests.append(request)
-        return self.failures.get(request) or self.failures.get(len(self.requests)) or result
+        answer = self.failures.get(request) or self.failures.get(len(self.requests)) or result
+        if isinstance(answer, KubeFailure):
+            raise RequestFailed(answer)
+        return answer
 
     def as_itself(self):
         return self
@@ -87,11 +91,11 @@ class PreparedCluster:
         return self.respond(f"patch {resource.kind}", obj)
 
     async def delete(self, resource, obj):
-        failure = self.respond(f"delete {resource.kind}")
-        if failure is None:
+        stale = self.respond(f"delete {resource.kind}")
+        if stale is None:
             self.deleted.append(obj["metadata"]["name"])
             del self.objects[Key.of(obj)]
-        return failure
+        return stale
 
 
 class WritableCluster(PreparedCluster):
@@ -111,8 +115,8 @@ class WritableCluster(PreparedCluster):
         return self.respond(f"try {resource.kind}", obj)
 
     def _write(self, verb, obj, is_stale):
-        if failure := self.respond(f"{verb} {obj['kind']}"):
-            return failure
+        if stale := self.respond(f"{verb} {obj['kind']}"):
+            return stale
         if is_stale:
             return Stale("the object has changed")
         metadata = obj["metadata"] | {"resourceVersion": f"request-{len(self.requests)}"}

@@ -4,13 +4,14 @@ import pytest
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
-from hooks.common.kube_types.results import KubeFailure, RequestFailed
+from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.act.deletion_checks import Consent, find_data, find_foreign_instance
 from hooks.component.engine.act.deletion_guards import Blocked, Kept, check_crd, check_flux_object, check_namespace
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.descriptions import Kinds
 from hooks.component.model.flux import FluxObject
 from hooks.component.model.names import DELETE_POLICY, HOOK_RUN, OWNER_ID
+from tests.support.failures import raised_failure
 from tests.unit.component.engine.deletions import (
     CONTROLLED,
     CRD,
@@ -93,7 +94,7 @@ async def test_a_namespace_is_deleted_with_objects_that_nobody_wants_to_keep():
 async def test_a_namespace_is_not_deleted_while_its_contents_cannot_be_read(call):
     throttled = KubeFailure("too many requests", code=429)
     assert isinstance(await check_home(failures={call: FORBIDDEN}), Blocked)
-    assert await check_home(failures={call: throttled}) == throttled
+    assert await raised_failure(check_home(failures={call: throttled})) == throttled
 
 
 async def test_a_namespace_is_not_deleted_while_an_api_group_is_unavailable():
@@ -110,12 +111,6 @@ async def test_a_protection_in_a_field_counts_if_the_kind_also_has_one_in_an_ann
 async def test_a_kind_that_is_not_deleted_with_a_namespace_need_not_be_readable(namespaced, verbs):
     served = ApiResources([ApiResource("x.io", "v1", "View", "views", namespaced, frozenset(verbs))])
     assert await check_home(served=served, failures={"list View": FORBIDDEN}) is None
-
-
-async def raised_failure(check):
-    with pytest.raises(RequestFailed) as raised:
-        await check
-    return raised.value.failure
 
 
 # CRDs

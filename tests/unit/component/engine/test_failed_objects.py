@@ -130,7 +130,7 @@ async def test_an_upgrade_fails_before_its_timeout_unless_an_older_operator_has_
     raw["status"] |= {"operation": operation.model_dump(), "processingSince": app.now, "conditions": [condition]}
     ports = SimpleNamespace(clock=SimpleNamespace(now=lambda: app.now + timedelta(minutes=minutes)))
     owner = read_component(raw)
-    result = await remediate(owner, outcome.merge(StatusChanges(operation=owner.status.operation)), ports, None)
+    result = await remediate(owner, outcome.merge(StatusChanges(operation=owner.status.operation)), ports)
     assert (result.reason is Reason.RETRYING) is acts
 
 
@@ -151,4 +151,4 @@ async def test_a_component_without_such_kinds_needs_no_worker():
     checker = HealthChecker(None, SimpleNamespace(monotonic=float))
     live = {Key(*DEPLOYMENT, "a", "web"): web()}
     component = read_component(raw_component(bundledHealthChecks=True))
-    assert await checker.build_check(component, None, live) is assess_readiness
+    assert await checker.build_check(component, live) is assess_readiness

@@ -1,9 +1,11 @@
 """The last checks before an object is deleted, re-created or replaced for larger volumes."""
 
+from contextlib import nullcontext
+
 import pytest
 
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.component.engine.act.apply import DependentWriter
 from hooks.component.engine.act.resizing import VolumeResizer, size_patch
 from hooks.component.engine.decide.steps import Step, WriteAction
@@ -48,6 +50,25 @@ async def test_a_terminating_crd_loses_only_the_own_finalizer_and_only_without_o
     cluster = PreparedCluster(*instances)
     await execute(cluster, WriteAction.RELEASE, live(CRD, deleting=True, finalizers=[SAP_OPERATOR_NAME, "x.io/other"]))
     assert list(cluster.patches.values()) == patches
+
+
+@pytest.mark.parametrize("failure", [FORBIDDEN, UNAVAILABLE, KubeFailure("too many requests", code=429)])
+async def test_a_failed_write_does_not_hide_the_other_writes_of_its_batch(failure):
+    config, secret = live("ConfigMap"), live("Secret")
+    cluster = PreparedCluster(config, secret, failures={"delete Secret": failure})
+    writer = DependentWriter(cluster, SERVED, OURS, False, cluster, Advisor(), KINDS)
+    result = await writer.apply([Step(WriteAction.DELETE, record(obj), live=obj) for obj in (config, secret)])
+    assert list(result.items) == [Key.of(config)]
+    assert (len(result.waits), len(result.faults)) == ((1, 0) if failure.throttled else (0, 1))
+
+
+async def test_a_namespace_that_cannot_be_read_is_not_created_and_the_refusal_of_the_object_is_reported():
+    cluster = WritableCluster(failures={"apply ConfigMap": FORBIDDEN, "get Namespace": UNAVAILABLE})
+    [dependent] = valid_dependents(config_map())
+    writer = DependentWriter(cluster, SERVED, OURS, True, cluster, Advisor(), KINDS)
+    result = await writer.apply([Step(WriteAction.CREATE, record(live("ConfigMap")), dependent=dependent)])
+    assert cluster.requests == ["apply ConfigMap", "get Namespace"]
+    assert result.error_code == FORBIDDEN.code
 
 
 @pytest.mark.parametrize(("failure", "deleted"), [(None, ["a"]), (FORBIDDEN, []), (UNAVAILABLE, [])])
@@ -101,7 +122,8 @@ async def check_claims(cluster, with_manifest=()):
 async def test_a_stateful_set_is_replaced_only_when_its_pvcs_are_expanded_and_retained(obj, failure, deleted):
     cluster = ResizingCluster(obj, failures={f"patch {PVC}": failure})
     growth = VolumeGrowth(claims=((Key.of(claim(0)), "2Gi"),))
-    await VolumeResizer(cluster, OURS).replace(growth, obj, STATEFUL_SETS)
+    with pytest.raises(RequestFailed, match="cannot expand") if failure else nullcontext():
+        await VolumeResizer(cluster, OURS).replace(growth, obj, STATEFUL_SETS)
     assert cluster.deleted == deleted
 
 

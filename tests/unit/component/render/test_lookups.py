@@ -10,11 +10,12 @@ from contextlib import aclosing
 
 import pytest
 
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.component.render.job import RenderJob
 from hooks.component.render.pool import ANSWER_WAIT, BORROW_SECONDS, WorkerPool
 from hooks.component.render.process import TOO_SLOW, RenderResult, WorkerProcess, WorkerQuery, WorkerStopped
 from hooks.component.render.renderer import MAX_LOOKUPS, Renderer
+from tests.support.failures import raised_failure
 from tests.support.rendering import (
     LOOKUP_FUNCTION_BY_SOURCE,
     answer_chained_lookup,
@@ -59,7 +60,7 @@ async def test_a_worker_is_usable_after_a_job_fails_or_is_cancelled_during_a_loo
         return await answer_chained_lookup(question)  # the object named N has N + 1 in `data.next`
 
     async def fail_lookup(question):  # a `question` is the query of one lookup
-        return failure
+        raise RequestFailed(failure)
 
     async def cancel_render(question):
         rendering.cancel()
@@ -69,7 +70,7 @@ async def test_a_worker_is_usable_after_a_job_fails_or_is_cancelled_during_a_loo
     async with aclosing(WorkerProcess()) as worker:
         # `seconds` limits a render, and `trace` the second render after a worker has stopped.
         renderer = Renderer(pool := WorkerPool([worker], seconds=TIMEOUT, trace=TIMEOUT))
-        assert await renderer.render("a", JOB_WITH_ONE_LOOKUP, fail_lookup) is failure  # "a" is the Component's UID
+        assert await raised_failure(renderer.render("a", JOB_WITH_ONE_LOOKUP, fail_lookup)) is failure  # "a" is a UID
         assert (pool.running, pool.restarts) == (1, 0)  # counts of running workers, and of those that a job stopped
         assert (await renderer.render("b", JOB_WITH_ONE_LOOKUP, kill_worker)).objects[0]["data"] == {"text": "1"}
         rendering = asyncio.ensure_future(renderer.render("c", JOB_WITH_ONE_LOOKUP, cancel_render))

@@ -8,18 +8,21 @@ import json
 import pytest
 
 from hooks.common.kube_types.api_resources import ApiResource
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.component.controllers.desired.lookups import api_resources
 from hooks.component.render import pipeline, renderer
 from hooks.component.render.pool import FAILURE_TTL, SlowRenderError, WorkerPool
 from hooks.component.render.renderer import Renderer
+from tests.support.failures import raised_failure
 from tests.support.rendering import InProcessWorker, build_render_job, config_map_template, render_error
 from tests.unit.component.render.scripted_worker import ScriptedWorker
 
 
 def lookup_returning(value):
     async def ask(question):
-        return value if isinstance(value, KubeFailure) else (value, "")  # the object, and no error
+        if isinstance(value, KubeFailure):
+            raise RequestFailed(value)
+        return value, ""  # the object, and no error
 
     return ask
 
@@ -73,9 +76,9 @@ async def test_a_new_api_group_renders_a_chart_again_only_if_the_chart_asks_abou
 
 async def test_a_failed_lookup_never_counts_as_a_missing_object():
     caching, failure = Renderer(WorkerPool([InProcessWorker()])), KubeFailure("no answer")
-    assert await caching.render("uid", JOB_WITH_LOOKUP, lookup_returning(failure)) is failure
+    assert await raised_failure(caching.render("uid", JOB_WITH_LOOKUP, lookup_returning(failure))) is failure
     await caching.render("uid", JOB_WITH_LOOKUP, FINDS_NOTHING)
-    assert await caching.render("uid", JOB_WITH_LOOKUP, lookup_returning(failure)) is failure
+    assert await raised_failure(caching.render("uid", JOB_WITH_LOOKUP, lookup_returning(failure))) is failure
 
 
 @pytest.mark.parametrize("limit", ["MAX_LOOKUPS", "MAX_ANSWER_BYTES"])  # their number, and the size of their results

@@ -15,7 +15,7 @@ from hooks.common.clock import SystemClock
 from hooks.common.kube_types.keys import Key
 from hooks.component.controllers.health_checks import TOO_COSTLY, HealthChecker
 from hooks.component.model.component import read_component
-from hooks.component.model.faults import or_fault
+from hooks.component.model.faults import FaultError
 from hooks.component.monitoring.collectors import sandbox_warning
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import COMMAND, WorkerProcess
@@ -193,9 +193,11 @@ async def test_a_health_check_expression_runs_inside_the_sandbox_and_a_costly_on
         component = read_component({"metadata": {"namespace": "a", "uid": "b"}, "spec": spec})
         live = {"apiVersion": "v1", "kind": "Thing", "metadata": {"name": "c"}, "all": list(range(1000))}
         checker = HealthChecker(pool, SystemClock())
-        found = await or_fault(checker.build_check(component, {Key.of(live): live}))
-        # The result is a function that checks an object's readiness, or else an error with a `text`.
-        return found(live, None).ready if callable(found) else found.text
+        try:
+            check = await checker.build_check(component, {Key.of(live): live})
+        except FaultError as error:
+            return error.fault.text
+        return check(live, None).ready
 
     endless = "all.all(a, all.all(b, all.all(c, all.all(d, d >= 0))))"
     async with aclosing(WorkerPool([WorkerProcess()], seconds=120)) as pool:

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.times import format_time
 from hooks.component.controllers.stores.cascade import CascadeDetector, Propagation
 from hooks.component.controllers.stores.leases import LeaseStore
@@ -44,8 +44,8 @@ async def test_the_finalizer_the_lease_and_the_marker_show_how_a_component_was_d
 
 @pytest.mark.parametrize("failure", [UNAVAILABLE, FORBIDDEN])
 async def test_an_unreadable_lease_does_not_count_as_missing(failure):
-    result = await read_propagation(PreparedCluster(failures={"get Lease": failure}), **MARKED)
-    assert isinstance(result, KubeFailure)
+    with pytest.raises(RequestFailed, match="cannot check for --cascade=orphan"):
+        await read_propagation(PreparedCluster(failures={"get Lease": failure}), **MARKED)
 
 
 async def test_no_proof_is_created_after_the_deletion():

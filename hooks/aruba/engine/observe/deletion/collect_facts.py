@@ -26,7 +26,7 @@ from hooks.aruba.engine.read.status import History, read_status, recorded_parent
 from hooks.aruba.model.annotations import USED_BY
 from hooks.aruba.model.ports import CloudPort, Ports
 from hooks.common.kube_types.confirmed_data import ConfirmedData, resource_entry
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.reconcile.ports import KubePort
 
 
@@ -49,10 +49,11 @@ async def observe_deletion(
     if may_exist and (is_delayed or (facts.deletes_resource and awaited_owner(ctx))):
         return DeletionState(facts=facts)  # what is read now would have to be read again
     lister = ObjectLister(cache, kube)
-    dependents, found = await observe_objects(ctx, observation, facts, lister)
-    if found is None:
-        return DeletionState(dependents)
-    return DeletionState(dependents, await _read_cloud(ctx, observation, found, dependents, ports.cloud, lister))
+    try:
+        dependents, facts = await observe_objects(ctx, observation, facts, lister)
+    except RequestFailed as error:
+        return DeletionState(Dependents(failure=error.failure))
+    return DeletionState(dependents, await _read_cloud(ctx, observation, facts, dependents, ports.cloud, lister))
 
 
 def _may_exist(ctx: Context, observation: Observation) -> bool:
@@ -64,22 +65,17 @@ def _may_exist(ctx: Context, observation: Observation) -> bool:
 
 async def observe_objects(
     ctx: Context, observation: Observation, facts: DeletionFacts, lister: ObjectLister
-) -> DeletionState:
-    """Adds what the objects in Kubernetes say."""
+) -> tuple[Dependents, DeletionFacts]:
+    """Returns the dependents, and adds to the facts what the objects in Kubernetes say."""
     kube, orphans = lister.kube, ctx.policies.deletion == "orphan"
     dependents = await _drop_foreign_children(ctx, await list_dependents(ctx, kube), kube)
-    if dependents.failure is not None:
-        return DeletionState(dependents)
     if orphans:  # the way out of every deadlock: users do not stop it
         dependents = Dependents(children=dependents.children)
     is_under_way = has_cascade_started(ctx.previous.raw) and pausing_object(ctx) is None
     cascades = bool(dependents.children) and not is_under_way and not orphans
     remaining = tuple(user for user in dependents.outside_users if _keeps_referring(user, ctx.as_object))
     facts = facts._replace(deletes_children=cascades, remaining_users=remaining)
-    found = await read_tree(ctx, observation, facts, dependents, lister)
-    if isinstance(found, KubeFailure):
-        return DeletionState(Dependents(failure=found))
-    return DeletionState(dependents, found)
+    return dependents, await read_tree(ctx, observation, facts, dependents, lister)
 
 
 def _keeps_referring(user: OtherObject, used: OtherObject) -> bool:
@@ -101,8 +97,6 @@ async def _drop_foreign_children(ctx: Context, found: Dependents, kube: KubePort
     """
     foreign = [child for child in found.children if not ctx.relatives.may_block(child)]
     namespaces = await read_namespace_annotations(foreign, kube)
-    if isinstance(namespaces, KubeFailure):
-        return Dependents(failure=namespaces)
     undeletable = {obj.uid for obj in foreign if policies_of(ctx, obj, namespaces).protected or obj.annotation(USED_BY)}
     return found._replace(children=tuple(child for child in found.children if child.uid not in undeletable))
 
@@ -141,7 +135,9 @@ async def _ids_awaiting_users(ctx: Context, lister: ObjectLister) -> list[str]:
     An object whose reference to its owner is broken does not count as a child, but its resource is still inside.
     """
     kinds = ctx.catalog.children(ctx.kind)
-    if await lister.load(kinds):
+    try:
+        await lister.load(kinds)
+    except RequestFailed:
         return []  # they count as somebody else's
     others = (other for kind in kinds for other in lister[kind] if other.namespace == ctx.parent.metadata.namespace)
     return [other.id for other in others if other.id and other.deleting and other.reason == "InUse"]

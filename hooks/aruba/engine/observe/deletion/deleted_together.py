@@ -27,7 +27,6 @@ from hooks.aruba.model.annotations import OWNER_LABEL
 from hooks.aruba.model.reasons import BLOCKED
 from hooks.aruba.model.resource_status import ADOPTED
 from hooks.common.kube_types.confirmed_data import ConfirmedData
-from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 
 
@@ -126,7 +125,7 @@ def has_passed_guards(other: OtherObject) -> bool:
     return other.deleting and (has_cascade_started(other.status) or slow or read_status(as_parent(other)).deletion_sent)
 
 
-ListUsers = Callable[[OtherObject], Awaitable[Sequence[OtherObject] | KubeFailure]]
+ListUsers = Callable[[OtherObject], Awaitable[Sequence[OtherObject]]]
 
 
 class UserForecast:
@@ -141,21 +140,17 @@ class UserForecast:
         self._can_begin = {ctx.parent.metadata.uid: True}
         """By the UID of an owner: whether the deletion of its tree can begin."""
 
-    async def fate_of(self, user: OtherObject) -> UserFate | KubeFailure:
+    async def fate_of(self, user: OtherObject) -> UserFate:
         owners = await read_ancestors(user.kind, self._ctx.catalog, as_parent(user), None, self._kube)
-        if isinstance(owners, KubeFailure):
-            return owners
         deleting = [other for other in (*(owner.object for owner in owners if owner.verified), user) if other.deleting]
         if not deleting:
             return UserFate.REMAINS
         if user.deleting and user.stalled:
             return UserFate.WAITS
         leaves = any(map(has_passed_guards, deleting)) or await self._is_free_to_begin(deleting[0])
-        if isinstance(leaves, KubeFailure):
-            return leaves
         return UserFate.LEAVES if leaves else UserFate.WAITS
 
-    async def find_awaited_source(self, sources: Sequence[Ancestor]) -> AwaitedSource | KubeFailure | None:
+    async def find_awaited_source(self, sources: Sequence[Ancestor]) -> AwaitedSource | None:
         """Returns the outermost source that was deleted together with this copy, if it waits for anything else."""
         if not sources or sources[0].orphans:
             return AwaitedSource(None) if self._ctx.previous.remembered.awaits_source else None
@@ -164,18 +159,13 @@ class UserForecast:
             return None
         if not source.deleting or source.reason != "InUse":
             return AwaitedSource(source)
-        users = await self._list_users(source)
-        if isinstance(users, KubeFailure):
-            return users
-        for user in users:
+        for user in await self._list_users(source):
             fate = await (self._fate_of_copy(user, source) if user.kind.source else self.fate_of(user))
-            if isinstance(fate, KubeFailure):
-                return fate
             if fate is not UserFate.LEAVES and user.uid != self._ctx.parent.metadata.uid:
                 return AwaitedSource(source, user)
         return None
 
-    async def _fate_of_copy(self, copy: OtherObject, source: OtherObject) -> UserFate | KubeFailure:
+    async def _fate_of_copy(self, copy: OtherObject, source: OtherObject) -> UserFate:
         """Another copy is an obstacle only if it cannot be deleted.
 
         A deletion that was requested after the source began to wait is deliberate, so only a blocked copy holds it.
@@ -186,24 +176,17 @@ class UserForecast:
         if (ctx.parent.metadata.deletionTimestamp or ctx.now) >= source_deleted_at + ctx.settings.deletion_delay:
             return UserFate.LEAVES
         namespaces = await read_namespace_annotations([copy], self._kube)
-        if isinstance(namespaces, KubeFailure):
-            return namespaces
         policies = policies_of(ctx, copy, namespaces)
         return UserFate.WAITS if policies.protected or policies.suspended or policies.observing else UserFate.LEAVES
 
-    async def _is_free_to_begin(self, root: OtherObject) -> bool | KubeFailure:
+    async def _is_free_to_begin(self, root: OtherObject) -> bool:
         if root.uid in self._can_begin or root.reason != "InUse":
             return self._can_begin.get(root.uid, False)
         self._can_begin[root.uid] = True
-        users = await self._list_users(root)
-        if isinstance(users, KubeFailure):
-            return users
-        for user in users:
+        for user in await self._list_users(root):
             # While the object has such a user, it has not checked the rest of its tree.
             unchecked = user.kind in self._ctx.catalog.outside_users(root.kind)
             fate = UserFate.WAITS if unchecked else await self.fate_of(user)
-            if isinstance(fate, KubeFailure):
-                return fate
             if fate is not UserFate.LEAVES:
                 self._can_begin[root.uid] = False
                 break

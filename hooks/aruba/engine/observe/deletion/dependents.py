@@ -150,15 +150,9 @@ async def list_dependents(ctx: Context, kube: KubePort) -> Dependents:
     children, users = await kube.gather(
         [search.children([own], ctx.catalog.children(ctx.kind)), search.users(own, outside_kinds)]
     )
-    if isinstance(children, KubeFailure):
-        return Dependents(failure=children)
-    if isinstance(users, KubeFailure):
-        return Dependents(failure=users)
     # Users among the descendants matter only when the children are gone.
     nested_kinds = [kind for kind in ctx.catalog.users(ctx.kind) if kind not in outside_kinds]
     nested = [] if any(map(ctx.relatives.may_block, children)) else await search.users(own, nested_kinds)
-    if isinstance(nested, KubeFailure):
-        return Dependents(failure=nested)
     return _sort_dependents(ctx, children, users + nested)
 
 
@@ -173,9 +167,7 @@ def _sort_dependents(ctx: Context, children: Iterable[OtherObject], users: Itera
     return Dependents(tuple(staying), (*using, *leaving), (*outside, *leaving))
 
 
-async def list_descendants(
-    ctx: Context, children: Sequence[OtherObject], kube: KubePort
-) -> list[OtherObject] | KubeFailure:
+async def list_descendants(ctx: Context, children: Sequence[OtherObject], kube: KubePort) -> list[OtherObject]:
     """Lists the whole subtree live, without the objects that may not block the deletion."""
     subtree: list[OtherObject] = []
     search, level = RelativeSearch(kube), list(filter(ctx.relatives.may_block, children))
@@ -184,8 +176,5 @@ async def list_descendants(
         parents, level = level, []
         for kind in {str(other.kind): other.kind for other in parents}.values():
             owners = [other for other in parents if other.kind is kind]
-            found = await search.children(owners, ctx.catalog.children(kind), only_blocking=True)
-            if isinstance(found, KubeFailure):
-                return found
-            level += found
+            level += await search.children(owners, ctx.catalog.children(kind), only_blocking=True)
     return subtree

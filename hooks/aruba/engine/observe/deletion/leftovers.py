@@ -26,7 +26,7 @@ from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.common.kube_types.objects import raw_at
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.times import parse_time
 
@@ -61,9 +61,9 @@ class Leftovers(NamedTuple):
 
 
 class _UnreadableError(Exception):
-    """Ends a search, which needs all of its reads."""
+    """Ends a search, which needs all of its reads of the cloud."""
 
-    def __init__(self, failure: Failure | KubeFailure) -> None:
+    def __init__(self, failure: Failure) -> None:
         self.failure = failure
 
 
@@ -74,7 +74,7 @@ async def find_leftovers(ctx: Context, cloud: CloudPort, kube: KubePort) -> Left
     finder = _LeftoverFinder(ctx, ctx.now, cloud)
     try:
         own = [*await finder.find_parts(), *await finder.find_mirrors(kube)]
-    except _UnreadableError as error:
+    except (_UnreadableError, RequestFailed) as error:
         return Leftovers(failure=error.failure)
     used = [item for item in own if finder.is_used(item)]
     removable = tuple(item for item in own if item not in used)
@@ -161,8 +161,6 @@ class _LeftoverFinder:
         own, ids = self._ctx.as_object, {}
         for ref in (ref for named, ref in named_references(own.kind, own.spec, own.namespace) if named is field):
             raw = await kube.get_object(kind.names.plural, *ref)
-            if isinstance(raw, KubeFailure):
-                raise _UnreadableError(raw)
             status = OtherObject(kind, *ref, raw).status
             ids = {
                 name: str(status.get(kind.parent_field(name).id_field) or "") for name in kind.collection.placeholders

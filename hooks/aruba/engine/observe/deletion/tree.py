@@ -26,7 +26,6 @@ from hooks.aruba.model.annotations import INSTALLATION, create_attempt
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references
 from hooks.common.kube_types.objects import raw_at
-from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 
 
@@ -37,25 +36,21 @@ class ObjectLister:
         self._cache, self.kube = cache, kube
         self._objects: dict[str, list[OtherObject]] = {}
 
-    async def load(self, kinds: Sequence[Kind]) -> KubeFailure | None:
+    async def load(self, kinds: Sequence[Kind]) -> None:
         new = list({str(kind): kind for kind in kinds if str(kind) not in self._objects}.values())
         results = await self.kube.gather(self.kube.list_objects(kind.names.plural, "") for kind in new)
         for kind, listed in zip(new, results, strict=True):
-            if isinstance(listed, KubeFailure):
-                return listed
             self._objects[str(kind)] = [wrap_object(kind, raw) for raw in listed]
-        return None
 
     def __getitem__(self, kind: Kind) -> list[OtherObject]:
         return self._objects[str(kind)]
 
-    async def list_candidates(self, ctx: Context, kind: Kind) -> ClaimCandidates | KubeFailure:
+    async def list_candidates(self, ctx: Context, kind: Kind) -> ClaimCandidates:
         """Returns the possible claimants, from a list that began after the delay of this deletion had ended."""
         cached = self._cache.get(kind, deletion_requested_at(ctx) + ctx.settings.deletion_delay, ctx.now)
         if cached is not None:
             return cached
-        if failure := await self.load([kind]):
-            return failure
+        await self.load([kind])
         listed = ClaimCandidates.from_objects(self[kind], ctx.now)
         self._cache.put(kind, listed)
         return listed
@@ -63,32 +58,20 @@ class ObjectLister:
 
 async def read_tree(
     ctx: Context, observation: Observation, facts: DeletionFacts, dependents: Dependents, lister: ObjectLister
-) -> DeletionFacts | KubeFailure:
+) -> DeletionFacts:
     kube = lister.kube
     subtree = await list_descendants(ctx, dependents.children, kube) if facts.deletes_children else []
-    if isinstance(subtree, KubeFailure):
-        return subtree
     descendants = await _describe_descendants(ctx, ctx.as_object, subtree, lister)
-    if isinstance(descendants, KubeFailure):
-        return descendants
     claims = await _find_tree_claims(ctx, observation, facts, subtree, lister)
-    if isinstance(claims, KubeFailure):
-        return claims
     endangered = await _read_endangered(ctx, lister) if facts.deletes_resource and facts.may_exist else ()
-    if isinstance(endangered, KubeFailure):
-        return endangered
     with_sources = await _add_sources(ctx, facts, lister)
-    if isinstance(with_sources, KubeFailure):
-        return with_sources
     namespaces = await read_namespace_annotations(dependents.copies, kube)
-    if isinstance(namespaces, KubeFailure):
-        return namespaces
     copies = tuple(_build_descendant(ctx, copy, namespaces, ()) for copy in dependents.copies)
     facts = with_sources._replace(descendants=descendants, claims=claims, endangered=endangered, copies=copies)
     return await _forecast_users(ctx, facts, lister) if facts.deletes_children else facts
 
 
-async def _add_sources(ctx: Context, facts: DeletionFacts, lister: ObjectLister) -> DeletionFacts | KubeFailure:
+async def _add_sources(ctx: Context, facts: DeletionFacts, lister: ObjectLister) -> DeletionFacts:
     """Adds what decides whether a copy may be deleted, unless an owner or a person has decided that."""
     own, kube = ctx.as_object, lister.kube
     if (
@@ -98,19 +81,11 @@ async def _add_sources(ctx: Context, facts: DeletionFacts, lister: ObjectLister)
     ):
         return facts
     sources = await read_source(own, ctx.catalog, kube)
-    if isinstance(sources, KubeFailure):
-        return sources
     awaited = await _forecast(ctx, lister).find_awaited_source(sources)
-    if isinstance(awaited, KubeFailure):
-        return awaited
     if not own.schedule:
         return facts._replace(awaited_source=awaited)
     named = await read_named_source(own, ctx.catalog, kube)
-    if isinstance(named, KubeFailure):
-        return named
     namespace = await kube.get_namespace(own.namespace)
-    if isinstance(namespace, KubeFailure):
-        return namespace
     deleting = bool(raw_at(namespace, "metadata.deletionTimestamp"))
     protected = next((source.object for source in (*sources, *named) if source.policies.protected), None)
     return facts._replace(
@@ -123,32 +98,27 @@ def _forecast(ctx: Context, lister: ObjectLister) -> UserForecast:
     return UserForecast(ctx, partial(_list_tree_users, ctx, lister), lister.kube)
 
 
-async def _forecast_users(ctx: Context, facts: DeletionFacts, lister: ObjectLister) -> DeletionFacts | KubeFailure:
+async def _forecast_users(ctx: Context, facts: DeletionFacts, lister: ObjectLister) -> DeletionFacts:
     """Adds the outside users of the object itself, and the fates of all outside users."""
     kinds = ctx.catalog.peer_users(ctx.kind) if facts.deletes_resource and facts.may_exist else ()
     listed = await RelativeSearch(lister.kube).users(ctx.as_object, kinds)
-    if isinstance(listed, KubeFailure):
-        return listed
     inside = {descendant.object.uid for descendant in facts.descendants}
     own = tuple(user for user in listed if user.uid not in inside)
     forecast = _forecast(ctx, lister)
     fates: dict[str, UserFate] = {}
     for user in (*own, *(user for descendant in facts.descendants for user in descendant.outside_users)):
-        fate = fates.get(user.uid) or await forecast.fate_of(user)
-        if isinstance(fate, KubeFailure):
-            return fate
-        fates[user.uid] = fate
+        fates[user.uid] = fates.get(user.uid) or await forecast.fate_of(user)
     return facts._replace(outside_users=own, fates=fates)
 
 
-async def _list_tree_users(ctx: Context, lister: ObjectLister, root: OtherObject) -> list[OtherObject] | KubeFailure:
+async def _list_tree_users(ctx: Context, lister: ObjectLister, root: OtherObject) -> list[OtherObject]:
     """Lists the outside users of another object and of its descendants."""
     tree = await list_descendants(ctx, [root], lister.kube)
-    described = tree if isinstance(tree, KubeFailure) else await _describe_descendants(ctx, root, tree, lister)
-    return described if isinstance(described, KubeFailure) else [u for item in described for u in item.outside_users]
+    described = await _describe_descendants(ctx, root, tree, lister)
+    return [user for item in described for user in item.outside_users]
 
 
-async def _read_endangered(ctx: Context, lister: ObjectLister) -> tuple[Descendant, ...] | KubeFailure:
+async def _read_endangered(ctx: Context, lister: ObjectLister) -> tuple[Descendant, ...]:
     """Reads the objects whose resources the cloud may delete with this resource, and their protected copies."""
     found, own, kube = [], ctx.as_object, lister.kube
     for field, ref in named_references(ctx.kind, own.spec, own.namespace):
@@ -156,21 +126,14 @@ async def _read_endangered(ctx: Context, lister: ObjectLister) -> tuple[Descenda
             continue
         kind, ids = ctx.catalog[field.to.kind], own.recorded_ids(field)
         raw = await kube.get_object(kind.names.plural, *ref)
-        if isinstance(raw, KubeFailure):
-            return raw
         other = await follow_rename(OtherObject(kind, *ref, raw), ids, kube)
-        if isinstance(other, KubeFailure):
-            return other
         if other.raw is None or (ids and other.id.lower() not in ids):
             found.append(Descendant(OtherObject(kind, *ref, None), Policies(), True, True, managed_elsewhere=False))
             continue
         copy_kinds = [user for user in ctx.catalog.users(kind) if user.source and user.source.to == field.to]
-        if failure := await lister.load(copy_kinds):
-            return failure
+        await lister.load(copy_kinds)
         copies = [copy for copy_kind in copy_kinds for copy in lister[copy_kind] if copy.is_copy_of(other)]
         namespaces = await read_namespace_annotations([other, *copies], kube)
-        if isinstance(namespaces, KubeFailure):
-            return namespaces
         used, *of_copies = (_build_descendant(ctx, item, namespaces, ()) for item in (other, *copies))
         found += [used, *(copy for copy in of_copies if copy.policies.protected)]
     return tuple(found)
@@ -178,7 +141,7 @@ async def _read_endangered(ctx: Context, lister: ObjectLister) -> tuple[Descenda
 
 async def _find_tree_claims(
     ctx: Context, observation: Observation, facts: DeletionFacts, subtree: Sequence[OtherObject], lister: ObjectLister
-) -> tuple[ResourceClaim, ...] | KubeFailure:
+) -> tuple[ResourceClaim, ...]:
     """Finds the claims, unless an owner did so for its whole subtree before it began to delete its children."""
     deleting = [owner.object for owner in ctx.ancestors if owner.verified and owner.deleted_at]
     if not facts.may_exist or any(has_cascade_started(owner.status) for owner in deleting):
@@ -188,8 +151,6 @@ async def _find_tree_claims(
     name = observation.live.name if observation.live is not None else ""
     for kind in {str(target.kind): target.kind for target in targets}.values():
         candidates = await lister.list_candidates(ctx, kind)
-        if isinstance(candidates, KubeFailure):
-            return candidates
         of_kind = [target for target in targets if target.kind is kind]
         claims += find_claims(ctx, of_kind, candidates, name)
     return tuple(claims)
@@ -197,14 +158,11 @@ async def _find_tree_claims(
 
 async def _describe_descendants(
     ctx: Context, root: OtherObject, subtree: Sequence[OtherObject], lister: ObjectLister
-) -> tuple[Descendant, ...] | KubeFailure:
+) -> tuple[Descendant, ...]:
     namespaces = await read_namespace_annotations(subtree, lister.kube)
-    if isinstance(namespaces, KubeFailure):
-        return namespaces
     kinds = {str(other.kind): other.kind for other in subtree}.values()
     user_kinds = list({str(user): user for kind in kinds for user in ctx.catalog.users(kind)}.values())
-    if failure := await lister.load(user_kinds):
-        return failure
+    await lister.load(user_kinds)
     tree_uids = {root.uid, *(other.uid for other in subtree)}
     users = _index_by_target([user for kind in user_kinds for user in lister[kind] if user.uid not in tree_uids])
     described = []

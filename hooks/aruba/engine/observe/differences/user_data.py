@@ -12,7 +12,7 @@ from hooks.aruba.model.live import Live
 from hooks.common.reconcile.ports import KubePort
 
 
-async def compare_user_data(ctx: Context, diff: Diff, live: Live | None, kube: KubePort) -> Diff:
+async def compare_user_data(ctx: Context, diff: Diff, kube: KubePort, live: Live | None) -> Diff:
     """Adds whether the user data has changed, or why that is unknown. An edit of the spec is reported as a rebuild."""
     spec = ctx.references.spec
     if ctx.kind.variables is None or spec is None or live is None or ctx.goal is not Goal.KEEP or diff.rebuilt:

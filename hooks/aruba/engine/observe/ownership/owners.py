@@ -38,7 +38,7 @@ from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.resource_status import CREATED
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import raw_at
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.times import parse_time
 
@@ -262,17 +262,20 @@ async def read_reported_owner(ctx: Context, live: Live, kube: KubePort) -> Owner
         return None
     if not (name := parse_name(path, "")):
         return ""
-    raw = await kube.get_object(ctx.kind.names.plural, *name)
-    other = OtherObject(ctx.kind, *name, raw if isinstance(raw, dict) else None)
-    return other.object_key if isinstance(raw, KubeFailure) or (raw is not None and owns(other, live)) else None
+    try:
+        other = OtherObject(ctx.kind, *name, await kube.get_object(ctx.kind.names.plural, *name))
+    except RequestFailed:
+        return OtherObject(ctx.kind, *name, None).object_key
+    return other.object_key if other.raw is not None and owns(other, live) else None
 
 
 async def _find_owner(ctx: Context, live: Live, kube: KubePort) -> Owner:
     reported = await read_reported_owner(ctx, live, kube)
     if reported is not None:
         return reported
-    listed = await list_others(ctx, kube)
-    if isinstance(listed, KubeFailure):
+    try:
+        listed = await list_others(ctx, kube)
+    except RequestFailed:
         return UNKNOWN_OWNER
     return next((other.object_key for other in listed if owns(other, live)), "")
 
@@ -289,13 +292,14 @@ async def find_owners(ctx: Context, observation: Observation, kube: KubePort) ->
         return {live.id.lower(): await _find_owner(ctx, live, kube)}
     reported_conflicts = ctx.previous.name_conflicts
     rows = [row for row in observation.name_conflicts or () if not any(row.id in text for text in reported_conflicts)]
-    listed = await list_others(ctx, kube) if rows else []
-    if isinstance(listed, KubeFailure):
+    try:
+        listed = await list_others(ctx, kube) if rows else []
+    except RequestFailed:
         return {}
     return {row.id.lower(): other.object_key for row in rows for other in listed if owns(other, row)}
 
 
-async def check_no_rival(ctx: Context, live: Live, kube: KubePort) -> Failure | KubeFailure | None:
+async def check_no_rival(ctx: Context, live: Live, kube: KubePort) -> Failure | None:
     """Checks before a request that no other object has recorded this resource too.
 
     Several objects can name the ID of one resource. Only the tag of the object's own UID makes the check needless.
@@ -303,8 +307,6 @@ async def check_no_rival(ctx: Context, live: Live, kube: KubePort) -> Failure | 
     if owner_tag(ctx.parent.metadata.uid) in live.tags:
         return None
     others = await list_others(ctx, kube)
-    if isinstance(others, KubeFailure):
-        return others
     # Annotations in another Namespace count only while the object's status is lost.
     rivals = [other for other in others if owns(other, live) and (_has_proof(ctx, other, live) or not other.phase)]
     if not rivals:
@@ -320,11 +322,9 @@ def _has_proof(ctx: Context, other: OtherObject, live: Live) -> bool:
     return proven or other.namespace == ctx.parent.metadata.namespace
 
 
-async def list_others(ctx: Context, kube: KubePort) -> list[OtherObject] | KubeFailure:
+async def list_others(ctx: Context, kube: KubePort) -> list[OtherObject]:
     """Lists the other objects of this kind live, except those that only observe a resource."""
     listed = await kube.list_objects(ctx.kind.names.plural, "")
-    if isinstance(listed, KubeFailure):
-        return listed
     others = [wrap_object(ctx.kind, raw) for raw in listed]
     return [other for other in others if other.uid != ctx.parent.metadata.uid and not other.only_observes]
 

@@ -16,7 +16,6 @@ from hooks.aruba.model.digest import digest
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
 from hooks.common.advice import Message
-from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 
 
@@ -30,11 +29,7 @@ async def block_protected_detach(ctx: Context, diff: Diff, kube: KubePort) -> Di
     for pending in diff.changes:
         field = ctx.kind.by_name[pending.fields[0]]
         detached = await list_by_ids(ctx, field, pending.remove, kube) if field.exclusive else []
-        if isinstance(detached, KubeFailure):
-            return diff._replace(failure=detached)
         reasons = await _find_protected(ctx, detached, kube)
-        if isinstance(reasons, KubeFailure):
-            return diff._replace(failure=reasons)
         undo = remedies.advise_step(f"To keep it attached, add it to spec.{field.name} again")
         for reason in reasons.values():
             messages.append(Message(f"{reason.cause}, so it is not detached", (undo, *reason.advice)))
@@ -42,9 +37,7 @@ async def block_protected_detach(ctx: Context, diff: Diff, kube: KubePort) -> Di
     return diff._replace(changes=tuple(changes), protected=tuple(messages))
 
 
-async def list_by_ids(
-    ctx: Context, field: FieldSpec, ids: frozenset[str], kube: KubePort
-) -> list[OtherObject] | KubeFailure:
+async def list_by_ids(ctx: Context, field: FieldSpec, ids: frozenset[str], kube: KubePort) -> list[OtherObject]:
     """Returns the objects of these resources."""
     if not ids or field.to is None:
         return []
@@ -52,16 +45,13 @@ async def list_by_ids(
     if owner := _shared_owner(ctx, kind):
         found = await RelativeSearch(kube).children([owner], [kind])
     else:
-        listed = await kube.list_objects(kind.names.plural, "")
-        found = listed if isinstance(listed, KubeFailure) else [wrap_object(kind, raw) for raw in listed]
-    return found if isinstance(found, KubeFailure) else [other for other in found if other.id.lower() in ids]
+        found = [wrap_object(kind, raw) for raw in await kube.list_objects(kind.names.plural, "")]
+    return [other for other in found if other.id.lower() in ids]
 
 
-async def _find_protected(ctx: Context, objects: list[OtherObject], kube: KubePort) -> dict[str, Message] | KubeFailure:
+async def _find_protected(ctx: Context, objects: list[OtherObject], kube: KubePort) -> dict[str, Message]:
     """Returns a message for each protected object, by the ID of its resource."""
     namespaces = await read_namespace_annotations(objects, kube)
-    if isinstance(namespaces, KubeFailure):
-        return namespaces
     return {
         other.id.lower(): Message(
             f"{other} is protected{policies.invalid_remark(PROTECTION)}", (remedies.UNPROTECT.advise(other.subject),)

@@ -14,11 +14,11 @@ from hooks.aruba.engine.read.secrets import SecretRead
 from hooks.aruba.engine.read.user_data import read_user_data
 from hooks.aruba.model.annotations import OWNER_LABEL, CreateMark
 from hooks.aruba.model.kind import Kind
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.reconcile.ports import KubePort
 
 
-async def with_boot_waits(ctx: Context, kube: KubePort) -> ResolvedRefs | KubeFailure:
+async def with_boot_waits(ctx: Context, kube: KubePort) -> ResolvedRefs:
     """Returns the references with these further waits. It reads objects only if nothing else holds the create back."""
     references, spec = ctx.references, ctx.references.spec
     if ctx.kind.variables is None or spec is None or not _is_create_next(ctx):
@@ -30,14 +30,14 @@ async def with_boot_waits(ctx: Context, kube: KubePort) -> ResolvedRefs | KubeFa
     if references.waits or not (ctx.metadata_patch.is_empty and ctx.retry_due):
         return references
     rules = await _find_awaited_rules(ctx, kube) if is_new else []
-    if isinstance(rules, KubeFailure):
-        return rules
     if rules:
         return references._replace(waits=tuple(f"{rule} is not in effect" for rule in rules), rules=tuple(rules))
     user_data = await read_user_data(ctx.kind, spec, ctx.parent.metadata.namespace or "", kube)
     if not isinstance(user_data, SecretRead):
         return references
-    return user_data.failure or references._replace(waits=(user_data.error,), secret=user_data)
+    if user_data.failure:
+        raise RequestFailed(user_data.failure)
+    return references._replace(waits=(user_data.error,), secret=user_data)
 
 
 def _is_create_next(ctx: Context) -> bool:
@@ -49,22 +49,18 @@ def _is_create_next(ctx: Context) -> bool:
     return not (ctx.id_to_adopt or ctx.move.offered_id or ctx.only_observes)
 
 
-async def _find_awaited_rules(ctx: Context, kube: KubePort) -> list[OtherObject] | KubeFailure:
+async def _find_awaited_rules(ctx: Context, kube: KubePort) -> list[OtherObject]:
     """Returns the declared rules of the server's groups that have no resource for their spec yet."""
     awaited: list[OtherObject] = []
     for field in ctx.kind.attachments:
         groups = ctx.references.for_field(field.name)
         for kind in ctx.catalog.children(groups[0].kind) if groups else ():
             candidates = await _list_candidates(kind, groups, kube)
-            if isinstance(candidates, KubeFailure):
-                return candidates
             awaited += (rule for rule in candidates if _is_awaited(ctx, rule, groups))
     return sorted({str(rule): rule for rule in awaited}.values(), key=str)
 
 
-async def _list_candidates(
-    kind: Kind, groups: tuple[OtherObject, ...], kube: KubePort
-) -> list[OtherObject] | KubeFailure:
+async def _list_candidates(kind: Kind, groups: tuple[OtherObject, ...], kube: KubePort) -> list[OtherObject]:
     """Lists the rules that have had no pass, and so have no label, before those that have a label of a group.
 
     In the other order, a rule that gets its label between the lists would be in none. A rule that is moving into a
@@ -72,14 +68,10 @@ async def _list_candidates(
     """
     selector = f"!{OWNER_LABEL}{groups[0].kind.names.singular}"
     unlabeled = await kube.list_objects(kind.names.plural, selector)
-    if isinstance(unlabeled, KubeFailure):
-        return unlabeled
     candidates = [wrap_object(kind, raw) for raw in unlabeled]
     search = RelativeSearch(kube)
     searches = (search.children(groups, [kind]), *(search.users(group, [kind]) for group in groups))
     for labeled in await kube.gather(searches):
-        if isinstance(labeled, KubeFailure):
-            return labeled
         candidates += labeled
     return candidates
 

@@ -15,17 +15,15 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.long_form import long_form
 from hooks.aruba.model.ports import Ports
 from hooks.common.kube_types.objects import raw_at
-from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.kube_types.results import Stale
 from hooks.common.times import format_time
 
 
-async def check_name_free(ctx: Context, path: str, ports: Ports) -> Failure | KubeFailure | None:
+async def check_name_free(ctx: Context, path: str, ports: Ports) -> Failure | None:
     """Checks before a create that no other object has a better claim to the name, and that the name is free."""
     if ctx.kind.collection.by_name is None:
         return None
     others, name = await list_others(ctx, ports.kube), ctx.references.resource_name(ctx.kind)
-    if isinstance(others, KubeFailure):
-        return others
     advice = f"change spec.{ctx.kind.collection.by_name.field}"
     if rival := next((other for other in others if _has_priority(other, ctx, path, name)), None):
         text = f"{rival} requested the name {name!r} first: {advice}, or delete one of the two objects"

@@ -31,7 +31,7 @@ from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.reasons import MAY_HAVE_RUN
 from hooks.common.advice import Advice
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
@@ -120,9 +120,10 @@ async def _check_siblings(
     ctx: Context, target: OtherObject, in_cloud: set[str] | None, kube: KubePort
 ) -> Violation | None:
     """Returns a violation if a sibling has not consented although it must, or if that is unknown."""
-    guarded = await _list_guarded_siblings(ctx, target, in_cloud, kube)
-    if isinstance(guarded, KubeFailure):
-        text = f"The operator cannot check whether another {target.kind} is protected, and tries again: {guarded.text}"
+    try:
+        guarded = await _list_guarded_siblings(ctx, target, in_cloud, kube)
+    except RequestFailed as error:
+        text = f"The operator cannot check whether another {target.kind} is protected, and tries again: {error}"
         return Violation(NO_CONSENT, text, NO_CONSENT)
     for other, cause in guarded:
         if not _consents(ctx, other, by_uid=True):  # a name would also allow a later restore of the sibling itself
@@ -134,7 +135,7 @@ async def _check_siblings(
 
 async def _list_guarded_siblings(
     ctx: Context, target: OtherObject, in_cloud: set[str] | None, kube: KubePort
-) -> list[tuple[OtherObject, str]] | KubeFailure:
+) -> list[tuple[OtherObject, str]]:
     """Lists the objects that must consent too, each with the cause as a clause.
 
     `in_cloud` has the siblings' names, if they are known. The server of another Namespace consents for those that no
@@ -143,16 +144,10 @@ async def _list_guarded_siblings(
     kind, owner = target.kind, target.kind.owner
     assert owner is not None, "a project cannot be overwritten"
     listed = await kube.list_objects(kind.names.plural, "")
-    if isinstance(listed, KubeFailure):
-        return listed
     others = (other for raw in listed if (other := wrap_object(kind, raw)).id and other.uid != target.uid)
     siblings = sorted((other for other in others if other.recorded_ids(owner) == target.recorded_ids(owner)), key=str)
     namespaces = await read_namespace_annotations(siblings, kube)
-    if isinstance(namespaces, KubeFailure):
-        return namespaces
     owners = await read_ancestors(kind, ctx.catalog, as_parent(target), None, kube)
-    if isinstance(owners, KubeFailure):
-        return owners
     keeper = next((item.object for item in owners if item.keeps_resource and item.object.kind.holds_data), None)
 
     def cause_of(other: OtherObject) -> str:

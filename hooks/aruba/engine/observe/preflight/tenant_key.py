@@ -10,13 +10,12 @@ from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.ports import Ports
-from hooks.common.kube_types.results import KubeFailure
 
 MAX_READS = 3
 """How many of the tenant's projects are tried. A key of the right account may lack the permission for some."""
 
 
-async def check_tenant_key(ctx: Context, path: str, ports: Ports) -> Failure | KubeFailure | None:
+async def check_tenant_key(ctx: Context, path: str, ports: Ports) -> Failure | None:
     """Returns a failure if the key is new, and can read none of the projects that the previous key has shown."""
     if not ctx.settings.vault or ctx.kind.owner is not None:
         return None
@@ -24,8 +23,6 @@ async def check_tenant_key(ctx: Context, path: str, ports: Ports) -> Failure | K
     if isinstance(account, Failure):
         return account
     others = await list_others(ctx, ports.kube)
-    if isinstance(others, KubeFailure):
-        return others
     projects = [other for other in others if other.spec.get("tenant") == ctx.tenant and _is_known_to_exist(other)]
     if not account or not projects or account in (project.status["account"] for project in projects):
         return None

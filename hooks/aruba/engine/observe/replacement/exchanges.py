@@ -19,9 +19,10 @@ from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.model.digest import digest
 from hooks.aruba.model.fields import FieldSpec
+from hooks.aruba.model.kind import Kind
 from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.reconcile.ports import KubePort
 
 Thing = TypeVar("Thing", bound=Hashable)
@@ -37,12 +38,10 @@ def follow_waits(wanted: Iterable[Thing], waits_for: Callable[[Thing], Iterable[
     return found
 
 
-async def find_waiting(ctx: Context, others: Iterable[OtherObject], kube: KubePort) -> list[OtherObject] | KubeFailure:
+async def find_waiting(ctx: Context, others: Iterable[OtherObject], kube: KubePort) -> list[OtherObject]:
     """Returns the objects that wait for something in use, and that will continue as soon as it is free."""
     waiting = [other for other in others if not other.deleting and _waits(other.status, other.meta.generation)]
     namespaces = await read_namespace_annotations(waiting, kube)
-    if isinstance(namespaces, KubeFailure):
-        return namespaces
     policies = ((other, policies_of(ctx, other, namespaces)) for other in waiting)
     return [other for other, policy in policies if not (policy.suspended or policy.observing)]
 
@@ -73,10 +72,16 @@ async def _find_held_ids(ctx: Context, field: FieldSpec, kube: KubePort) -> set[
     assert field.to is not None, "only references are attached"
     kinds = ctx.catalog.linking_users(ctx.catalog[field.to.kind])
     holding = [(kind, fields) for kind in kinds if (fields := [f for f in kind.uses(field.to.kind) if f.exclusive])]
-    lists = await kube.gather(kube.list_objects(kind.names.plural, "") for kind, _ in holding)
+
+    async def list_kind(kind: Kind) -> list[OtherObject]:
+        try:
+            return [wrap_object(kind, raw) for raw in await kube.list_objects(kind.names.plural, "")]
+        except RequestFailed:
+            return []
+
+    lists = await kube.gather(list_kind(kind) for kind, _ in holding)
     held: set[str] = set()
-    for (kind, fields), listed in zip(holding, lists, strict=True):
-        objects = [] if isinstance(listed, KubeFailure) else [wrap_object(kind, raw) for raw in listed]
+    for (_, fields), objects in zip(holding, lists, strict=True):
         others = (other for other in objects if other.uid != ctx.parent.metadata.uid)
         held.update(*(other.recorded_ids(f) for other in others for f in fields))
     return held
@@ -92,27 +97,22 @@ async def detach_first(ctx: Context, diff: Diff, kube: KubePort) -> Diff:
             continue
         detach = pending._replace(digest=digest([pending.digest, "detach"]), add=frozenset())
         was_sent = previous.last_change == detach.digest
-        goes_first: bool | KubeFailure = was_sent and previous.change_accepted
+        goes_first = was_sent and previous.change_accepted
         if not goes_first and (was_sent or _waits(previous.raw, ctx.parent.metadata.generation)):
             goes_first = await _is_in_circle(ctx, field, pending, kube)
-        if isinstance(goes_first, KubeFailure):
-            return diff._replace(failure=goes_first)
         changes.append(detach if goes_first else pending)
     return diff._replace(changes=tuple(changes))
 
 
-async def _is_in_circle(ctx: Context, field: FieldSpec, pending: PendingChange, kube: KubePort) -> bool | KubeFailure:
+async def _is_in_circle(ctx: Context, field: FieldSpec, pending: PendingChange, kube: KubePort) -> bool:
     """Whether the holder of something that the action attaches waits, directly or not, for something that it detaches.
 
     The objects tell who holds what, because the cloud may not. A status has only what the operator attached.
     """
-    others = await list_others(ctx, kube)
-    waiting = others if isinstance(others, KubeFailure) else await find_waiting(ctx, others, kube)
-    if isinstance(waiting, KubeFailure) or not waiting:
-        return waiting if isinstance(waiting, KubeFailure) else False
+    waiting = await find_waiting(ctx, await list_others(ctx, kube), kube)
+    if not waiting:
+        return False
     movable = await _list_movable(ctx, field, waiting, kube)
-    if isinstance(movable, KubeFailure):
-        return movable
     needs: dict[str, set[str]] = {}
     for other in waiting:
         wanted = {item_id for item_id, item in movable.items() if _refers_to(other, field, item)}
@@ -124,18 +124,14 @@ async def _is_in_circle(ctx: Context, field: FieldSpec, pending: PendingChange, 
 
 async def _list_movable(
     ctx: Context, field: FieldSpec, holders: list[OtherObject], kube: KubePort
-) -> Mapping[str, OtherObject] | KubeFailure:
+) -> Mapping[str, OtherObject]:
     """Returns the objects, by ID, whose resources the operator may detach from these holders or from this object."""
     assert field.to is not None, "only references are attached"
     kind = ctx.catalog[field.to.kind]
     listed = await kube.list_objects(kind.names.plural, "")
-    if isinstance(listed, KubeFailure):
-        return listed
     held = {item_id for holder in (ctx.as_object, *holders) for item_id in holder.recorded_ids(field)}
     items = [item for item in (wrap_object(kind, raw) for raw in listed) if item.ready and item.id.lower() in held]
     namespaces = await read_namespace_annotations(items, kube)
-    if isinstance(namespaces, KubeFailure):
-        return namespaces
     return {item.id.lower(): item for item in items if not policies_of(ctx, item, namespaces).protected}
 
 

@@ -14,7 +14,6 @@ from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.replaced import Replaced
-from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 
 
@@ -25,17 +24,13 @@ async def await_new_rules(ctx: Context, diff: Diff, kube: KubePort) -> Diff:
         if field not in ctx.kind.attachments or not (pending.add and pending.remove):
             continue
         rules = await _list_rules(ctx, field, pending, kube)
-        if isinstance(rules, KubeFailure):
-            return diff._replace(failure=rules)
         if awaited := sorted({str(rule): rule for rule in rules if not is_in_effect(rule)}.values(), key=str):
             changes = tuple(change for change in diff.changes if change is not pending)
             diff = diff._replace(changes=changes, awaited_rules=(*diff.awaited_rules, *awaited))
     return diff
 
 
-async def _list_rules(
-    ctx: Context, field: FieldSpec, pending: PendingChange, kube: KubePort
-) -> list[OtherObject] | KubeFailure:
+async def _list_rules(ctx: Context, field: FieldSpec, pending: PendingChange, kube: KubePort) -> list[OtherObject]:
     """Returns the rules whose spec names a new group, as their own group or as their target.
 
     A rule that was just edited still has the labels of the old group, so those are searched too.
@@ -45,15 +40,11 @@ async def _list_rules(
     if not kinds:
         return []
     old = await list_by_ids(ctx, field, pending.remove, kube)
-    if isinstance(old, KubeFailure):
-        return old
     new = [group for group in ctx.references.for_field(field.name) if group.id.lower() in pending.add]
     search, rules = RelativeSearch(kube), []
     for group in (*new, *old):
-        for found in (await search.children([group], kinds, only_blocking=True), await search.users(group, kinds)):
-            if isinstance(found, KubeFailure):
-                return found
-            rules += found
+        rules += await search.children([group], kinds, only_blocking=True)
+        rules += await search.users(group, kinds)
     return [rule for rule in rules if not rule.deleting and any(_names(rule, group) for group in new)]
 
 
@@ -69,9 +60,7 @@ def is_in_effect(rule: OtherObject) -> bool:
     return is_current and has_resource and rule.reason != "WaitingForReferences"
 
 
-async def find_switching_server(
-    ctx: Context, old: Replaced, live: Live, kube: KubePort
-) -> OtherObject | KubeFailure | None:
+async def find_switching_server(ctx: Context, old: Replaced, live: Live, kube: KubePort) -> OtherObject | None:
     """Returns a server that is still in a group of the replaced rule, and that waits to get a group of the new rule."""
     if ctx.goal is not Goal.KEEP:
         return None
@@ -82,8 +71,6 @@ async def find_switching_server(
         if not group.id or group.id.lower() in old_ids or ctx.kind not in ctx.catalog.children(group.kind):
             continue
         servers = await search.users(group, [kind for kind in ctx.catalog.users(group.kind) if kind.attachments])
-        if isinstance(servers, KubeFailure):
-            return servers
         for server in servers:
             attached = {item for field in server.kind.uses(str(group.kind)) for item in server.recorded_ids(field)}
             if attached & old_ids and group.id.lower() not in attached:

@@ -17,7 +17,7 @@ from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.replaced import read_replaced
 from hooks.aruba.model.states import StateClass
 from hooks.common.kube_types.objects import raw_at
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 
 UniqueKey = tuple[str, ...]
 
@@ -40,9 +40,12 @@ async def find_obstacle(ctx: Context, own: list[Live], ports: Ports) -> Obstacle
         return None
     path = ctx.pending_replaced[-1].collection
     listing = await ports.cloud.list_resources(ctx.tenant, path, ports.clock.now(), proof=True)
-    others = await list_others(ctx, ports.kube)
-    waiting = others if isinstance(others, KubeFailure) else await find_waiting(ctx, others, ports.kube)
-    if isinstance(listing, Failure) or isinstance(others, KubeFailure) or isinstance(waiting, KubeFailure):
+    try:
+        others = await list_others(ctx, ports.kube)
+        waiting = await find_waiting(ctx, others, ports.kube)
+    except RequestFailed:
+        return None
+    if isinstance(listing, Failure):
         return None
     own_ids = {live.id.lower() for live in own}
     replacers = {old.id: other for other in others for old in read_replaced(other.meta, other.status) if old.proven}

@@ -19,7 +19,6 @@ from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.resize import RESIZING_REASON, WAITING_FOR_TURN, TurnWait, parse_record
 from hooks.aruba.model.annotations import HANDED_OVER, RESIZING
 from hooks.aruba.model.states import StateClass, classify_state
-from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 
 
@@ -42,17 +41,14 @@ async def await_turn(ctx: Context, diff: Diff, kube: KubePort) -> Diff:
     is_allowed = ctx.parent.spec.get(resize.policy) == "Replace" or has_consent(ctx)
     if not (is_allowed or ctx.previous.resize):
         return diff
-    wait = await _find_wait(ctx, kube)
-    return diff._replace(failure=wait) if isinstance(wait, KubeFailure) else diff._replace(turn_wait=wait)
+    return diff._replace(turn_wait=await _find_wait(ctx, kube))
 
 
-async def _find_wait(ctx: Context, kube: KubePort) -> TurnWait | KubeFailure | None:
+async def _find_wait(ctx: Context, kube: KubePort) -> TurnWait | None:
     own_progress = _progress_of(ctx.as_object)
     if own_progress is Progress.BEGUN:
         return None
     siblings = await _list_siblings(ctx, kube)
-    if isinstance(siblings, KubeFailure):
-        return siblings
     own_position = (min(own_progress, Progress.QUEUED), str(ctx.as_object))
     ahead = sorted((other for other in siblings if _position(other) < own_position), key=_position)
     limit = _limit(ctx)
@@ -62,13 +58,11 @@ async def _find_wait(ctx: Context, kube: KubePort) -> TurnWait | KubeFailure | N
     return TurnWait((), limit) if may_compete else None
 
 
-async def has_rival_claims(ctx: Context, observation: Observation, kube: KubePort) -> bool | KubeFailure:
+async def has_rival_claims(ctx: Context, observation: Observation, kube: KubePort) -> bool:
     """Whether this server must withdraw the claim that it has just written. A failed server is down already."""
     if observation.state is ResourceState.FAILED:
         return False
     siblings = await _list_siblings(ctx, kube)
-    if isinstance(siblings, KubeFailure):
-        return siblings
     return sum(_progress_of(other) is Progress.BEGUN for other in siblings) >= _limit(ctx)
 
 
@@ -79,12 +73,10 @@ def _limit(ctx: Context) -> int:
     return int(next((project.spec.get(ctx.kind.resize.limit) for project in projects), None) or 1)
 
 
-async def _list_siblings(ctx: Context, kube: KubePort) -> list[OtherObject] | KubeFailure:
+async def _list_siblings(ctx: Context, kube: KubePort) -> list[OtherObject]:
     """Returns the other servers of the cloud project. Its ID, unlike a label, survives a rename of the Project."""
     assert ctx.kind.owner is not None
     others = await list_others(ctx, kube)
-    if isinstance(others, KubeFailure):
-        return others
     project_ids = ctx.previous.ids_of(ctx.kind.owner.id_field)
     unreported = {str(other.key) for other in others if not (other.id or other.status.get("resize"))}
     return [

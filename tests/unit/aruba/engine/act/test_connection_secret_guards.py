@@ -11,7 +11,7 @@ from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.marks import CONNECTION, PASSWORD
 from hooks.aruba.model.ports import Outputs, Ports
-from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale
 from tests.unit.aruba.engine.builders import CATALOG, FrozenClock, time_ago
 from tests.unit.aruba.engine.deletions import (
     CLOUD_DOWN,
@@ -24,7 +24,9 @@ from tests.unit.aruba.engine.deletions import (
     assessment_of,
     namespace,
     obj,
+    raises_kube_down,
     refer,
+    respond,
     row,
     with_spec,
 )
@@ -69,10 +71,10 @@ class Secrets:
 
     async def get(self, namespace, name):
         assert namespace == "default"
-        return self.stored.get(name)
+        return respond(self.stored.get(name))
 
     async def create(self, raw):
-        return self.create_failure or self._store(raw, uid="app-uid", resourceVersion="1")
+        return respond(self.create_failure) or self._store(raw, uid="app-uid", resourceVersion="1")
 
     async def set_data(self, raw, data):
         return self._store(raw | {"data": data})
@@ -218,11 +220,14 @@ async def test_a_stale_call_changes_no_secret(subject, existing, newer):
     assert secrets.stored == {"app": existing}
 
 
-@pytest.mark.parametrize("permanent", [True, False])
-async def test_the_response_to_a_failed_write_is_not_shown(permanent):
+async def test_the_response_to_a_failed_write_is_not_shown():
     secrets = Secrets()
-    secrets.create_failure = KubeFailure("a webhook quotes the password", permanent=permanent)
+    secrets.create_failure = KubeFailure("a webhook quotes the password", permanent=True)
     assert "quotes" not in (await secrets.sync(grant())).text
+    secrets.create_failure = secrets.create_failure._replace(permanent=False)
+    with pytest.raises(RequestFailed) as raised:
+        await secrets.sync(grant())
+    assert "quotes" not in raised.value.failure.text
 
 
 @pytest.mark.parametrize(
@@ -264,7 +269,8 @@ async def test_a_repair_of_other_keys_keeps_the_password():
 async def test_a_secret_that_cannot_be_read_does_not_count_as_missing():
     secrets = Secrets()
     secrets.stored["app"] = KUBE_DOWN
-    assert await secrets.sync(grant()) == KUBE_DOWN
+    with raises_kube_down():
+        await secrets.sync(grant())
 
 
 @pytest.mark.parametrize(("requested", "value"), [(False, "old"), (True, KUBECONFIG)])

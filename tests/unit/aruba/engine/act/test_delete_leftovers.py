@@ -12,7 +12,6 @@ from tests.unit.aruba.engine.builders import time_ago
 from tests.unit.aruba.engine.deletions import (
     CLOUD_DOWN,
     INCOMPLETE,
-    KUBE_DOWN,
     NOT_FOUND,
     ORPHANED,
     TENANT_FORBIDDEN,
@@ -20,6 +19,7 @@ from tests.unit.aruba.engine.deletions import (
     deleted,
     obj,
     path,
+    raises_kube_down,
     refer,
     row,
     tag,
@@ -142,7 +142,8 @@ async def test_only_the_mirror_of_the_deleted_peering_is_deleted_in_the_remote_p
     cloud = {mirrors: [mirror_of("another"), mirror_of("vpcpeering"), row("vpcpeering")]}
     deletion = DeletionPass(peering, remote, cloud=cloud, state=ResourceState.GONE)
     deletion.kube.failing_read = 1
-    assert await deletion.run(delete_leftovers) == KUBE_DOWN
+    with raises_kube_down():
+        await deletion.run(delete_leftovers)
     assert await requests_of(deletion) == [f"DELETE {mirrors}/mirror-of-vpcpeering-id"]
 
 

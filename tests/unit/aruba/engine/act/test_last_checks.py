@@ -22,7 +22,6 @@ from hooks.common.kube_types.results import Stale
 from tests.unit.aruba.engine.builders import CATALOG, FrozenClock
 from tests.unit.aruba.engine.deletions import (
     CLOUD_DOWN,
-    KUBE_DOWN,
     PROTECTED,
     PreparedCloud,
     PreparedKube,
@@ -31,6 +30,7 @@ from tests.unit.aruba.engine.deletions import (
     namespace,
     obj,
     path,
+    raises_kube_down,
     row,
     tag,
     with_spec,
@@ -66,7 +66,8 @@ async def test_a_change_of_the_object_or_its_reference_stops_a_write(step, newer
 
 @pytest.mark.parametrize("failing_read", [1, 2, 3], ids=["reference", "Namespace", "object"])
 async def test_a_failed_read_stops_a_write(failing_read):
-    assert await check_vpc(Step.RESIZE, failing_read=failing_read) == KUBE_DOWN
+    with raises_kube_down():
+        await check_vpc(Step.RESIZE, failing_read=failing_read)
 
 
 class Adoption:
@@ -105,7 +106,9 @@ async def test_a_resource_that_may_belong_to_another_cluster_is_adopted_only_wit
 async def test_nothing_is_adopted_while_the_other_objects_are_unknown(failing_read):
     adoption = Adoption("VPC", ALWAYS)
     adoption.kube.failing_read = failing_read
-    assert not await adoption.run()
+    with raises_kube_down():
+        await adoption.run()
+    assert not any(RESOURCE_PATH in annotations for _, _, annotations in adoption.kube.writes)
 
 
 @pytest.mark.parametrize(("rival_name", "withdraws"), [("earlier", True), ("younger", False)])

@@ -16,13 +16,13 @@ from tests.unit.aruba.engine.builders import ref
 from tests.unit.aruba.engine.deletions import (
     CLOUD_DOWN,
     INCOMPLETE,
-    KUBE_DOWN,
     ORPHANED,
     PROTECTED,
     context_of,
     namespace,
     obj,
     path,
+    raises_kube_down,
     row,
     tag,
     used_by,
@@ -240,7 +240,8 @@ async def test_each_failed_read_from_kubernetes_prevents_the_deletion():
     for number in range(1, complete.kube.reads + 1):
         server = EditedServer(NEW_VOLUME, resize=RECORD)
         server.kube.failing_read = number
-        await server.replace()
+        with raises_kube_down():
+            await server.replace()
         assert server.cloud.writes == [], f"the failure of read {number} was ignored"
 
 
@@ -352,7 +353,8 @@ async def test_a_protected_volume_remains_attached_and_the_rest_of_the_edit_is_a
 async def test_a_protection_that_cannot_be_read_fails_the_detachment(failing_read):
     server = without_data_volumes(volume("data"))
     server.kube.failing_read = failing_read
-    assert (await server.guarded_diff()).failure == KUBE_DOWN
+    with raises_kube_down():
+        await server.guarded_diff()
 
 
 async def test_a_protected_volume_is_found_even_if_the_project_is_unknown():
@@ -362,8 +364,8 @@ async def test_a_protected_volume_is_found_even_if_the_project_is_unknown():
     guarded = await block_protected_detach(without_project, diff, server.kube)
     assert guarded.changes[0].remove == {"logs-id"}
     server.kube.failing_read = server.kube.reads + 1
-    guarded = await block_protected_detach(without_project, diff, server.kube)
-    assert guarded.failure == KUBE_DOWN
+    with raises_kube_down():
+        await block_protected_detach(without_project, diff, server.kube)
 
 
 async def test_a_protected_address_is_not_exchanged():

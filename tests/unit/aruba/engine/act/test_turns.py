@@ -6,7 +6,7 @@ from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.observe.replacement.turns import await_turn, has_rival_claims
 from hooks.aruba.model.annotations import RESIZING
 from hooks.common.kube_types.results import Stale
-from tests.unit.aruba.engine.deletions import KUBE_DOWN, obj, with_spec
+from tests.unit.aruba.engine.deletions import obj, raises_kube_down, with_spec
 from tests.unit.aruba.engine.edited_server import NEW_FLAVOR, RECORD, EditedServer
 
 CLAIM = {"resizing": "{{}} {name}-uid"}
@@ -73,9 +73,11 @@ async def test_the_others_are_listed_after_the_claim_is_written():
 async def test_a_failed_list_is_no_turn():
     edited = server()
     edited.kube.failing_read = 1
-    assert (await await_turn(edited.ctx, edited.assess().diff, edited.kube)).failure == KUBE_DOWN
+    with raises_kube_down():
+        await await_turn(edited.ctx, edited.assess().diff, edited.kube)
     edited.kube.failing_read = 2
-    assert await has_rival_claims(edited.ctx, Observation(ResourceState.READY), edited.kube) == KUBE_DOWN
+    with raises_kube_down():
+        await has_rival_claims(edited.ctx, Observation(ResourceState.READY), edited.kube)
 
 
 async def test_a_failed_server_is_replaced_whatever_the_others_do():

@@ -16,7 +16,6 @@ from hooks.common.webhook_api.requests import Parent, SyncCall
 from tests.unit.aruba.engine.builders import CATALOG, NOW, time_ago
 from tests.unit.aruba.engine.deletions import (
     ALLOWED,
-    KUBE_DOWN,
     OBSERVED,
     ORPHANED,
     PROTECTED,
@@ -24,6 +23,7 @@ from tests.unit.aruba.engine.deletions import (
     PreparedKube,
     deleted,
     obj,
+    raises_kube_down,
     row,
 )
 
@@ -158,7 +158,8 @@ async def test_a_failed_read_does_not_mean_that_there_is_no_rename(subject):
     kube = PreparedKube([subject])
     kube.failing_read = 1
     parent = Parent.model_validate(subject)
-    assert await read_move(CATALOG[subject["kind"]], parent, EngineSettings(), kube) == KUBE_DOWN
+    with raises_kube_down():
+        await read_move(CATALOG[subject["kind"]], parent, EngineSettings(), kube)
 
 
 async def test_the_old_object_takes_the_newer_records_back_with_its_resource():

@@ -1,5 +1,7 @@
 """A restore overwrites a database only once, and only with the consent of all whose data it may destroy."""
 
+from contextlib import nullcontext
+
 import pytest
 
 from hooks.aruba.engine.act.create import create
@@ -10,6 +12,7 @@ from hooks.aruba.engine.observe.preflight.overwrite_consent import (
     check_sibling_consent,
     overwrite_target,
 )
+from hooks.aruba.model.annotations import CREATE_PENDING
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.reasons import MAY_HAVE_RUN
 from tests.unit.aruba.engine.builders import FrozenClock, time_ago
@@ -26,6 +29,7 @@ from tests.unit.aruba.engine.deletions import (
     namespace,
     obj,
     path,
+    raises_kube_down,
     refer,
     row,
 )
@@ -108,8 +112,11 @@ async def test_the_request_is_sent_only_after_the_use_of_a_live_consent_is_recor
     kube = PreparedKube([restore, live_target])
     kube.patch_failures["blockstorage-uid"] = failure
     cloud = PreparedCloud({f"{path(kind)}/{kind.lower()}-id": row(kind.lower()) for kind in ("Backup", "BlockStorage")})
-    await create(assessment, Ports(cloud, kube, FrozenClock()))
+    with raises_kube_down() if failure else nullcontext():
+        await create(assessment, Ports(cloud, kube, FrozenClock()))
     assert bool(cloud.writes) == is_sent
+    _, _, annotations = kube.writes[-1]
+    assert is_sent or annotations[CREATE_PENDING].startswith("none "), "the attempt was not withdrawn"
 
 
 # The other databases of the server

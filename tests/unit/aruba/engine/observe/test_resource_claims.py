@@ -28,7 +28,6 @@ from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model.moves import MOVE_LABEL, move_digest
 from tests.unit.aruba.engine.builders import CATALOG, time_ago
 from tests.unit.aruba.engine.deletions import (
-    KUBE_DOWN,
     PROTECTED,
     PreparedKube,
     context_of,
@@ -36,6 +35,7 @@ from tests.unit.aruba.engine.deletions import (
     namespace,
     obj,
     path,
+    raises_kube_down,
     row,
     tag,
     with_spec,
@@ -305,7 +305,8 @@ async def test_a_failed_read_does_not_mean_that_a_resource_has_no_other_owner():
     ctx = context_of(obj("VPC", name="shop"))
     kube = PreparedKube([obj("VPC", {"created-id": "shop-id vpc-uid"}, namespace="team", resourceID="", phase="")])
     kube.failing_read = 1
-    assert await check_no_rival(ctx, resource(), kube) == KUBE_DOWN
+    with raises_kube_down():
+        await check_no_rival(ctx, resource(), kube)
 
 
 @pytest.mark.parametrize(
@@ -329,7 +330,8 @@ async def test_a_failed_read_is_no_consent_to_a_move():
     new = context_of(creating("KMS", {"moved-from": "team/kms"}))
     kube = PreparedKube([deleted("KMS", namespace="team")])
     kube.failing_read = 2  # that of the Namespace, which may protect the old object
-    assert await read_move(new.kind, new.parent, EngineSettings(), kube) == KUBE_DOWN
+    with raises_kube_down():
+        await read_move(new.kind, new.parent, EngineSettings(), kube)
 
 
 @pytest.mark.parametrize(
