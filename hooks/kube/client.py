@@ -18,23 +18,14 @@ from urllib.parse import quote
 from cachetools import LRUCache
 
 from hooks.common.clock import Clock
-from hooks.common.http import AsyncClient, Response
+from hooks.common.http import AsyncClient
 from hooks.common.http.responses import MemoryAllowance
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.kube.discovery import CACHE_TTL, Discovery
 from hooks.kube.interface import ListQuery, Patch, SearchQuery, WriteResult
-from hooks.kube.responses import (
-    is_not_found,
-    is_precondition_failed,
-    json_body,
-    to_body,
-    to_error,
-    to_object,
-    to_stale,
-    to_write_result,
-)
+from hooks.kube.responses import is_not_found, json_body, to_body, to_write_result
 from hooks.kube.rest import METADATA_LIST, PAGE, RestClient
 from hooks.kube.transport import JSON, JSON_PATCH, MERGE_PATCH, Observe
 
@@ -135,35 +126,32 @@ class KubeClient(RestClient):
 
     async def get(self, resource: ApiResource, namespace: str, name: str) -> Raw | None:
         """Returns the live object, or None if it does not exist."""
-        found = to_object(await self._request("GET", resource, namespace, name))
-        if self._interceptor is None:
-            return found
-        return await self._interceptor(resource, namespace, name, found)
+        found = await self.read(_path(resource, namespace, name), resource=resource.plural)
+        return await self._interceptor(resource, namespace, name, found) if self._interceptor else found
 
     async def get_cached(self, resource: ApiResource, namespace: str, name: str) -> Raw | None:
         """Returns the object from the API server's cache, which is cheaper than `get`, but may be outdated."""
-        response = await self._request("GET", resource, namespace, name, query={"resourceVersion": "0"})
-        return to_object(response)
+        path = _path(resource, namespace, name)
+        return await self.read(path, resource=resource.plural, query={"resourceVersion": "0"})
 
     async def list(self, resource: ApiResource, **query: Unpack[ListQuery]) -> builtins.list[Raw]:
         """Returns the objects that match the query."""
         found: list[Raw] = []
-        namespace, summary, limit = query.get("namespace", ""), query.get("summary"), query.get("limit")
+        path, summary, limit = _path(resource, query.get("namespace", "")), query.get("summary"), query.get("limit")
         size = SMALL_PAGE if summary else PAGE
         params = {"limit": str(min(size, limit or size)), **_selector_params(query)}
         headers = {"Accept": METADATA_LIST} if query.get("metadata_only") else {}
-        while True:
-            response = await self._request("GET", resource, namespace, None, query=params, headers=headers)
-            if response.status_code == 400 and params.pop("fieldSelector", ""):
-                continue  # Kubernetes 1.30 cannot select by this field
-            page = json_body(response)
-            if response.status_code != 200 or "items" not in page:
-                raise to_error(response)
-            found += _items_of(page, resource, summary)
-            token = (page.get("metadata") or {}).get("continue")
-            if not token or (limit is not None and len(found) >= limit):
-                return found
-            params["continue"] = str(token)
+        try:
+            async for items in self.pages(path, params, resource=resource.plural, headers=headers):
+                found += _with_kind(items, resource, summary)
+                if limit is not None and len(found) >= limit:
+                    break
+        except RequestFailed as error:
+            if error.failure.code != 400 or "fieldSelector" not in params:
+                raise
+            del query["fields"]  # Kubernetes 1.30 cannot select by this field
+            return await self.list(resource, **query)
+        return found
 
     async def search(self, resource: ApiResource, since: str = "0", **query: Unpack[SearchQuery]) -> builtins.list[Raw]:
         """Is like `list`, but reads the API server's cache. Without `summary`, it returns only the metadata.
@@ -171,18 +159,16 @@ class KubeClient(RestClient):
         The result may be outdated, but not older than the resourceVersion `since` of an object of this kind. For an
         ordinary list, some API servers read and decode all objects from etcd, however few of them match.
         """
-        namespace, summary = query.get("namespace", ""), query.get("summary")
+        path, summary = _path(resource, query.get("namespace", "")), query.get("summary")
         params = {"resourceVersion": since, "resourceVersionMatch": "NotOlderThan", **_selector_params(query)}
         limited, headers = copy(self), {} if summary else {"Accept": METADATA_LIST}
         limited.transport = self.transport.with_allowance(MemoryAllowance(SEARCH_BYTES))
         try:
-            response = await limited._request("GET", resource, namespace, None, query=params, headers=headers)  # noqa: SLF001 - the same class
-        except RequestFailed:
-            return await self.list(resource, metadata_only=not summary, **query)
-        if response.status_code == 429:
-            raise to_error(response)
-        if response.status_code == 200 and "items" in (page := json_body(response)):
-            return _items_of(page, resource, summary)
+            pages = limited.pages(path, params, resource=resource.plural, headers=headers)
+            return [item async for items in pages for item in _with_kind(items, resource, summary)]
+        except RequestFailed as error:
+            if error.failure.throttled:
+                raise
         return await self.list(resource, metadata_only=not summary, **query)
 
     async def list_with_status(self, resource: ApiResource, selector: str) -> builtins.list[Raw]:
@@ -220,10 +206,10 @@ class KubeClient(RestClient):
         return await self._post(resource, obj, dryRun="All")
 
     async def _post(self, resource: ApiResource, obj: Raw, **extra: str) -> WriteResult:
-        namespace = obj["metadata"].get("namespace", "")
-        query = {"fieldManager": self.manager, "fieldValidation": "Strict", **extra}
-        response = await self._request("POST", resource, namespace, None, query=query, content=obj)
-        return to_write_result(response, resource.plural)
+        path = _path(resource, obj["metadata"].get("namespace", ""))
+        return await self.write(
+            "POST", path, resource.plural, query={"fieldValidation": "Strict", **extra}, content=obj
+        )
 
     async def replace(self, resource: ApiResource, obj: Raw) -> WriteResult:
         """Replaces the live object, if it still has the given `metadata.resourceVersion`."""
@@ -277,34 +263,30 @@ class KubeClient(RestClient):
             "preconditions": {"uid": meta["uid"], "resourceVersion": meta["resourceVersion"]},
             **extra,
         }
-        response = await self._request(
-            "DELETE", resource, meta.get("namespace", ""), meta["name"], content=options, media=JSON
-        )
+        path = _path(resource, meta.get("namespace", ""), meta["name"])
+        response = await self.request("DELETE", path, resource=resource.plural, content=options)
         # For some kinds, such as ServiceAccount, the response is the object although it is gone.
         is_deleted = response.is_success and "deletionTimestamp" not in json_body(response).get("metadata", {})
         if is_not_found(response) or is_deleted:
             return None
-        return to_stale(response) if is_precondition_failed(response) else to_write_result(response, resource.plural)
+        return to_write_result(response, resource.plural)
 
     async def _write(
         self, media: str, resource: ApiResource, obj: Raw, content: Patch, suffix: str = "", **params: str
     ) -> WriteResult:
         """Sends a PUT if the media type is plain JSON, and else a PATCH, to the object that `obj` names."""
         method, meta = "PUT" if media == JSON else "PATCH", obj["metadata"]
-        request = {"query": {"fieldManager": self.manager, **params}, "content": content, "media": media}
-        namespace = meta.get("namespace", "")
-        response = await self._request(method, resource, namespace, meta["name"], suffix, **request)
-        return to_write_result(response, resource.plural)
+        path = _path(resource, meta.get("namespace", ""), meta["name"]) + suffix
+        return await self.write(method, path, resource.plural, query=params, content=content, media=media)
 
-    async def _request(
-        self, method: str, resource: ApiResource, namespace: str, name: str | None, suffix: str = "", **request: Any
-    ) -> Response:
-        root = f"/apis/{resource.group}/{resource.version}" if resource.group else f"/api/{resource.version}"
-        parts = [*(("namespaces", namespace) if namespace else ()), resource.plural, *(() if name is None else (name,))]
-        if any(part in ("", ".", "..") or "/" in part for part in parts):  # such a part would lead to another path
-            raise RequestFailed(KubeFailure(f"{name!r} in {namespace!r} is not a valid object name", permanent=True))
-        path = "/".join([root, *map(_quote_segment, parts)]) + suffix
-        return await self.request(method, path, resource=resource.plural, **request)
+
+def _path(resource: ApiResource, namespace: str, name: str | None = None) -> str:
+    """Returns the path of an object or a collection. Unlike `path_of`, it also takes the name of a Role."""
+    root = f"/apis/{resource.group}/{resource.version}" if resource.group else f"/api/{resource.version}"
+    parts = [*(("namespaces", namespace) if namespace else ()), resource.plural, *(() if name is None else (name,))]
+    if any(part in ("", ".", "..") or "/" in part for part in parts):  # such a part would lead to another path
+        raise RequestFailed(KubeFailure(f"{name!r} in {namespace!r} is not a valid object name", permanent=True))
+    return "/".join([root, *map(_quote_segment, parts)])
 
 
 def _selector_params(query: SearchQuery) -> dict[str, str]:
@@ -315,10 +297,10 @@ def _selector_params(query: SearchQuery) -> dict[str, str]:
     return {name: text for name, text in params.items() if text}
 
 
-def _items_of(page: Raw, resource: ApiResource, summary: Callable[[Raw], Raw] | None) -> list[Raw]:
-    """The items of a list have neither kind nor apiVersion. An empty list of metadata has the items null."""
-    items = (summary(item) if summary else item for item in page["items"] or ())
-    return [{**item, "apiVersion": resource.api_version, "kind": resource.kind} for item in items]
+def _with_kind(items: list[Raw], resource: ApiResource, summary: Callable[[Raw], Raw] | None) -> list[Raw]:
+    """The items of a list have neither kind nor apiVersion."""
+    kind = {"apiVersion": resource.api_version, "kind": resource.kind}
+    return [(summary(item) if summary else item) | kind for item in items]
 
 
 def _version_key(obj: Raw) -> tuple[str, str]:

@@ -8,7 +8,6 @@ from datetime import datetime
 from functools import partial
 from typing import Any, TypeVar, cast
 
-from hooks.common.http import Response
 from hooks.common.kube_types.objects import Changes, FencedObject, Raw, dig
 from hooks.common.kube_types.results import KubeFailure, Patched, RequestFailed, Stale, unless_refused
 from hooks.common.kube_types.secrets import SecretValue, secret_value_of
@@ -23,13 +22,11 @@ from hooks.kube.responses import (
     json_body,
     to_body,
     to_error,
-    to_object,
     to_stale,
-    to_write_result,
 )
 from hooks.kube.rest import METADATA_ONLY
 from hooks.kube.secrets import Secrets
-from hooks.kube.transport import JSON, JSON_PATCH, MERGE_PATCH, path_of
+from hooks.kube.transport import JSON_PATCH, MERGE_PATCH, path_of
 
 CRD_API = "/apis/apiextensions.k8s.io/v1"
 
@@ -86,13 +83,16 @@ class OwnKinds:
         expected |= {f"/{name}": value for name, value in expected_object.items() if name != "metadata"}
         operations = [{"op": "test", "path": path, "value": value} for path, value in expected.items()]
         operations += [{"op": "add", "path": f"/metadata/{name}", "value": value} for name, value in metadata.items()]
-        target, query = (plural, meta["namespace"] or "", meta["name"]), {"fieldManager": self._client.manager}
-        response = await self._request("PATCH", target, query=query, content=operations, media=JSON_PATCH)
-        if response.status_code == 200:
-            return Patched(to_body(response, SLIM_DECODER))
-        if response.status_code in PATCH_TEST_FAILURES:
-            return None
-        raise to_error(response)
+        path, query = self._path(plural, meta["namespace"] or "", meta["name"]), {"fieldManager": self._client.manager}
+        try:
+            response = await self._client.send(
+                "PATCH", path, resource=plural, query=query, content=operations, media=JSON_PATCH
+            )
+        except RequestFailed as error:
+            if error.failure.code in PATCH_TEST_FAILURES:
+                return None
+            raise
+        return Patched(to_body(response, SLIM_DECODER))
 
     async def set_finalizers(self, target: FencedObject, finalizers: list[str]) -> Patched | Stale:
         """Replaces the finalizers, if the object still has this uid and resourceVersion."""
@@ -101,14 +101,15 @@ class OwnKinds:
     async def _patch(self, target: FencedObject, changes: Mapping[str, Any]) -> Patched | Stale:
         """Merges into the metadata. The API server checks uid and resourceVersion (protocol §4.3)."""
         content = {"metadata": {"uid": target.uid, "resourceVersion": target.resource_version, **changes}}
-        query = {"fieldManager": self._client.manager}
-        response = await self._request("PATCH", target[:3], query=query, content=content, media=MERGE_PATCH)
-        written = to_write_result(response, target.plural, SLIM_DECODER)
+        path = self._path(*target[:3])
+        written = await self._client.write(
+            "PATCH", path, target.plural, SLIM_DECODER, content=content, media=MERGE_PATCH
+        )
         return written if isinstance(written, Stale) else Patched(written)
 
     async def get_object(self, plural: str, namespace: str, name: str) -> Raw | None:
         """Returns the live object, or None if it does not exist."""
-        return to_object(await self._request("GET", (plural, namespace, name)), SLIM_DECODER)
+        return await self._client.read(self._path(plural, namespace, name), SLIM_DECODER, resource=plural)
 
     async def get_shared(self, plural: str, namespace: str, name: str) -> Raw | None:
         """Returns the live object, with one request for all passes that ask at about the same time."""
@@ -138,18 +139,17 @@ class OwnKinds:
 
     async def create(self, plural: str, obj: Raw) -> Stale | None:
         """Creates an object. Returns `Stale` if its name is taken."""
-        target, query = (plural, obj["metadata"]["namespace"], None), {"fieldManager": self._client.manager}
-        response = await self._request("POST", target, query=query, content=obj, media=JSON)
-        if response.is_success:
-            return None
-        if response.status_code == 409:
-            return to_stale(response)
-        raise to_error(response)
+        created = await self._client.write(
+            "POST", self._path(plural, obj["metadata"]["namespace"]), plural, content=obj
+        )
+        return created if isinstance(created, Stale) else None
 
     async def delete(self, plural: str, namespace: str, name: str, uid: str) -> Stale | None:
         """Deletes one object, if it still has this uid. Returns None also if it no longer exists."""
         options = {"apiVersion": "v1", "kind": "DeleteOptions", "preconditions": {"uid": uid}}
-        response = await self._request("DELETE", (plural, namespace, name), content=options)
+        response = await self._client.request(
+            "DELETE", self._path(plural, namespace, name), resource=plural, content=options
+        )
         if response.status_code in {200, 202} or is_not_found(response):
             return None
         if is_precondition_failed(response):
@@ -214,10 +214,8 @@ class OwnKinds:
         """Sends the queued Events until the deadline and drops the rest."""
         await self._events.drain()
 
-    async def _request(self, method: str, target: tuple[str, str, str | None], **request: Any) -> Response:
-        plural, namespace, name = target
+    def _path(self, plural: str, namespace: str, name: str | None = None) -> str:
         try:
-            path = path_of(self._prefix, plural, namespace, name)
+            return path_of(self._prefix, plural, namespace, name)
         except ValueError as error:
             raise RequestFailed(KubeFailure(str(error))) from None
-        return await self._client.request(method, path, resource=plural, **request)

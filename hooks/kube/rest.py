@@ -1,6 +1,6 @@
 """The requests of `KubeClient` that take a path, and the meaning of their responses."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import AsyncIterator, Callable, Mapping
 from datetime import datetime
 from typing import Any
 
@@ -9,7 +9,7 @@ from msgspec.json import Decoder
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient, Response
 from hooks.common.http.responses import MemoryAllowance
-from hooks.common.kube_types.objects import Raw, dict_at
+from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.results import KubeFailure, Patched, RequestFailed, Stale
 from hooks.kube.responses import is_precondition_failed, json_body, to_error, to_object, to_stale, to_write_result
 from hooks.kube.transport import MERGE_PATCH, KubeTransport, Observe
@@ -70,10 +70,21 @@ class RestClient:
             await self.request(method, path, resource=resource, query=query, **options), resource, parser
         )
 
+    async def pages(self, path: str, query: Mapping[str, str], **options: Any) -> AsyncIterator[list[Raw]]:
+        """Yields the items of each page of a collection."""
+        while True:
+            page = json_body(await self.send("GET", path, query=query, **options))
+            if "items" not in page:
+                raise RequestFailed(KubeFailure("the Kubernetes API answered 200 without a list"))
+            yield [item for item in page["items"] or () if isinstance(item, dict)]  # empty lists of metadata have null
+            if not (token := dig(page, "metadata", "continue")):
+                return
+            query = {**query, "continue": str(token)}
+
     async def get_path(self, path: str, headers: Mapping[str, str] | None = None) -> Raw | None:
         """Returns the JSON at a path, or None for a 404: the object does not exist, or its kind is not served."""
-        response = await self.request("GET", path, headers=headers)
         self.count_read(1)
+        response = await self.request("GET", path, headers=headers)
         return None if response.status_code == 404 else to_object(response)
 
     async def list_items(
@@ -85,22 +96,15 @@ class RestClient:
         """
         found: list[Raw] = []
         query = {"limit": str(PAGE)} | ({"labelSelector": selector} if selector else {})
-        while True:
-            response = await self.request("GET", path, query=query, headers=headers)
-            if response.status_code == 404:
+        try:
+            async for items in self.pages(path, query, headers=headers):
+                found += map(_strip_managed_fields, items) if slim else items
+                self.count_read(len(items))
+        except RequestFailed as error:
+            if error.failure.code == 404:
                 return None
-            if response.status_code != 200:
-                raise to_error(response)
-            page = json_body(response)
-            if not page:
-                raise RequestFailed(KubeFailure("the Kubernetes API answered 200 without a list"))
-            items = [item for item in page.get("items") or () if isinstance(item, dict)]
-            found += map(_strip_managed_fields, items) if slim else items
-            self.count_read(len(items))
-            token = (page.get("metadata") or {}).get("continue")
-            if not token:
-                return found
-            query["continue"] = str(token)
+            raise
+        return found
 
     async def post(self, path: str, content: Mapping[str, Any]) -> Raw | None:
         """Sends a review and returns the response, or None if the API server does not serve such reviews."""

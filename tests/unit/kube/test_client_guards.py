@@ -40,7 +40,7 @@ async def test_every_page_of_a_list_has_the_namespace_and_the_selector():
     assert all("/namespaces/team/" in request.path for request in harness.api.requests)
 
 
-@pytest.mark.parametrize(("response", "expected"), [({}, type(None)), (409, Stale)])
+@pytest.mark.parametrize(("response", "expected"), [(vpc(), type(None)), (409, Stale)])
 async def test_a_create_tells_a_taken_name_from_a_success(response, expected):
     harness = responding(response)
     assert isinstance(await harness.kube.create("vpcs", vpc()), expected)
