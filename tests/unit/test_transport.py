@@ -21,6 +21,7 @@ from hooks.common.http import URL, ConnectError, ConnectTimeout, ReadError, Read
 from hooks.common.http.clients import ApiServerClient, outbound_client
 from hooks.common.http.responses import RawResponse, RequestLimits
 from hooks.common.http.session import MAX_HEADERS, ServerSession
+from tests.support.time import within
 from tests.unit.scripted_server import CLOSE, OK, answering
 
 pytestmark = pytest.mark.real_time
@@ -105,7 +106,7 @@ async def create_at(url: object) -> RawResponse | Failure:
     """Sends a create request to the cloud at this URL, as `serve` does."""
     async with outbound_client() as http:
         message, clock = CloudRequest("POST", f"{url}/projects", "projects", {}), SystemClock()
-        return await CloudTransport(http, clock, "test").exchange(message)
+        return await within(60, CloudTransport(http, clock, "test").exchange(message))
 
 
 async def test_a_create_counts_as_not_sent_only_without_a_connection() -> None:

@@ -15,7 +15,7 @@ from tests.support.shop import apply_and_wait, renamed
 from tests.support.system import System, running_system
 from tests.support.types import Object
 
-pytestmark = [pytest.mark.quick, pytest.mark.kinds("Subnet", "BlockStorage")]
+pytestmark = pytest.mark.kinds("Subnet", "BlockStorage")
 GUEST = "guest"
 SHARED = {"name": "shared"}
 OWN_FIELDS = ("passwordFrom", "connectionSecret")
@@ -52,6 +52,7 @@ async def delete_guests(system: System) -> None:
     await system.until(are_gone, within=120)
 
 
+@pytest.mark.quick
 async def test_nested_objects_find_their_resources_and_delete_none_of_them() -> None:
     async with running_system() as system:
         await apply_and_wait(system, *stack())
@@ -66,6 +67,7 @@ async def test_nested_objects_find_their_resources_and_delete_none_of_them() -> 
         assert await system.writes(since) == []
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("policy", ["never", "always"])
 async def test_an_object_forgets_the_resource_when_the_mode_ends(policy: str) -> None:
     async with running_system() as system:
@@ -81,6 +83,7 @@ async def test_an_object_forgets_the_resource_when_the_mode_ends(policy: str) ->
         assert await system.writes(since) == []
 
 
+@pytest.mark.quick
 async def test_a_resource_without_a_manager_is_kept_if_the_mode_ends_during_the_deletion() -> None:
     async with running_system() as system:
         await system.admin("POST", "resources", {"kind": "Project", "name": "shared"})
@@ -91,6 +94,7 @@ async def test_a_resource_without_a_manager_is_kept_if_the_mode_ends_during_the_
         assert await system.writes(0) == []
 
 
+@pytest.mark.quick
 async def test_the_manager_deletes_and_recreates_a_resource_and_the_observer_follows() -> None:
     async with running_system() as system:
         await until_observed(system)
@@ -106,6 +110,7 @@ async def test_the_manager_deletes_and_recreates_a_resource_and_the_observer_fol
         assert await ids_in(system, GUEST) == await ids_in(system, "default")
 
 
+@pytest.mark.quick
 async def test_an_observer_neither_blocks_an_adoption_nor_the_deletion_of_its_owner() -> None:
     async with running_system() as system:
         project, *_, volume = stack()
@@ -119,6 +124,7 @@ async def test_an_observer_neither_blocks_an_adoption_nor_the_deletion_of_its_ow
         assert await system.resources() == []
 
 
+@pytest.mark.quick
 async def test_an_observer_hands_nothing_over() -> None:
     async with running_system() as system:
         await system.admin("POST", "resources", {"kind": "Project", "name": "shared"})
@@ -128,6 +134,7 @@ async def test_an_observer_hands_nothing_over() -> None:
         assert "resourceID" not in await system.status("Project", "taker")
 
 
+@pytest.mark.quick
 async def test_the_mode_of_a_namespace_finds_resources_only_under_an_adoption_policy() -> None:
     """The access policy cannot see that mode, so it could not ask for the permission to adopt."""
     async with running_system() as system:
@@ -140,6 +147,7 @@ async def test_the_mode_of_a_namespace_finds_resources_only_under_an_adoption_po
         await system.until_reason("Project", "shared", "Available")
 
 
+@pytest.mark.core
 async def test_an_own_subnet_in_an_observed_vpc_is_created_and_deleted() -> None:
     async with running_system() as system:
         await until_observed(system)
@@ -149,6 +157,7 @@ async def test_an_own_subnet_in_an_observed_vpc_is_created_and_deleted() -> None
         assert [row["name"] for row in await system.resources()] == ["shared"] * len(SPECS)
 
 
+@pytest.mark.core
 @pytest.mark.kinds("DBaaSGrant", "SecurityRule")
 async def test_databases_are_found_without_a_password_and_a_group_reports_no_rules() -> None:
     async with running_system() as system:
@@ -166,6 +175,7 @@ async def test_databases_are_found_without_a_password_and_a_group_reports_no_rul
         assert await system.writes(since) == []
 
 
+@pytest.mark.core
 async def test_undelete_does_not_turn_an_observer_into_an_adopter(monkeypatch, tmp_path) -> None:
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))

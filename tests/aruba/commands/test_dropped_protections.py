@@ -26,7 +26,6 @@ from tests.support.stacks import stack_of
 from tests.support.system import KUBE, running_system
 from tests.unit.cli.installed import api_error
 
-pytestmark = pytest.mark.quick
 CONFIRMS = {"settings": {"confirm-deletion": True}}
 WITHOUT_THE_SETTING = {"properties": {"settings": {"properties": {}, "additionalProperties": False}}}
 """The schema of an older chart."""
@@ -61,6 +60,7 @@ async def refused_objects(check):
     return sorted(name for stopped in error.value.found for name in stopped.names)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("setting", ["confirm-deletion", "deletion-protection"])
 async def test_install_stops_for_the_volume_that_the_operator_would_delete(setting):
     variable, before = f"ARUBA_{setting.upper().replace('-', '_')}", {"settings": {setting: "true"}}
@@ -76,6 +76,7 @@ async def test_install_stops_for_the_volume_that_the_operator_would_delete(setti
         assert note == f"drop the Aruba operator's protection settings.{setting}=true"
 
 
+@pytest.mark.quick
 async def test_a_volume_counts_that_would_ask_only_when_its_server_is_gone():
     async with running_system(environ={"ARUBA_CONFIRM_DELETION": "true"}) as system:
         await system.apply_until_active(*stack_of("server"))
@@ -83,6 +84,7 @@ async def test_a_volume_counts_that_would_ask_only_when_its_server_is_gone():
         assert await refused_objects(install(api_of(system), ARUBA, CONFIRMS, {})) == ["BlockStorage default/shop"]
 
 
+@pytest.mark.quick
 async def test_objects_that_cannot_be_listed_do_not_count_as_absent():
     async with deleted_volume(ARUBA_CONFIRM_DELETION="true") as system:
         failure = respond_with(JSONResponse(api_error(503)[1], 503))
@@ -90,6 +92,7 @@ async def test_objects_that_cannot_be_listed_do_not_count_as_absent():
             await install(api_of(system), ARUBA, CONFIRMS, {})
 
 
+@pytest.mark.quick
 async def test_going_back_is_refused_while_a_volume_waits():
     async with deleted_volume(ARUBA_CONFIRM_DELETION="true") as system:
         current = crds(discover())
@@ -98,6 +101,7 @@ async def test_going_back_is_refused_while_a_volume_waits():
         assert "kubectl aruba confirm blockstorage/invoices" in str(finding)
 
 
+@pytest.mark.quick
 async def test_going_back_names_a_deletion_that_only_a_dropped_setting_holds_back():
     async with deleted_volume(ARUBA_DELETION_PROTECTION="true") as system:
         values = {"settings": {"deletion-protection": True}}
@@ -106,6 +110,7 @@ async def test_going_back_names_a_deletion_that_only_a_dropped_setting_holds_bac
         assert await _check_held_objects(api_of(system), ARUBA, values, {}) == []
 
 
+@pytest.mark.core
 @pytest.mark.parametrize(("after", "released"), [("confirm-data", ["deleted"]), ("automatic", ["deleted", "pruned"])])
 async def test_install_stops_for_the_components_whose_data_the_operator_would_delete(after, released):
     names = ("deleted", "pruned", "asks-itself", "without-data")
@@ -131,6 +136,7 @@ async def test_install_stops_for_the_components_whose_data_the_operator_would_de
         assert [name for name in names[:3] if await user.get("PersistentVolumeClaim", name) is None] == released
 
 
+@pytest.mark.quick
 async def test_components_are_named_that_would_get_the_permissions_of_the_operator():
     async with running_components() as system:
         user = system.user()
@@ -140,6 +146,7 @@ async def test_components_are_named_that_would_get_the_permissions_of_the_operat
         assert ([obj.key.name for obj in dropped.objects], dropped.guards_data) == (["plain"], False)
 
 
+@pytest.mark.quick
 async def test_data_counts_whose_pruning_waits_for_a_broken_workload():
     async with running_components() as system:
         user = system.user()

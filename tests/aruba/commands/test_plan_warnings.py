@@ -16,10 +16,10 @@ from tests.support.console import open_port
 from tests.support.manifests import cloud_object, ref
 from tests.support.system import running_system
 
-pytestmark = pytest.mark.quick
 RULE = "SecurityRule"
 
 
+@pytest.mark.quick
 @pytest.mark.kinds(RULE)
 async def test_a_plan_names_every_rule_that_was_just_added_in_the_console() -> None:
     async with running_system() as system:
@@ -40,6 +40,7 @@ async def test_a_plan_names_every_rule_that_was_just_added_in_the_console() -> N
             assert all(f"{name} (Ingress" in " ".join(text.split()) for name in names)
 
 
+@pytest.mark.quick
 @pytest.mark.kinds(RULE)
 async def test_a_rule_that_the_operator_creates_during_a_plan_is_no_conflict(monkeypatch) -> None:
     async with running_system() as system:
@@ -57,6 +58,7 @@ async def test_a_rule_that_the_operator_creates_during_a_plan_is_no_conflict(mon
         assert (report.lines, exit_codes(report)) == ([], (0, 0))
 
 
+@pytest.mark.core
 @pytest.mark.kinds("DBaaSGrant")
 async def test_a_plan_names_the_object_that_would_not_get_its_connection_secret() -> None:
     async with running_system() as system:
@@ -72,6 +74,7 @@ async def test_a_plan_names_the_object_that_would_not_get_its_connection_secret(
         assert (await plan_report(system, shop.renamed(grant, "new-name", moved_from="shop"))).succeeds
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("namespace", ["default", "other"])
 async def test_tree_does_not_call_unused_what_a_waiting_server_refers_to(capsys, namespace: str) -> None:
     async with running_system() as system:

@@ -21,7 +21,7 @@ def rule(name="egress", group="shop", namespace="default", **annotations):
     return cloud_object("SecurityRule", name, spec, namespace, **annotations)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_new_server_is_created_only_after_the_rules_of_its_groups():
     async with running_system() as system:
         await system.inject_faults(RULES_REFUSED)
@@ -33,7 +33,7 @@ async def test_a_new_server_is_created_only_after_the_rules_of_its_groups():
         await until_all_ready(system)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_rule_counts_before_the_operator_has_seen_it():
     async with running_system(kinds=["CloudServer", "SecurityRule"]) as system:
         *others, server = stack()
@@ -56,7 +56,7 @@ async def test_other_rules_hold_no_server_back(unrelated):
         await until_server_has_reason(system)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_failing_rule_does_not_hold_back_a_replacement():
     async with running_server() as (system, old_id):
         await system.inject_faults(RULES_REFUSED)
@@ -87,7 +87,7 @@ async def test_a_failing_rule_does_not_hold_back_an_adoption():
         assert (await until_server_has_reason(system, name="node-1"))["origin"] == "Adopted"
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_no_server_is_created_while_its_data_volume_has_no_resource():
     async with running_system() as system:
         items = stack()

@@ -68,7 +68,7 @@ async def test_tags_that_the_cloud_stops_showing_are_sent_once_and_then_count_as
         assert "hiddenFields" not in await system.status("VPC", "shop")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("edited", [False, True])
 async def test_a_rule_is_found_by_name_content_and_time_after_a_lost_response(edited: bool) -> None:
     async with running_system() as system:

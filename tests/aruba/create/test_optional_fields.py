@@ -161,7 +161,7 @@ async def test_a_new_network_is_not_marked_as_default_and_gets_no_preset_resourc
             assert system.simulator.world.store.find(row["id"]).properties["default"] is False
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_boot_volume_is_kept_when_its_server_is_deleted() -> None:
     """The volume has an object of its own, with its own policies."""
     async with running_system() as system:

@@ -65,7 +65,7 @@ async def test_the_resource_of_a_refused_create_is_deleted_with_its_object(
         assert resource["deletedAt"]
 
 
-@pytest.mark.parametrize("refusal", ["401", pytest.param("422", marks=pytest.mark.quick), "422 from a gateway"])
+@pytest.mark.parametrize("refusal", ["401", pytest.param("422", marks=pytest.mark.core), "422 from a gateway"])
 @pytest.mark.sample(3)
 @pytest.mark.parametrize("action", ["wait", "edit", "reconcile", "replace", "delete"])
 async def test_one_resource_is_created_if_lists_show_the_result_of_a_refused_request_late(

@@ -74,7 +74,7 @@ async def delete_record_in_cloud(system):
 
 @pytest.mark.parametrize(
     "annotations",
-    [{}, {"allow_restore": "other"}, pytest.param({"allow_restore": "team/undo"}, marks=pytest.mark.quick)],
+    [{}, {"allow_restore": "other"}, pytest.param({"allow_restore": "team/undo"}, marks=pytest.mark.core)],
 )
 @pytest.mark.sample(1)
 async def test_a_restore_waits_until_the_volume_names_it(annotations):
@@ -107,7 +107,7 @@ async def test_a_restore_of_the_same_name_in_another_namespace_has_no_consent():
 
 @pytest.mark.parametrize(
     "fault",
-    [{"drop": "before"}, pytest.param({"status": 500}, marks=pytest.mark.quick), {"status": 400}, {"status": 409}],
+    [{"drop": "before"}, pytest.param({"status": 500}, marks=pytest.mark.core), {"status": 400}, {"status": 409}],
 )
 @pytest.mark.sample(2)
 async def test_a_request_with_an_unclear_result_is_never_repeated(fault):
@@ -180,7 +180,7 @@ async def test_a_restore_whose_record_disappears_while_it_runs_is_reported_as_ma
         assert len(await restore_requests(system)) == 1
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("volume_replaced", [False, True])
 async def test_a_restore_that_is_deleted_and_applied_again_needs_a_new_consent(volume_replaced):
     """A GitOps tool creates a deleted object again, and keeps the annotation on the volume."""
@@ -198,7 +198,7 @@ async def test_a_restore_that_is_deleted_and_applied_again_needs_a_new_consent(v
         assert len(await restore_requests(system)) == 2
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_an_undeleted_volume_mentions_a_consent_by_name_only_if_it_has_one():
     async with running_system() as system:
         await create_backup_and_target(system, deletion_protection="true")

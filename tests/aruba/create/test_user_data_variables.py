@@ -36,7 +36,7 @@ async def until_node(system: System, reason: str = "Available", text: str = "") 
     return await until_server_has_reason(system, reason, "node-1", text)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_server_waits_for_a_value_and_later_reports_its_change_until_it_is_rebuilt_on_request():
     async with running_system(environ=DEBUG_LOGGING) as system:
         await system.apply(*fleet(1, rebuildPolicy="Replace", **WITH_TOKEN))
@@ -58,7 +58,7 @@ async def test_a_server_waits_for_a_value_and_later_reports_its_change_until_it_
         await assert_not_reported(system, "first-canary", "second-canary")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_plan_names_a_server_whose_secret_changes_and_shows_no_value():
     async with running_system() as system:
         await store_secret(system, secret("init", text="#cloud-config\n# first-canary\n"))
@@ -118,7 +118,7 @@ async def test_the_plan_of_a_resize_says_that_the_new_server_gets_the_changed_te
         assert "    the new server gets the user data that has changed since the old one was created" in plan.lines
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_short_value_is_hidden_if_the_cloud_quotes_it():
     async with running_system(environ=DEBUG_LOGGING) as system:
         body = {"title": "Invalid", "status": 400, "errors": [{"field": "userData", "message": "not 'canary' here"}]}
@@ -129,7 +129,7 @@ async def test_a_short_value_is_hidden_if_the_cloud_quotes_it():
         await assert_not_reported(system, "canary")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_variable_gets_the_address_of_an_elastic_ip_that_is_applied_later():
     async with running_system() as system:
         spec = {"userData": "https://${IP}", "userDataVariables": {"IP": {"elasticIPReference": {"name": "shop"}}}}
@@ -145,7 +145,7 @@ async def test_a_variable_gets_the_address_of_an_elastic_ip_that_is_applied_late
         await until_node(system, text="user data has changed in ElasticIP shop")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_commit_with_a_revision_can_be_reverted_without_another_rebuild():
     async with running_system() as system:
         await apply_and_wait(system, *fleet(1, rebuildPolicy="Replace", userDataRevision="2"))

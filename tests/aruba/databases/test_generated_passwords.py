@@ -32,7 +32,7 @@ async def stored_password(system: System) -> str | None:
     return (await secret_values(system, "generated")).get("password")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_no_password_is_sent_before_it_is_stored_and_a_lost_response_keeps_it():
     async with running_system(replicas=2) as system:
         await create_dbaas(system)

@@ -75,7 +75,7 @@ async def test_the_older_of_two_objects_with_the_same_database_name_gets_the_dat
         assert await cloud_names(system) == ["shop"]
 
 
-@pytest.mark.parametrize("is_reported_before_deletion", [True, pytest.param(False, marks=pytest.mark.quick)])
+@pytest.mark.parametrize("is_reported_before_deletion", [True, pytest.param(False, marks=pytest.mark.core)])
 async def test_a_database_that_a_person_has_created_again_is_kept(is_reported_before_deletion: bool) -> None:
     async with running_system() as system:
         await create_dbaas(system, database())

@@ -39,7 +39,7 @@ def test_rules_and_grants_are_the_permissions():
     assert {str(kind) for kind in discover() if kind.allows} == {RULE, "DBaaSGrant"}
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize(("permission", "answer"), [(RULE, "--yes"), (RULE, "--keep"), ("DBaaSGrant", "--yes")])
 async def test_a_permission_that_is_deleted_alone_waits_for_an_answer(permission, answer):
     async with running_system(kinds=[permission]) as system:
@@ -56,7 +56,7 @@ async def test_a_permission_that_is_deleted_alone_waits_for_an_answer(permission
         assert bool(await system.resources(permission)) == (answer == "--keep")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("way", ["owners first", "rule first", "project"])
 async def test_a_whole_adopted_stack_is_kept_without_an_answer(way):
     async with running_system(kinds=[RULE]) as system:
@@ -67,7 +67,7 @@ async def test_a_whole_adopted_stack_is_kept_without_an_answer(way):
         assert await system.calls(method="DELETE") == []
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("cause", ["orphan", "observe", "gone", "adopted by another object"])
 async def test_a_rule_does_not_ask_if_there_is_nothing_to_decide(cause):
     async with running_system(kinds=[RULE]) as system:

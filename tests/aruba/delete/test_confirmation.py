@@ -301,7 +301,7 @@ def omitted(monkeypatch):
     return hidden
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("by_hand", [False, True])
 async def test_a_volume_that_the_list_omits_costs_a_second_question(by_hand, omitted):
     async with asking_with(PROJECT, VOLUME, shop.renamed(VOLUME, "other")) as system:
@@ -394,7 +394,7 @@ async def test_a_protected_backup_that_was_deleted_with_its_volume_is_an_obstacl
             await run_command(system, "confirm blockstorage/shop --yes")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_an_answer_on_a_volume_also_lists_the_data_of_the_project_that_it_unblocks(capsys):
     last = shop.renamed(BACKUP, "last", delete_policy="orphan")
     async with running_system(kinds=("Backup",)) as system:
@@ -423,7 +423,7 @@ async def test_an_answer_that_another_obstacle_would_leave_without_effect_is_not
         assert await confirmed_objects(system) == set()
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_list_of_an_adopted_project_leaves_out_what_is_kept(capsys):
     kept = shop.renamed(VOLUME, "kept", delete_policy="orphan")
     contents = VOLUME, kept, *shop.key_store(delete_policy="orphan")  # the key is kept with its owner
@@ -483,7 +483,7 @@ def test_only_a_typed_word_is_an_answer(flag, typed, answers, monkeypatch):
     assert (confirm.run(parse(f"project/shop {flag}")), given) == (0 if answers else 1, answers)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_retention_does_not_ask_but_the_deletion_of_a_scheduled_copy_by_hand_does():
     async with running_system(environ=ASKING, kinds=("VolumeRestore",)) as system:  # its group has the schedules
         await schedules.create_schedule(system)
@@ -555,7 +555,7 @@ async def test_the_choice_to_delete_is_indented_like_the_others_and_mentions_onl
         assert capsys.readouterr().out.splitlines()[-2] == f"  To delete {kind} default/shop{data}, run:"
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_data_asks_if_the_owner_of_its_owner_is_protected_and_one_answer_covers_its_contents():
     async with running_system(kinds=["KMSKey", "VPC"]) as system:
         vpc = shop.network()[1]

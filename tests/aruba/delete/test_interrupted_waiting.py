@@ -48,9 +48,7 @@ INTERRUPTIONS = {
 """Functions that make an object show another status for a while."""
 
 
-@pytest.mark.parametrize(
-    "interruption", [pytest.param("suspension", marks=pytest.mark.quick), *list(INTERRUPTIONS)[1:]]
-)
+@pytest.mark.parametrize("interruption", [pytest.param("suspension", marks=pytest.mark.core), *list(INTERRUPTIONS)[1:]])
 @pytest.mark.usefixtures("one_or_two_replicas")
 async def test_a_volume_keeps_waiting_when_its_protected_project_has_no_object(interruption):
     async with running_system() as system:

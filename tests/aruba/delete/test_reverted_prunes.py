@@ -33,7 +33,7 @@ async def advice_of(system: System, kind: str) -> list[str]:
     return [advice["name"] for advice in (await system.status(kind, "shop"))["details"]["advice"]]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_volume_that_is_back_in_the_source_outlasts_its_user_until_the_annotation_is_removed():
     async with running_system(kinds=["CloudServer"]) as system:
         await kinds.create_subject(system, "CloudServer")

@@ -47,7 +47,7 @@ async def test_a_failed_create_recovers(kind: str, edited: bool) -> None:
         assert len(await kinds.resources_ever_created(system, kind)) == 1  # includes deleted resources
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("kind", ["ElasticIP"])
 @pytest.mark.parametrize("is_ready", [False, True], ids=["in-creation", "ready"])
 async def test_a_late_create_ends_the_failure_although_its_status_was_overwritten(kind: str, is_ready: bool) -> None:

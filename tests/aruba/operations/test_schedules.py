@@ -449,7 +449,7 @@ async def test_schedules_of_two_namespaces_can_have_the_same_name_in_one_project
         assert await cloud_names(system) == [f"{prefix}-{copy_name(2)}", copy_name(2)]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_retention_continues_in_a_protected_project():
     async with running_system() as system:
         await create_schedule(system, schedule(keep=1))

@@ -88,7 +88,7 @@ async def test_plan_shows_the_move_and_the_replacement() -> None:
 
 
 @pytest.mark.parametrize(
-    ("kind", "reverted"), [pytest.param(RULE, False, marks=pytest.mark.quick), (RULE, True), (JOB, False), (JOB, True)]
+    ("kind", "reverted"), [pytest.param(RULE, False, marks=pytest.mark.core), (RULE, True), (JOB, False), (JOB, True)]
 )
 async def test_the_old_resource_is_kept_while_the_cloud_refuses_the_new_one(kind: str, reverted: bool) -> None:
     async with running_with_subject(kind) as (system, old):

@@ -35,7 +35,7 @@ async def address_name(system: System) -> str:
     return str(address["name"])
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.kinds(TUNNEL)
 async def test_the_status_and_the_commands_agree_that_an_address_is_not_attached(capsys) -> None:
     async with running_system() as system:

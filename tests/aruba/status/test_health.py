@@ -33,7 +33,7 @@ async def read_again(system: System, kind: str) -> None:
     await asyncio.sleep(5)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.kinds(TUNNEL)
 async def test_a_dead_tunnel_stays_ready_and_is_named_by_why_and_plan(capsys) -> None:
     async with running_system() as system:
@@ -60,7 +60,7 @@ async def test_a_dead_tunnel_stays_ready_and_is_named_by_why_and_plan(capsys) ->
         assert (await kinds.subject_status(system, TUNNEL))["connectionState"] == "Unknown"
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.kinds(JOB)
 async def test_a_job_shows_the_newest_of_many_runs_in_either_order() -> None:
     async with running_system() as system:
@@ -86,7 +86,7 @@ async def test_a_job_shows_the_newest_of_many_runs_in_either_order() -> None:
         assert "message" not in await until_verdict(system, JOB, "Succeeded", within=0)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("kind", [TUNNEL, JOB])
 async def test_without_a_usable_response_the_verdict_is_unknown(kind: str) -> None:
     nonsense = {"properties": {"vpnStatus": [1], "success": "yes"}, "values": [{"properties": 1}], "total": "x"}
@@ -111,7 +111,7 @@ async def test_without_a_usable_response_the_verdict_is_unknown(kind: str) -> No
             await until_verdict(system, kind, known, within=0)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.kinds(TUNNEL)
 async def test_readings_are_rare_and_only_a_lasting_fault_changes_the_status() -> None:
     async with running_system(replicas=2) as system:

@@ -224,7 +224,7 @@ async def test_a_404_for_another_tenant_does_not_prove_a_deletion(kind: str) -> 
         assert exists != await is_subject_gone(system, kind), await system.describe()  # both or neither are gone
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.field_case(81)
 async def test_each_project_uses_the_credentials_of_its_tenant() -> None:
     async with two_tenants() as system:

@@ -60,7 +60,7 @@ def detach_addresses(system, resource_id):
         address.state = "NotUsed"
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_all_requests_but_the_delete_use_version_1_1_and_both_addresses_work():
     async with running_system() as system:
         await system.apply_until_active(*stack("first", elasticIPReference=ref("first"), highAvailability=True))
@@ -87,7 +87,7 @@ async def test_the_published_api_allows_the_requests():
         assert [request_violations(call) for call in writes] == [[]] * 3
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_changes_of_an_adopted_server_keep_all_that_the_spec_does_not_name():
     async with running_system() as system:
         items = stack("extra", "first", "second")
@@ -108,7 +108,7 @@ async def test_changes_of_an_adopted_server_keep_all_that_the_spec_does_not_name
         assert len(await system.calls(method="PUT")) == 4
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_import_writes_high_availability_and_one_address_and_its_adoption_changes_nothing():
     async with running_system() as system:
         ids = await create_orphaned_resources(system, *stack("first", "second"))
@@ -181,10 +181,10 @@ def mark_as_ignored(records):
 @pytest.mark.parametrize(
     ("convert", "is_attached"),
     [
-        pytest.param(lambda _: None, False, id="ignored in the create", marks=pytest.mark.quick),
-        pytest.param(mark_as_ignored, False, id="ignored in an edit", marks=pytest.mark.quick),
+        pytest.param(lambda _: None, False, id="ignored in the create", marks=pytest.mark.core),
+        pytest.param(mark_as_ignored, False, id="ignored in an edit", marks=pytest.mark.core),
         pytest.param(dict.clear, False, id="no records"),
-        pytest.param(lambda _: None, True, id="attached in the console", marks=pytest.mark.quick),
+        pytest.param(lambda _: None, True, id="attached in the console", marks=pytest.mark.core),
     ],
 )
 async def test_a_stored_server_gets_the_address_that_version_1_0_has_ignored(convert, is_attached):
@@ -227,7 +227,7 @@ async def test_an_address_that_somebody_has_detached_is_not_attached_again():
 IGNORED_ADDRESSES = [{"kind": DBAAS, "member": "properties.networking.elasticIpUris"}]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_attached_address_stays_in_the_status_while_the_cloud_ignores_another_one():
     async with running_system() as system:
         await system.apply_until_active(*stack("first", "second", elasticIPReference=ref("first")))

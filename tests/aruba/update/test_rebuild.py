@@ -62,7 +62,7 @@ async def assert_stays(system: System, server_id: str, reason: str = "Available"
     assert (await until_server_has_reason(system, reason))["resourceID"] == only_server(system).id == server_id
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_one_commit_gives_the_server_a_new_image_and_keeps_its_name_address_volumes_and_tags() -> None:
     async with running_server(SHORT_LISTING_AGE) as (system, old_id):
         before = await system.status(*SERVER)
@@ -99,7 +99,7 @@ async def test_a_boot_volume_that_is_renamed_without_moved_from_and_pruned_is_no
         assert any("default/shop is protected from deletion" in text for text in await system.event_messages())
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_with_confirm_deletion_the_old_boot_volume_waits_for_a_confirmation_and_is_not_protected() -> None:
     async with running_server({"ARUBA_CONFIRM_DELETION": "true"}) as (system, old_id):
         await system.apply(boot_volume("shop-next"))

@@ -91,7 +91,7 @@ OBSTACLES: dict[str, tuple[Prepare, str]] = {
 
 
 @pytest.mark.sample(4)
-@pytest.mark.parametrize("name", [pytest.param(n, marks=[pytest.mark.quick] * (n == "protected")) for n in OBSTACLES])
+@pytest.mark.parametrize("name", [pytest.param(n, marks=[pytest.mark.core] * (n == "protected")) for n in OBSTACLES])
 async def test_an_obstacle_keeps_the_server(name: str) -> None:
     prepare, text = OBSTACLES[name]
     async with running_server() as (system, old_id):

@@ -31,7 +31,7 @@ async def until_all_have(system: System, flavor: str, names: list[str] = NAMES) 
     await until_all_ready(system)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize(("limit", "replicas"), [(None, 2), (2, 1)])
 async def test_one_edit_takes_only_the_allowed_number_of_servers_down_in_the_order_of_their_names(limit, replicas):
     async with running_system(replicas=replicas) as system:
@@ -44,7 +44,7 @@ async def test_one_edit_takes_only_the_allowed_number_of_servers_down_in_the_ord
         assert limit or downtime.order == NAMES
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_refused_flavor_stops_at_the_first_server_and_a_revert_ends_the_wait():
     async with running_system() as system:
         await apply_and_wait(system, *fleet(3))
@@ -126,7 +126,7 @@ async def test_rebuilds_with_new_boot_volumes_take_turns_too():
         assert len(downtime.most_down) == 1
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_plan_shows_the_order_and_only_the_changed_field():
     async with running_system() as system:
         await apply_and_wait(system, *fleet(3))

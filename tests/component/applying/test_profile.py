@@ -44,7 +44,7 @@ async def test_the_component_of_the_git_guide_has_one_more_line_and_can_be_rolle
     assert await config_map_text(user) == "{{ v1"
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_data_is_deleted_only_after_a_confirmation(user):
     await user.install(config_map("a"), claim("first"), claim("second"), **PROFILE)
     await user.install(config_map("a"), claim("second"), as_revision=2, **PROFILE)

@@ -248,7 +248,7 @@ async def upgrade_to_hanging_post_hook(user, spec):
     await user.until_status("Processing", "post-upgrade hook Job default/smoke has not finished")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("remedy", ["revert", "rollback"])
 async def test_a_hanging_post_hook_holds_back_other_hooks_but_not_the_objects(user, runs, remedy) -> None:
     spec = {"timeout": "2m", "rollback": {"history": 3, "automatic": False}}
@@ -266,7 +266,7 @@ async def test_a_hanging_post_hook_holds_back_other_hooks_but_not_the_objects(us
     assert runs.overlaps == []
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("remedy", ["revert", "rollback", "unready fix"])
 async def test_nothing_is_pruned_while_an_earlier_post_hook_runs(user, runs, remedy) -> None:
     spec = {"rollback": {"history": 3, "automatic": False}}
@@ -296,7 +296,7 @@ async def test_a_pre_hook_and_the_objects_after_it_wait_for_an_earlier_post_hook
     assert (await config_map_text(user), runs.take_started()) == ("bad", ["smoke"])
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_new_post_hook_waits_for_its_objects_after_the_earlier_one_has_ended(user, runs) -> None:
     init = hook_job("init", "pre-install")
     await user.install_files(version_with_post_hook("good", "1s", init=init))

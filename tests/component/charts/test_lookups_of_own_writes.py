@@ -192,7 +192,7 @@ async def install_with_legacy_password(user: AppUser, otherwise: str) -> None:
 @pytest.mark.parametrize(
     ("otherwise", "new_legacy"),
     [
-        pytest.param("randAlphaNum 16 | b64enc", None, marks=pytest.mark.quick),
+        pytest.param("randAlphaNum 16 | b64enc", None, marks=pytest.mark.core),
         ('b64enc "changeme"', None),
         ('fail "no password"', None),
         ("randAlphaNum 16 | b64enc", "of another database"),

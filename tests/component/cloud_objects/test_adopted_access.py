@@ -38,7 +38,7 @@ async def has_rule(team: PlatformTeam) -> bool:
     return "SecurityRule" in await team.cloud_kinds()
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize(("answer", "remains"), [("--yes", False), ("--keep", True)])
 async def test_a_component_shows_and_answers_the_question_about_a_removed_rule(answer, remains):
     async with running_both_operators(prune="", kinds=KINDS) as team:
@@ -53,7 +53,7 @@ async def test_a_component_shows_and_answers_the_question_about_a_removed_rule(a
         assert await has_rule(team) == remains
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_plan_says_that_a_removed_rule_asks(tmp_path):
     async with running_both_operators(prune="", kinds=KINDS) as team:
         *network, rule = as_text(await adopted_stack(team))
@@ -78,7 +78,7 @@ async def test_a_parent_answers_for_a_deleted_child_whose_rule_is_in_a_group_tha
         assert not await has_rule(team)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("removal", ["deletion", "commit"])
 async def test_a_rule_is_kept_without_a_question_if_its_group_follows_in_a_later_wave(removal):
     async with running_both_operators(prune="", kinds=KINDS) as team:
@@ -89,7 +89,7 @@ async def test_a_rule_is_kept_without_a_question_if_its_group_follows_in_a_later
         assert await team.system.list("SecurityRule") == await team.system.calls(method="DELETE") == []
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_rule_is_kept_without_a_question_if_the_component_of_its_group_waits_for_its_deletion():
     async with running_both_operators(prune="", kinds=KINDS) as team:
         *network, rule = as_text(await adopted_stack(team))

@@ -12,7 +12,7 @@ from tests.support.component.cloud_objects import NETWORK, PROJECT, dbaas, disk,
 from tests.support.component.commands import Commands
 from tests.support.component.user import blueprint, component
 
-pytestmark = pytest.mark.quick
+pytestmark = pytest.mark.core
 EXPLANATION = "The cloud does not offer spec.flavorName DBO2A44: choose another one, such as DBO2A4"
 
 

@@ -55,7 +55,7 @@ async def test_each_input_is_labelled_while_the_spec_names_it(user):
     assert "guardedInputs" not in await user.status()
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_an_input_is_labelled_before_it_is_used_and_again_without_a_release(cluster, user):
     await install_with_values(user)
     writes = [path.rpartition("/")[2] for method, path in cluster.requests if method == "PATCH"]
@@ -71,7 +71,7 @@ async def test_an_input_is_labelled_before_it_is_used_and_again_without_a_releas
     assert await user.status() == status
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_shared_input_is_labelled_until_its_last_reader_is_deleted(cluster, user):
     await install_with_values(user)
     for name in ("second", "third"):
@@ -117,7 +117,7 @@ async def test_the_repository_behind_a_chart_is_labelled_without_a_request_at_re
     await until_labelled(user, "helmcharts/web", "gitrepositories/git", "gitrepositories/base")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_default_account_ends_the_labels(user):
     await install_with_values(user)
     await user.restart_hooks(default_service_account="deployer")
@@ -142,7 +142,7 @@ async def test_the_label_is_neither_an_edit_for_a_parent_nor_visible_to_a_templa
     assert [text for text in await user.event_messages() if "privileged" in text] == []
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_refused_label_is_reported_and_stops_nothing(cluster, user):
     refusal = respond_with_status(403, "Forbidden", message="denied: a: b")
     with inject(cluster.net, KUBE_FOR_HOOKS, refusal, matching("PATCH", "/secrets/values")):

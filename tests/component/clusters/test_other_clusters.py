@@ -113,7 +113,7 @@ async def test_a_cluster_that_hangs_delays_no_other_component(cluster, user, wor
         await user.until_state("Ready", name)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_move_to_another_cluster_must_be_confirmed(cluster, user) -> None:
     remote = add_cluster(cluster)
     await user.apply(secret("far", value=kubeconfig()))

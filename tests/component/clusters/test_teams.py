@@ -55,7 +55,7 @@ async def with_forged_owner(cluster: ComponentSystem, manifest: str, owner: str)
     return of_team_a(yaml.safe_load(manifest), labels={OWNER_ID: claimed.label}, annotations={OWNER_ID: claimed.text})
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_refused_cross_namespace_dependency_neither_reveals_changes_nor_blocks_a_deletion() -> None:
     async with two_teams(**NO_CROSS_NAMESPACE) as cluster:
         user, forged = cluster.user(), {DEPENDS_ON_APP: "unknown"}

@@ -18,9 +18,6 @@ from tests.support.component.rollbacks import claim
 from tests.support.component.user import blueprint, component, config_map
 from tests.support.faults import KUBE, inject, matching, respond_with
 
-pytestmark = pytest.mark.quick
-
-
 GRANT = f'echo \'{{"name":"{"a" * 1000}"}}\' | kubectl -n net apply -f - && kubectl create rolebinding b --user=ci'
 REFUSAL = (
     f"\"a\" is forbidden: ValidatingAdmissionPolicy '{ACCESS_POLICY}' with binding '{ACCESS_POLICY}' denied request: "
@@ -35,6 +32,7 @@ def refuse_writes_of(cluster, name):
     return inject(cluster.net, KUBE, respond_with(response), lambda scope: creates(scope) or changes(scope))
 
 
+@pytest.mark.core
 async def test_a_component_shows_one_whole_command_and_continues_soon_after_the_grant(cluster, user) -> None:
     names = "abcde"
     await user.install(*map(config_map, names))
@@ -50,6 +48,7 @@ async def test_a_component_shows_one_whole_command_and_continues_soon_after_the_
     await user.until_state("Ready", "app", within=60)
 
 
+@pytest.mark.quick
 async def test_a_plan_keeps_the_command_on_one_line(cluster, user, tmp_path) -> None:
     file = tmp_path / "app.yaml"
     file.write_text(yaml.safe_dump_all([blueprint("app", config_map("a")), component("app")]))
@@ -58,6 +57,7 @@ async def test_a_plan_keeps_the_command_on_one_line(cluster, user, tmp_path) -> 
     assert f"`{GRANT}`" in await Commands(user, fake_host())(f"component plan -f {file}", code=1)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("command", ["reconcile", "suspend", "rollback"])
 async def test_a_command_passes_the_refusal_on(cluster, user, command) -> None:
     await user.install(config_map("a"), rollback={"history": 2})
@@ -69,6 +69,7 @@ async def test_a_command_passes_the_refusal_on(cluster, user, command) -> None:
     assert f"`{GRANT}`" in result.stderr
 
 
+@pytest.mark.quick
 async def test_confirm_answers_for_no_component_if_it_may_not_answer_for_all(cluster, user) -> None:
     for name in ("app", "other"):
         await user.apply(blueprint(name, config_map(name), claim(name)), component(name))

@@ -51,7 +51,7 @@ async def repair_events(user: AppUser) -> list[str]:
     return sorted(await user.event_messages(reason="EditReverted") + await user.event_messages(reason="Recreated"))
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_every_command_shows_the_edited_fields_but_not_their_values(user) -> None:
     kubectl, login = Commands(user), yaml.safe_dump(secret("login", password="first-password", user="someone"))
     await user.install(deployment("web", ready_after="1s"), login, **HISTORY)

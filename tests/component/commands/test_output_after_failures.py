@@ -51,7 +51,7 @@ async def test_the_history_names_the_chart_and_the_changed_keys_but_not_their_va
         assert content.keys() >= {"objects", "crds", "namespace"}
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.prune_automatic
 async def test_a_rollback_first_says_what_it_will_do(user, monkeypatch) -> None:
     monkeypatch.setenv("COMPONENT_PRUNE", "automatic")  # this cluster has no Deployment that shows the setting

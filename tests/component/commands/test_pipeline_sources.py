@@ -115,7 +115,7 @@ def forbid_requests(pipeline):
     pipeline.run.read_only = ("helmcharts", "helmrepositories")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("may_ask", [True, False])
 async def test_a_new_chart_may_fail_until_its_new_repository_has_an_index(may_ask):
     async with pipeline_with_charts() as (pipeline, _):
@@ -126,7 +126,7 @@ async def test_a_new_chart_may_fail_until_its_new_repository_has_an_index(may_as
         assert await deployed_version(pipeline) == "v1"
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("is_first", [False, True], ids=["same-wave", "earlier-wave"])
 async def test_a_newly_published_version_is_found(is_first):
     async with pipeline_with_charts() as (pipeline, charts):
@@ -147,7 +147,7 @@ async def test_a_repeated_wait_succeeds_although_the_components_have_timed_out_m
         assert await deployed_version(pipeline) == "v2"
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize(("is_down", "culprit"), [(False, "HelmChart default/queue"), (True, "HelmRepository")])
 @pytest.mark.parametrize("is_first", [False, True], ids=["same-wave", "earlier-wave"])
 async def test_a_broken_source_fails_with_the_first_answer(is_down, culprit, is_first):
@@ -160,7 +160,7 @@ async def test_a_broken_source_fails_with_the_first_answer(is_down, culprit, is_
         assert charts.requests == Counter(HelmRepository=1, HelmChart=int(not is_down))
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("repository", [{"type": "oci"}, {"suspend": True}])
 async def test_only_the_chart_is_requested_if_flux_would_not_answer_for_its_repository(repository):
     async with pipeline_with_charts() as (pipeline, charts):
@@ -178,7 +178,7 @@ async def test_a_repository_that_does_not_appear_ends_the_wait():
         assert "Flux cannot fetch HelmChart" in output
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_user_who_may_not_ask_learns_that_the_failure_may_be_outdated():
     async with pipeline_with_charts() as (pipeline, _):
         await pipeline.merge(chart_files("9.0.0"))
@@ -197,7 +197,7 @@ async def test_a_failure_counts_if_flux_does_not_answer():
         assert "Flux has not answered" in output
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_an_outage_of_git_that_is_over_does_not_fail_the_wait():
     async with running_pipeline({"apps/a.yaml": config_map("a")}) as pipeline:
         pipeline.flux.down.add(REPOSITORY)

@@ -92,7 +92,7 @@ async def test_why_does_not_call_a_parent_fine_while_something_below_it_needs_a_
         assert ("GitRepository default/repo" if problem == "suspended source" else "Component default/shop") in output
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_why_names_a_rolled_back_child_of_a_ready_parent_until_the_next_commit():
     files = {"apps/shop.yaml": child("shop", rollback={"history": 3}), "shop/a.yaml": config_map("a")}
     async with running_pipeline(files) as pipeline:

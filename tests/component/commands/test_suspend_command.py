@@ -46,7 +46,7 @@ async def test_the_advice_for_a_project_keeps_a_port_closed_that_was_closed_in_t
         assert "SecurityRule" not in await platform.cloud_kinds()
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_schedule_is_named_with_its_volume_and_its_copies_are_not():
     async with running_both_operators() as platform:
         await platform.user.apply(PROJECT, disk(), schedule())
@@ -58,7 +58,7 @@ async def test_a_schedule_is_named_with_its_volume_and_its_copies_are_not():
             assert advised(await run(line)) == ["aruba suspend backupschedule/nightly -n default"]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_children_of_a_component_and_their_cloud_objects_are_named(monkeypatch):
     async with running_both_operators() as platform:
         children = map(yaml.safe_dump, (blueprint("data", disk()), component("data")))
@@ -77,7 +77,7 @@ async def test_the_children_of_a_component_and_their_cloud_objects_are_named(mon
         assert "Project default/shop" in " ".join((await run("component suspend app")).split())
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_contents_in_other_namespaces_are_named_or_said_to_be_unknown():
     async with running_both_operators() as platform:
         volume = yaml.safe_load(disk())

@@ -22,8 +22,6 @@ from tests.support.component.rollbacks import config_map_text
 from tests.support.component.runs import hook_job
 from tests.support.component.user import config_map
 
-pytestmark = pytest.mark.quick
-
 TEXT = config_map("a", text="{{ .Values.text }}")
 LOOKS_OUTSIDE = '{{ if lookup "v1" "ConfigMap" "default" "outage" }}failed{{ else }}500ms{{ end }}'
 SMOKE_TEST = hook_job("smoke", "post-upgrade", takes="TAKES").replace("TAKES", LOOKS_OUTSIDE)
@@ -46,6 +44,7 @@ async def roll_back(user):
     await user.until_status("Pending", "as requested")
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("rollback", ["--auto-rollback", "--no-auto-rollback"])
 async def test_the_same_command_tries_a_failed_upgrade_again(user, rollback, capsys):
     files = chart(TEXT, SMOKE_TEST)
@@ -59,6 +58,7 @@ async def test_the_same_command_tries_a_failed_upgrade_again(user, rollback, cap
     assert (await deploy(user, files, "--set", "text=2"), await config_map_text(user)) == (0, "2")
 
 
+@pytest.mark.core
 async def test_only_an_unchanged_failure_is_retried_and_the_old_status_is_then_no_result(user):
     files = chart(TEXT, SMOKE_TEST)
     assert await deploy(user, files, "--set", "text=1", "--auto-rollback") == 0
@@ -84,6 +84,7 @@ async def test_only_an_unchanged_failure_is_retried_and_the_old_status_is_then_n
     assert not waiting._explain_outdated(requested, requested, None, awaits_retry=False)
 
 
+@pytest.mark.core
 async def test_a_new_commit_is_deployed_without_a_retry_of_the_failed_one(capsys):
     async with running_source_controller() as flux:
         failing = chart(config_map("a"), hook_job("smoke", "post-install", takes="failed"))
@@ -96,6 +97,7 @@ async def test_a_new_commit_is_deployed_without_a_retry_of_the_failed_one(capsys
         assert RETRY not in capsys.readouterr().out
 
 
+@pytest.mark.core
 async def test_the_same_command_only_follows_an_upgrade_that_waits_for_its_rollback(user):
     files = chart(TEXT, SMOKE_TEST)
     assert await deploy(user, files, "--set", "text=1", "--auto-rollback") == 0
@@ -105,6 +107,7 @@ async def test_the_same_command_only_follows_an_upgrade_that_waits_for_its_rollb
     assert (await deploy(user, files, "--set", "text=2"), await has_retry_request(user)) == (1, False)
 
 
+@pytest.mark.core
 async def test_the_same_command_does_not_reapply_a_finished_upgrade_whose_workload_broke_later(user):
     files = chart(deployment("web"))
     await deploy(user, files, "--ready-within", "20s", "--timeout", "0s")
@@ -116,6 +119,7 @@ async def test_the_same_command_does_not_reapply_a_finished_upgrade_whose_worklo
     assert (await deploy(user, files), await has_retry_request(user)) == (1, False)
 
 
+@pytest.mark.quick
 async def test_the_same_command_does_not_end_a_requested_rollback(user):
     assert [await deploy(user, chart(TEXT), "--set", f"text={text}") for text in ("good", "bad")] == [0, 0]
     await roll_back(user)
@@ -123,6 +127,7 @@ async def test_the_same_command_does_not_end_a_requested_rollback(user):
     assert (await config_map_text(user), await has_retry_request(user)) == ("good", False)
 
 
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("given", "named"),
     [
@@ -143,6 +148,7 @@ async def test_reusing_values_after_a_rollback_names_those_that_come_back(user, 
     assert f"These differ from revision 1: {named}." in printed if named else "warning" not in printed
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("change", [{"value-digests": None}, {"manifests": "YQ=="}, None])
 async def test_the_warning_remains_if_the_values_of_the_revision_cannot_be_read(user, change, capsys):
     assert [await deploy(user, chart(TEXT), "--set", f"text={text}") for text in ("good", "bad")] == [0, 0]
@@ -158,6 +164,7 @@ class Terminal(io.StringIO):
         return True
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("flags", "typed", "is_asked", "code"),
     [
@@ -187,6 +194,7 @@ def test_only_a_person_is_asked_before_rejected_values_are_applied(flags, typed,
     assert runs == ([] if code else ["deploy"])
 
 
+@pytest.mark.quick
 async def test_deploy_succeeds_only_when_a_deleted_object_is_back(user, capsys):
     files = chart(config_map("a"), hook_job("migrate", "pre-upgrade"))
     assert await deploy(user, files) == 0
@@ -198,6 +206,7 @@ async def test_deploy_succeeds_only_when_a_deleted_object_is_back(user, capsys):
     assert "missing: ConfigMap default/a" in capsys.readouterr().out
 
 
+@pytest.mark.core
 async def test_deploy_fails_if_a_deleted_object_cannot_be_created_again(cluster, user):
     assert await deploy(user, chart(config_map("a"))) == 0
     await asyncio.sleep(30)

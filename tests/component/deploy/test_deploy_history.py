@@ -63,7 +63,7 @@ async def test_a_chart_with_tests_gets_a_note(hook, prints_note, capsys):
     assert ("kubectl component test app -n default" in capsys.readouterr().err) is prints_note
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_note_says_when_the_option_history_turns_on_automatic_rollbacks(user, capsys):
     for flags, has_note in (
         ("", False),

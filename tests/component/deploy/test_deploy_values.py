@@ -60,7 +60,7 @@ async def test_values_may_be_omitted_if_no_data_is_lost_and_an_explicit_value_le
     assert (await user.status())["unconfirmed"]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_reused_values_are_merged_and_a_new_default_deletes_no_data(user, capsysbinary):
     assert await deploy(user, chart(enabled="true"), "--reuse-values", "--set", "a.b=1,a.c=1,d={1,2},e=1") == 0
     flags, merged = ("--reuse-values", "--set", "a.b=2,d[0]=3,e=null"), {"a": {"b": 2, "c": 1}, "d": [3]}
@@ -91,14 +91,14 @@ async def test_dropping_a_value_is_refused_if_it_would_prune_the_owner_of_a_pvc(
     assert (await deploy(user, database), await has_claim(user)) == (1, True)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_run_that_cannot_be_rendered_does_not_let_the_next_run_delete_data(user):
     await deploy(user, chart(), *ENABLE_DISK)
     assert await deploy(user, chart(other='{{ fail "on purpose" }}')) == 1
     assert (await deploy(user, chart()), await has_claim(user)) == (0, True)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_dropping_a_value_with_a_git_source_keeps_the_pvc_until_the_prune_is_confirmed(capsys):
     async with running_source_controller() as flux:
         await flux.release(GIT_SOURCE, "v2", pack(dict(chart().files)))  # publishes the chart under the tag v2
@@ -114,7 +114,7 @@ async def test_the_namespace_is_created_on_request(user):
     assert await deploy(user, chart(), "--create-namespace") == 0
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("flags", [(), ("--delete-data",)])
 async def test_the_question_of_the_component_is_left_to_confirm(user, flags, capsys):
     assert await deploy(user, chart(), *ENABLE_DISK, "--profile", "recommended-v1") == 0
@@ -128,7 +128,7 @@ async def test_the_question_of_the_component_is_left_to_confirm(user, flags, cap
     assert "kubectl annotate" not in await Commands(user)("component reconcile app")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_an_integer_of_set_keeps_its_digits_as_long_as_its_value_is_used(user):
     packed = chart(other=config_map("shown", text="v{{ .Values.tag }}"))
     for words in (("--set", "tag=20270109"), ("--reuse-values", "--set", "text=a")):

@@ -23,7 +23,6 @@ async def existing_keys(user, *keys):
     return [key for key in keys if await user.get(*key.split("/"))]
 
 
-@pytest.mark.quick
 async def test_remove_lists_what_it_deletes_and_needs_consent_for_data(user):
     claims = (claim(name) for name in ("cache", "orders"))
     files = packed_manifests(config_map("a"), json.dumps(secret("db", password="made-up")), *claims)

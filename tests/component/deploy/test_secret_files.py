@@ -37,7 +37,7 @@ async def text_readable_by_viewers(user):
     return "".join([(await user.client.get(f"/apis/{API_VERSION}/{kind}")).text for kind in kinds])
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_files_move_into_the_secret_stay_there_and_move_back_only_on_request(user, capsys):
     assert await deploy(user, files_with("first-made-up"), "--history", "3", "--no-secret-files") == 0  # the exit code
     assert "warning: db.yaml contains a Secret with unencrypted data" in capsys.readouterr().err
@@ -56,7 +56,7 @@ async def test_files_move_into_the_secret_stay_there_and_move_back_only_on_reque
     assert (await live_password(user), await user.get("Secret", FILES_SECRET)) == ("third-made-up", None)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_nothing_is_pruned_if_the_secret_with_the_files_is_missing_or_does_not_match(user):
     await deploy(user, files_with("made-up"))
     await user.patch("Component", "app", {"spec": {"digest": None, "requeueInterval": "5s"}})  # unpins the files
@@ -103,7 +103,7 @@ async def test_neither_a_plan_nor_a_message_shows_the_content_of_secret_files(us
     assert "made-up" not in await text_readable_by_viewers(user)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_plan_shows_the_other_settings_of_a_kustomization_with_literals(user):
     def packed(color):
         generator = "secretGenerator:\n- name: db\n  literals:\n  - password=made-up\n"

@@ -33,7 +33,7 @@ async def token(pipeline) -> str:
     return (await pipeline.status("shop"))["gate"]["waiting"]["token"]
 
 
-@quick
+@pytest.mark.core
 async def test_a_commit_waits_until_confirm_has_shown_and_approved_it():
     async with gated_shop() as pipeline:
         applied = (await pipeline.status("shop"))["lastAppliedRevision"]
@@ -68,7 +68,7 @@ async def test_an_installation_waits_too_and_the_deletion_removes_the_stored_man
     assert [item["metadata"]["name"] for item in await user.list_secrets() if "gate" in item["metadata"]["name"]] == []
 
 
-@quick
+@pytest.mark.core
 async def test_the_running_release_is_repaired_and_corrected_while_another_one_waits():
     files = {"shop/a.yaml": config_map("a", text="1", drift="correct"), "shop/b.yaml": config_map("b", text="1")}
     async with gated_shop(files=files, requeueInterval="1m") as pipeline:
@@ -80,7 +80,7 @@ async def test_the_running_release_is_repaired_and_corrected_while_another_one_w
         assert await state(pipeline) == WAITS
 
 
-@quick
+@pytest.mark.core
 async def test_an_approval_does_not_cover_a_later_commit_and_counts_only_once():
     async with gated_shop() as pipeline:
         await pipeline.merge(version("2"), wait=10)
@@ -98,7 +98,7 @@ async def test_an_approval_does_not_cover_a_later_commit_and_counts_only_once():
         assert (await state(pipeline), await config_map_text(pipeline.user)) == (WAITS, "4")
 
 
-@quick
+@pytest.mark.core
 async def test_commits_and_values_that_render_the_same_need_no_approval_and_run_no_hook():
     files = shop_chart("1", hook=hook_job("migrate", "pre-upgrade"))
     async with gated_shop(files=files) as pipeline:
@@ -117,7 +117,7 @@ async def test_commits_and_values_that_render_the_same_need_no_approval_and_run_
         assert (await state(pipeline), runs.take_started()) == ("Ready/Ready", ["migrate"])
 
 
-@quick
+@pytest.mark.core
 async def test_confirm_approves_nothing_if_a_commit_arrives_during_the_review():
     async with gated_shop() as pipeline:
         await pipeline.merge(version("2"), wait=10)
@@ -131,7 +131,7 @@ async def test_confirm_approves_nothing_if_a_commit_arrives_during_the_review():
         assert (await state(pipeline), await config_map_text(pipeline.user)) == (WAITS, "1")
 
 
-@quick
+@pytest.mark.core
 @pytest.mark.parametrize("overtaking", [{"shop/values.yaml": "text: '3'"}, {"shop/values.yaml": "[broken"}])
 async def test_a_release_that_has_begun_finishes_with_its_hooks_when_a_commit_overtakes_it(overtaking):
     hooks = {"pre": hook_job("before", "pre-upgrade", takes="60s"), "post": hook_job("after", "post-upgrade")}
@@ -148,7 +148,7 @@ async def test_a_release_that_has_begun_finishes_with_its_hooks_when_a_commit_ov
         assert (await pipeline.status("shop"))["history"][-1]["sourceRevision"].endswith(approved)
 
 
-@quick
+@pytest.mark.core
 async def test_a_rotated_secret_passes_unless_something_waits_or_it_selects_an_image(user):
     async def set_values(password: str, tag: int = 1) -> None:
         await user.apply(secret("values", values=f"{{password: {password}, tag: {tag}}}"))
@@ -177,7 +177,7 @@ async def test_a_rotated_secret_passes_unless_something_waits_or_it_selects_an_i
     assert "-password" not in await run("component confirm app --dry-run") + json.dumps(await user.status())
 
 
-@quick
+@pytest.mark.core
 async def test_data_that_confirm_lists_is_deleted_without_a_second_question():
     async with gated_shop(files=version("1") | {"shop/data.yaml": claim("data")}) as pipeline:
         await pipeline.merge({"shop/data.yaml": None}, wait=30)
@@ -188,7 +188,7 @@ async def test_data_that_confirm_lists_is_deleted_without_a_second_question():
         assert [text for _, _, text in pipeline.take_chat() if "confirmation" in text] == []
 
 
-@quick
+@pytest.mark.core
 async def test_the_advised_command_for_a_closed_window_is_no_answer_about_data():
     async with gated_shop(WINDOW, files=version("1") | {"shop/data.yaml": claim("data")}) as pipeline:
         await pipeline.merge({"shop/data.yaml": None}, wait=30)
@@ -198,7 +198,7 @@ async def test_the_advised_command_for_a_closed_window_is_no_answer_about_data()
         assert await pipeline.user.get("PersistentVolumeClaim", "data")
 
 
-@quick
+@pytest.mark.core
 async def test_an_approval_without_the_list_deletes_no_data_and_the_next_one_does_not_either():
     async with gated_shop(files=version("1") | {"shop/data.yaml": claim("data")}) as pipeline:
         await pipeline.merge({"shop/data.yaml": None}, wait=10)
@@ -212,7 +212,7 @@ async def test_an_approval_without_the_list_deletes_no_data_and_the_next_one_doe
         assert await pipeline.user.get("PersistentVolumeClaim", "data") is None
 
 
-@quick
+@pytest.mark.core
 async def test_a_waiting_revert_says_that_it_keeps_the_volume_and_ends_the_question():
     volume = {"shop/data.yaml": claim("data")}
     async with gated_shop(WINDOW, files=version("1") | volume) as pipeline:
@@ -228,7 +228,7 @@ async def test_a_waiting_revert_says_that_it_keeps_the_volume_and_ends_the_quest
         assert await pipeline.user.get("PersistentVolumeClaim", "data")
 
 
-@quick
+@pytest.mark.core
 async def test_an_approver_who_may_not_read_the_manifests_sees_the_names_of_the_changes():
     async with gated_shop() as pipeline:
         await pipeline.merge(version("2") | {"shop/b.yaml": config_map("b")}, wait=10)
@@ -238,7 +238,7 @@ async def test_an_approver_who_may_not_read_the_manifests_sees_the_names_of_the_
         assert await config_map_text(pipeline.user) == "2"
 
 
-@quick
+@pytest.mark.core
 async def test_an_approval_in_a_manifest_is_ignored():
     async with gated_shop() as pipeline:
         await pipeline.merge(version("2"), wait=10)
@@ -254,7 +254,7 @@ async def test_an_approval_in_a_manifest_is_ignored():
         assert await config_map_text(pipeline.user) == "2"
 
 
-@quick
+@pytest.mark.core
 @pytest.mark.parametrize("looser", [{}, {"release": {"approval": False}}, {"release": WINDOW}])
 async def test_loosening_the_gate_waits_for_an_approval(looser):
     async with gated_shop() as pipeline:
@@ -269,7 +269,7 @@ async def test_loosening_the_gate_waits_for_an_approval(looser):
             assert (gate, await config_map_text(pipeline.user)) == (None, "2")
 
 
-@quick
+@pytest.mark.core
 async def test_a_fix_for_an_unfinished_release_gets_a_timeout_of_its_own():
     async with gated_shop(rollback={"history": 5}, timeout="90s") as pipeline:
         await pipeline.merge({"shop/web.yaml": deployment("web")}, wait=10)
@@ -279,7 +279,7 @@ async def test_a_fix_for_an_unfinished_release_gets_a_timeout_of_its_own():
         assert await state(pipeline) == "Ready/Ready"
 
 
-@quick
+@pytest.mark.core
 async def test_an_approval_that_replaces_a_window_is_needed_at_once():
     async with gated_shop(WINDOW) as pipeline:
         await pipeline.merge(version("2") | {"apps/shop.yaml": child("shop", release=APPROVAL)}, wait=10)
@@ -287,7 +287,7 @@ async def test_an_approval_that_replaces_a_window_is_needed_at_once():
         assert (await state(pipeline), await config_map_text(pipeline.user)) == (WAITS, "1")
 
 
-@quick
+@pytest.mark.core
 async def test_a_release_whose_manifests_cannot_be_stored_waits_and_can_be_approved():
     async with gated_shop() as pipeline:
         await pipeline.user.apply(secret("component-gate-shop-2", note="of somebody else"))
@@ -297,7 +297,7 @@ async def test_a_release_whose_manifests_cannot_be_stored_waits_and_can_be_appro
         assert await config_map_text(pipeline.user) == "2"
 
 
-@quick
+@pytest.mark.core
 async def test_the_status_lists_only_the_first_changes_and_begins_with_the_dropped_objects():
     async with gated_shop() as pipeline:
         added = {f"shop/new-{number}.yaml": config_map(f"new-{number}") for number in range(45)}

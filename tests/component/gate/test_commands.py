@@ -28,7 +28,6 @@ from tests.support.component.rollbacks import claim, config_map_text
 from tests.support.component.user import blueprint, component, config_map, secret
 from tests.support.faults import inject, matching, respond_with_status
 
-pytestmark = pytest.mark.quick
 CONFIRM = "kubectl component confirm shop -n default"
 HISTORY = {"history": 5}
 
@@ -50,6 +49,7 @@ async def deploy_behind_gate(user, rules: object) -> int:
     return await deploy(user, packed_manifests(config_map("a", text="2")))
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("rules", [APPROVAL, WINDOW])
 async def test_deploy_keeps_the_gate_and_ends_at_once_without_success(user, capsys, rules):
     started = user.clock.monotonic()
@@ -60,6 +60,7 @@ async def test_deploy_keeps_the_gate_and_ends_at_once_without_success(user, caps
     assert ("not applied yet" in error, "confirm app" in error, "why app" in error) == (True, True, False)
 
 
+@pytest.mark.quick
 async def test_remove_leaves_nothing_of_a_waiting_release(user):
     await deploy_behind_gate(user, APPROVAL)
     await Commands(user)("component remove app")
@@ -67,6 +68,7 @@ async def test_remove_leaves_nothing_of_a_waiting_release(user):
     assert [item for item in await user.list_secrets() if "gate" in item["metadata"]["name"]] == []
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("request_", ["shop --wait", "root --wait", "root --revision {commit}"])
 async def test_reconcile_waits_for_the_approval_and_says_how_to_give_it(request_):
     async with gated_shop() as pipeline:
@@ -81,6 +83,7 @@ async def test_reconcile_waits_for_the_approval_and_says_how_to_give_it(request_
         assert await config_map_text(pipeline.user) == "2"
 
 
+@pytest.mark.core
 async def test_the_commands_that_read_name_the_waiting_release(tmp_path):
     async with waiting_shop() as pipeline:
         (tmp_path / "shop.yaml").write_text(child("shop", release=APPROVAL, rollback=HISTORY))
@@ -95,6 +98,7 @@ async def test_the_commands_that_read_name_the_waiting_release(tmp_path):
         assert (result.code, CONFIRM in result.stderr) == (1, True)
 
 
+@pytest.mark.core
 async def test_the_live_page_says_what_a_component_waits_for():
     async with waiting_shop() as pipeline:
         board = Board(pipeline.user.client, pipeline.user.clock)
@@ -107,6 +111,7 @@ async def test_the_live_page_says_what_a_component_waits_for():
         assert [advice["command"] for advice in rows["shop"]["advice"]] == [CONFIRM]
 
 
+@pytest.mark.core
 async def test_resuming_passes_no_gate():
     async with waiting_shop() as pipeline:
         await pipeline.run("component suspend shop")
@@ -114,6 +119,7 @@ async def test_resuming_passes_no_gate():
         assert (await state(pipeline), await config_map_text(pipeline.user)) == ("Ready/WaitingForApproval", "2")
 
 
+@pytest.mark.core
 async def test_undoing_a_rollback_ends_at_the_gate():
     async with waiting_shop() as pipeline:
         assert '"2" → "1"' in await pipeline.run("component rollback shop")
@@ -125,6 +131,7 @@ async def test_undoing_a_rollback_ends_at_the_gate():
         assert (await state(pipeline), await config_map_text(pipeline.user)) == ("Ready/Ready", "3")
 
 
+@pytest.mark.core
 async def test_undelete_keeps_the_running_release_and_the_waiting_one(user, tmp_path, monkeypatch):
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
     run = Commands(user, fake_host())
@@ -145,6 +152,7 @@ async def test_undelete_keeps_the_running_release_and_the_waiting_one(user, tmp_
     assert await config_map_text(user) == "2"
 
 
+@pytest.mark.quick
 def test_check_refuses_an_invalid_window_and_warns_of_an_approval(run_check, capsys):
     manifest = component("app", release={"windows": [AT_NINE | {"timeZone": "Rome"}]})
     files = {"files.yaml": yaml.safe_dump(blueprint("app", config_map("a")))}
@@ -158,6 +166,7 @@ def test_check_refuses_an_invalid_window_and_warns_of_an_approval(run_check, cap
     assert (warning["file"], warning["line"], "approves nothing" in warning["message"]) == ("app.yaml", 5, True)
 
 
+@pytest.mark.core
 async def test_doctor_refuses_a_version_that_would_ignore_the_gate():
     older = deepcopy(crds())
     for crd in older:
@@ -170,6 +179,7 @@ async def test_doctor_refuses_a_version_that_would_ignore_the_gate():
     assert "shop: in the older version, spec.release is unknown" in earlier
 
 
+@pytest.mark.core
 async def test_confirm_names_the_permission_for_the_values():
     async with waiting_shop() as pipeline:
         pipeline.run.forbidden = ("/secrets",)
@@ -177,6 +187,7 @@ async def test_confirm_names_the_permission_for_the_values():
         assert "the permission to get the Secrets component-gate-shop-1 and component-gate-shop-2" in output
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("may_read", [True, False])
 async def test_confirm_shows_values_but_no_password_also_without_access_to_the_objects(cluster, user, may_read):
     run = Commands(user, fake_host())
@@ -195,6 +206,7 @@ async def test_confirm_shows_values_but_no_password_also_without_access_to_the_o
     assert ("This is no full plan" in output) != may_read
 
 
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("status", "path", "note"),
     [(403, "/persistentvolumeclaims", "this command cannot read"), (503, "^/apis?$", "could not be checked")],
@@ -210,7 +222,7 @@ async def test_confirm_approves_without_the_data_that_it_cannot_read(status, pat
         assert "need your confirmation" in await pipeline.message("shop")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_delete_data_of_deploy_answers_the_question_about_data_and_approves_nothing(user):
     assert await deploy(user, packed_manifests(config_map("a"), claim("data"))) == 0
     assert await deploy(user, packed_manifests(config_map("a"))) == 0

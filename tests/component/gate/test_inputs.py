@@ -18,7 +18,7 @@ from tests.support.component.runs import RunRecorder, hook_job
 from tests.support.component.user import config_map, crd_manifest, secret
 from tests.support.rendering import chart
 
-pytestmark = pytest.mark.quick
+pytestmark = pytest.mark.core
 WINDOW = {"windows": [AT_NINE | {"schedule": "2 10 * * *", "duration": "1m"}]}
 """It opens two minutes after the beginning of a test."""
 WAITS = "Ready/WaitingForApproval"

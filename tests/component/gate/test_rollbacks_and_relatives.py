@@ -15,7 +15,7 @@ from tests.support.component.rollbacks import claim, config_map_text
 from tests.support.component.user import config_map
 from tests.support.faults import inject, matching, respond_with_status
 
-pytestmark = pytest.mark.quick
+pytestmark = pytest.mark.core
 WAITS = "Ready/WaitingForApproval"
 
 

@@ -13,10 +13,10 @@ from tests.support.component.git_team import child
 from tests.support.component.rollbacks import config_map_text
 from tests.support.component.user import config_map
 
-pytestmark = pytest.mark.quick
 WAITS = "Ready/WaitingForWindow"
 
 
+@pytest.mark.core
 async def test_a_release_begins_when_the_window_opens_and_finishes_after_it_has_closed():
     async with gated_shop(WINDOW, timeout="1h") as pipeline:
         slow = {"shop/web.yaml": deployment("web", ready_after="700s", apply_order=-1)}
@@ -34,6 +34,7 @@ async def test_a_release_begins_when_the_window_opens_and_finishes_after_it_has_
         assert "2026-07-02 11:00 CEST" in await pipeline.message("shop")
 
 
+@pytest.mark.core
 async def test_an_approved_release_waits_for_its_window_also_if_it_is_approved_twice():
     async with gated_shop(APPROVAL | WINDOW) as pipeline:
         await pipeline.merge(version("2"), wait=10)
@@ -48,6 +49,7 @@ async def test_an_approved_release_waits_for_its_window_also_if_it_is_approved_t
         assert await state(pipeline) == "Ready/WaitingForApproval"
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("rules", [WINDOW, APPROVAL | WINDOW])
 async def test_a_hotfix_passes_a_closed_window_and_the_next_commit_does_not(rules):
     async with gated_shop(rules) as pipeline:
@@ -60,6 +62,7 @@ async def test_a_hotfix_passes_a_closed_window_and_the_next_commit_does_not(rule
         assert await config_map_text(pipeline.user) == "2"
 
 
+@pytest.mark.core
 async def test_another_window_counts_only_after_an_approval():
     async with gated_shop(WINDOW) as pipeline:
         wider = {"windows": [AT_NINE, {"schedule": "0 * * * *", "duration": "1h"}]}
@@ -71,6 +74,7 @@ async def test_another_window_counts_only_after_an_approval():
         assert await state(pipeline) == WAITS
 
 
+@pytest.mark.quick
 async def test_an_invalid_window_is_an_error_and_applies_nothing(user):
     await user.deploy(config_map("a"), release={"windows": [AT_NINE | {"timeZone": "Rome"}]})
     await user.until_status(
@@ -80,6 +84,7 @@ async def test_an_invalid_window_is_an_error_and_applies_nothing(user):
     assert await user.get("ConfigMap", "a") is None
 
 
+@pytest.mark.core
 async def test_an_invalid_window_changes_no_rule_and_does_not_end_the_repair():
     async with gated_shop(WINDOW, requeueInterval="1m") as pipeline:
         mistyped = {"windows": [AT_NINE | {"timeZone": "Europe/Roma"}]}

@@ -86,7 +86,7 @@ async def test_objects_leave_a_child_that_the_same_commit_removes(tmp_path, old,
         assert await team.user.get("Component", "left") is None
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_objects_move_between_the_children_of_a_parent_that_is_rolled_back(tmp_path):
     rejected = {"apps": (config_map("rejected"),)}
     async with git_team(tmp_path, repository("left")) as team:
@@ -109,7 +109,7 @@ async def test_objects_move_between_the_children_of_a_parent_that_is_rolled_back
         assert "db" in {item["name"] for item in (await team.status("right"))["inventory"]}
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_removed_grandchild_does_not_claim_to_repair_what_it_has_handed_over(tmp_path):
     async with git_team(tmp_path, repository("inner"), root_prune="confirm-data") as team:
         await team.merge(repository("apps", without=("left", "inner")))
@@ -227,7 +227,7 @@ async def test_moved_data_is_pruned_without_a_question_under_the_policy_automati
         assert (await team.commit(repository(""))).verbs["data"] == "delete"
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_an_object_that_another_component_has_taken_and_given_up_is_owned_again(tmp_path):
     """Both moves can happen between two passes of the first owner, whose record then never changes."""
     async with git_team(tmp_path, repository("left")) as team:
@@ -238,7 +238,7 @@ async def test_an_object_that_another_component_has_taken_and_given_up_is_owned_
         assert (await team.user.live("ConfigMap", "settings"))["metadata"].get("labels") == {OWNER_ID: owner}
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.prune_automatic
 async def test_data_waits_for_an_undecided_component_whose_files_do_not_name_it(tmp_path):
     async with git_team(tmp_path, repository("left")) as team:
@@ -250,7 +250,7 @@ async def test_data_waits_for_an_undecided_component_whose_files_do_not_name_it(
         assert await team.user.get(PVC, "data") is None
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.prune_automatic
 async def test_a_giver_keeps_everything_for_a_new_chart_in_a_later_wave_and_does_not_block_that_wave(tmp_path):
     async with git_team(tmp_path, repository("left")) as team:
@@ -262,7 +262,7 @@ async def test_a_giver_keeps_everything_for_a_new_chart_in_a_later_wave_and_does
         assert PVC in {item["kind"] for item in (await team.status("late"))["inventory"]}
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.prune_automatic
 async def test_what_is_dropped_with_data_for_an_undecided_component_is_still_offered(tmp_path):
     async with git_team(tmp_path, repository("left")) as team:
@@ -272,7 +272,7 @@ async def test_what_is_dropped_with_data_for_an_undecided_component_is_still_off
         await team.user.until_gone("Deployment", "db")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_move_to_an_earlier_wave_does_not_wait_for_the_new_spec_of_the_giver(tmp_path):
     def in_waves(holder, **spec):
         giver = yaml.safe_load(child("left", **spec))
@@ -286,7 +286,7 @@ async def test_a_move_to_an_earlier_wave_does_not_wait_for_the_new_spec_of_the_g
         assert set((await team.states()).values()) == {"Ready"}
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_dropped_child_that_returns_is_not_ready_without_the_objects_that_it_has_handed_over(tmp_path):
     cache = {"left": (claim("cache"),)}
     async with git_team(tmp_path, repository("left", without=("inner",), extra=cache)) as team:
@@ -296,7 +296,7 @@ async def test_a_dropped_child_that_returns_is_not_ready_without_the_objects_tha
         assert "owned by Component default/right" in await team.message("left")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.prune_automatic
 async def test_a_workload_waits_for_a_chart_in_a_later_wave_whose_new_input_is_late(tmp_path):
     before = move_to_late_chart() | folder("left", config_map("base-left"), child("inner"), *MOVED)
@@ -313,14 +313,14 @@ async def test_a_workload_waits_for_a_chart_in_a_later_wave_whose_new_input_is_l
         assert (set((await team.states()).values()), moved_uids(await team.uids())) == ({"Ready"}, uids)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_plan_does_not_fail_for_the_missing_folder_of_a_grandchild_that_waits_for_its_deletion(tmp_path):
     async with git_team(tmp_path, repository("inner")) as team:
         output = await team.plan(repository("", without=("left", "inner")))
         assert (output.verbs["left"], "Would stop" in output.text) == ("hold", False)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_everything_is_kept_for_a_component_whose_new_spec_is_wrong(tmp_path):
     async with git_team(tmp_path, repository("left", extra={"left": (config_map("retired"),)})) as team:
         mistyped = repository("right", right={"path": "rihgt"})
@@ -331,7 +331,7 @@ async def test_everything_is_kept_for_a_component_whose_new_spec_is_wrong(tmp_pa
         assert await team.user.get("ConfigMap", "retired") is None
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.prune_automatic
 @pytest.mark.parametrize("removed", [(), ("inner",)], ids=["dropped", "in-a-dropped-child"])
 async def test_a_generated_password_is_kept_for_a_broken_chart_until_it_takes_it(tmp_path, removed):

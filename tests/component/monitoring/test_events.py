@@ -18,7 +18,7 @@ from tests.support.faults import KUBE_FOR_HOOKS
 from tests.support.rbac import binding, role, rule
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.component_scenario(88)
 async def test_events_report_what_happened_and_only_an_error_is_repeated_after_five_minutes(user) -> None:
     await user.install(config_map("a"))

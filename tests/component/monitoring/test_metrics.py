@@ -24,7 +24,7 @@ MONITORING = REPO_ROOT / "helm/component-operator/monitoring"
 METRICS_PAGE = REPO_ROOT / "docs/reference/component-operator/metrics.md"
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_an_open_question_is_a_metric_although_the_component_is_ready(cluster, user) -> None:
     await user.install(config_map("a"), claim("orders"), claim("logs"))
     assert metric_values(await scrape(cluster, HOOKS), "component_unconfirmed") == [0]
@@ -33,7 +33,7 @@ async def test_an_open_question_is_a_metric_although_the_component_is_ready(clus
     assert metric_values(await scrape(cluster, HOOKS), "component_unconfirmed") == [2]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.prune_automatic
 async def test_data_that_waits_for_a_suspended_component_counts_as_unconfirmed(tmp_path) -> None:
     def repository(*objects, suspend=False):
@@ -47,7 +47,7 @@ async def test_data_that_waits_for_a_suspended_component_counts_as_unconfirmed(t
             assert metric_values(await scrape(team.cluster, HOOKS), "component_unconfirmed", name="shop") == [waiting]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_source_that_has_stopped_delivering_gives_a_warning_and_a_metric() -> None:
     async with running_pipeline(folder("apps", config_map("a"))) as pipeline:
         for is_down in (True, False):

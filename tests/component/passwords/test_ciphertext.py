@@ -41,7 +41,7 @@ async def contents(user: AppUser) -> list[str]:
     return [b64decode(item["data"]["a.yaml"]).decode() for item in found]
 
 
-@pytest.mark.parametrize("way", [pytest.param("generator", marks=pytest.mark.quick), "chart", "data"])
+@pytest.mark.parametrize("way", [pytest.param("generator", marks=pytest.mark.core), "chart", "data"])
 async def test_removing_the_decryption_asks(user, way) -> None:
     files, spec = source(way)
     await user.apply(KEYS)
@@ -54,7 +54,7 @@ async def test_removing_the_decryption_asks(user, way) -> None:
     assert any("ENC[" in text for text in await contents(user))
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_new_ciphertext_needs_no_confirmation_but_a_rollback_to_it_does(user) -> None:
     files, _ = source("chart")
     await user.apply(KEYS)

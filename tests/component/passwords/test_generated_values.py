@@ -53,7 +53,7 @@ async def test_a_value_stays_with_its_key_and_no_other_key_gets_it(user, edit) -
     assert all(after[key] not in before.values() for key in after.keys() - before.keys())
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("is_added", [True, False])
 async def test_the_values_stay_when_a_manifest_begins_or_ceases_to_name_its_namespace(user, is_added) -> None:
     without = loop("word", "other") + keys("word", "other", value=CERTIFICATE_KEY, name="tls")
@@ -62,7 +62,7 @@ async def test_the_values_stay_when_a_manifest_begins_or_ceases_to_name_its_name
     assert after == before
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_value_stays_while_the_text_around_it_changes(user) -> None:
     old = text("url=postgres://shop:{{ randAlpha 9 }}@db", "id={{ uuidv4 }}")
     new = text(
@@ -222,7 +222,7 @@ async def test_a_value_from_a_shared_helper_follows_a_key_in_another_spelling(us
     assert after == {"other": before["other"], "SESSION_KEY": before["session-key"]}
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_service_does_not_get_the_password_of_another_one_with_the_same_user(user) -> None:
     await user.install_files(services("db"))
     before = await data(user)
@@ -248,7 +248,7 @@ async def test_a_wrong_match_stops_the_upgrade(user, monkeypatch) -> None:
     assert await data(user) == before
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("has_moved", [True, False])
 async def test_a_password_that_is_lost_together_with_the_release_returns_or_needs_a_confirmation(
     user, has_moved
@@ -290,7 +290,7 @@ async def test_supplying_a_password_and_reverting_that_needs_no_confirmation(use
     assert words == [words[0], "supplied", words[0]]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_confirmation_does_not_cover_the_next_change(user) -> None:
     await user.install(keys("word"))
     await user.deploy(keys("word", value="randAlpha 10"))
@@ -300,7 +300,7 @@ async def test_a_confirmation_does_not_cover_the_next_change(user) -> None:
     await user.until_status("Error", "the arguments of its random function")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_revert_of_a_longer_password_needs_no_confirmation_after_a_rollback(user) -> None:
     history = {"history": 3, "automatic": False}
     short, long = (keys("admin-password", value=f"randAlpha {length}") + "  user: admin\n" for length in (9, 20))

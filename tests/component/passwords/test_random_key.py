@@ -42,7 +42,7 @@ async def forget_fingerprint(user: AppUser) -> None:
     await user.set_status("Component", "app", keyFingerprint=None)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize(("key", "text"), [(None, "is missing"), (OTHER_KEY, "does not contain the random key")])
 async def test_a_lost_key_stops_a_component_without_a_stored_release_until_it_is_restored(user, key, text) -> None:
     before = await deploy_password(user)

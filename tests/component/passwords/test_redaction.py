@@ -29,7 +29,7 @@ LABEL_TEMPLATE = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n  label
 """A ConfigMap with a label. The API server refuses the invalid value, and quotes it in its error."""
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("name", scenarios.SCENARIOS)
 async def test_errors_about_values_show_no_secret(cluster, user, name) -> None:
     receiver = enable_notifications(cluster)  # records the notifications that the operator sends

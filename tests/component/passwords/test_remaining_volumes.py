@@ -7,7 +7,7 @@ from tests.support.component.rollbacks import claim
 from tests.support.component.scenarios_transitions import stateful_set
 from tests.support.component.user import component
 
-pytestmark = pytest.mark.quick
+pytestmark = pytest.mark.core
 
 
 @pytest.mark.parametrize(

@@ -15,8 +15,6 @@ from hooks.cli.commands.check.encrypted import PLACEHOLDER
 from tests.support.component.user import crd_manifest
 from tests.support.sops import age_key, encrypted
 
-pytestmark = pytest.mark.quick
-
 CHART = {"chart/Chart.yaml": "{apiVersion: v2, name: web, version: 1.0.0}"}
 PASSWORD = "correct-horse-7"
 PIN = 804613
@@ -75,6 +73,7 @@ def config_map(name: str, data: str = "a: b", annotations: str = "{}") -> str:
     return f"apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {name}\n  annotations: {annotations}\ndata:\n{fields}"
 
 
+@pytest.mark.quick
 def test_each_object_names_its_source_and_has_the_namespace_that_it_would_get(print_objects):
     role = manifest("ClusterRole", "reader", "rbac.authorization.k8s.io/v1")
     printed = print_objects(
@@ -101,6 +100,7 @@ def test_each_object_names_its_source_and_has_the_namespace_that_it_would_get(pr
     assert printed.err.splitlines()[-1].startswith("Objects: 6, Components: 2, errors: 0")
 
 
+@pytest.mark.quick
 def test_a_crd_says_that_its_kind_has_no_namespace(print_objects):
     crd = yaml.safe_load(crd_manifest("example.org"))
     crd["spec"]["scope"] = "Cluster"
@@ -109,6 +109,7 @@ def test_a_crd_says_that_its_kind_has_no_namespace(print_objects):
     assert "namespace" not in printed.objects["widget"]["metadata"]
 
 
+@pytest.mark.core
 def test_two_runs_print_the_same_bytes_for_random_values_certificates_and_times(print_objects):
     data = """
 password: {{ randAlphaNum 20 | quote }}
@@ -123,6 +124,7 @@ time: {{ now | date "2006-01-02T15:04:05.000000" | quote }}
     assert first == print_objects(files)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("spec", "expected"),
     [
@@ -140,6 +142,7 @@ def test_the_hooks_that_the_component_would_run_are_printed_once(print_objects, 
     assert printed.out.count("# Source: ") == len(printed.objects)
 
 
+@pytest.mark.quick
 def test_what_is_not_rendered_is_named_and_the_rest_is_printed(print_objects):
     remote = component("remote", "", sourceRef={"httpRepository": {"url": "https://example.org/a.tgz"}})
     files = {"good.yaml": component("good", "good"), "good/a.yaml": config_map("a"), "remote.yaml": remote}
@@ -156,12 +159,14 @@ def test_what_is_not_rendered_is_named_and_the_rest_is_printed(print_objects):
     assert ": error: " in printed.err
 
 
+@pytest.mark.quick
 def test_a_file_as_argument_selects_its_objects(print_objects):
     files = {f"{name}.yaml": component(name, name) for name in "ab"}
     files |= {f"{name}/settings.yaml": config_map(f"of-{name}") for name in "ab"}
     assert set(print_objects(files, "a.yaml").objects) == {"a", "of-a"}
 
 
+@pytest.mark.core
 def test_with_several_clusters_findings_and_objects_name_their_cluster(run_check, print_objects):
     post_build = {"syntax": "Flux", "substituteFrom": [{"kind": "ConfigMap", "name": "cluster"}]}
     files = {
@@ -187,6 +192,7 @@ def assert_no_secret(printed: Printed) -> None:
         assert secret not in printed.out + printed.err
 
 
+@pytest.mark.core
 def test_nothing_is_decrypted_even_with_the_key(print_objects, monkeypatch):
     key = age_key()
     monkeypatch.setenv("SOPS_AGE_KEY", key.private.decode())
@@ -215,6 +221,7 @@ def test_nothing_is_decrypted_even_with_the_key(print_objects, monkeypatch):
     assert print_objects({}).out == printed.out  # without the key
 
 
+@pytest.mark.quick
 def test_a_component_with_an_encrypted_values_secret_is_printed_and_checked_only_with_a_stand_in(print_objects):
     secret = manifest("Secret", "values", stringData={"values.yaml": VALUES})
     files = CHART | {
@@ -248,6 +255,7 @@ READERS = {
 }
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("is_given", [True, False], ids=["passed with -f", "in the repository"])
 @pytest.mark.parametrize("reader", READERS)
 def test_the_output_does_not_depend_on_the_values_of_a_secret(print_objects, reader, is_given):
@@ -268,6 +276,7 @@ def test_the_output_does_not_depend_on_the_values_of_a_secret(print_objects, rea
     assert printed == print_with("another-one", 52)
 
 
+@pytest.mark.quick
 def test_a_lookup_does_not_see_the_value_of_a_secret_that_only_it_reads(print_objects):
     template = config_map("copies", READERS["lookup"][1])
     files = {"app.yaml": component("web", "chart"), "chart/templates/a.yaml": template}
@@ -275,6 +284,7 @@ def test_a_lookup_does_not_see_the_value_of_a_secret_that_only_it_reads(print_ob
     assert print_objects(CHART | files | secret, "-f", "input.txt").objects["copies"]["data"]["plain"] == PLACEHOLDER
 
 
+@pytest.mark.quick
 def test_a_printed_secret_keeps_only_its_keys(print_objects):
     exported = yaml.safe_load(manifest("Secret", "exported", stringData={"a": PASSWORD}, stringdata={"b": PASSWORD}))
     exported["metadata"]["annotations"] = {"kubectl.kubernetes.io/last-applied-configuration": PASSWORD}
@@ -293,10 +303,12 @@ def with_values(template: str) -> dict[str, str]:
     }
 
 
+@pytest.mark.quick
 def test_a_switch_in_a_secret_still_decides_which_objects_exist(print_objects):
     assert "a" in print_objects(with_values("{{ if .Values.enabled }}\n" + config_map("a") + "{{ end }}")).objects
 
 
+@pytest.mark.quick
 def test_a_finding_does_not_quote_the_value_of_a_secret(print_objects):
     printed = print_objects(with_values('{{ fail (printf "%s is too weak" .Values.password) }}'))
     assert "(hidden) is too weak" in printed.err
@@ -306,6 +318,7 @@ def test_a_finding_does_not_quote_the_value_of_a_secret(print_objects):
     assert_no_secret(printed)
 
 
+@pytest.mark.quick
 def test_a_chart_that_refuses_a_placeholder_passes_the_check_but_is_missing(print_objects):
     guard = '{{ if not (contains "-" .Values.password) }}{{ fail "no hyphen" }}{{ end }}\n'
     printed = print_objects(with_values(guard + config_map("a")))

@@ -277,7 +277,7 @@ async def test_a_server_does_not_wait_for_one_that_another_component_removes(mon
         assert "1 to add, 0 to change, 1 to destroy" in report.summary
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.prune_automatic
 async def test_a_plan_says_which_removal_waits_for_a_stuck_object(monkeypatch: pytest.MonkeyPatch) -> None:
     stuck = disk("next", projectReference="missing")
@@ -299,7 +299,7 @@ async def test_a_plan_says_which_removal_waits_for_a_stuck_object(monkeypatch: p
         assert "deletionTimestamp" not in (await user.live("BlockStorage", "former"))["metadata"]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.prune_automatic
 async def test_a_plan_says_that_a_network_waits_with_the_data_that_a_rollback_may_need(monkeypatch) -> None:
     stuck, history = cloud_manifest("ElasticIP", "next", projectReference="missing"), {"history": 3, "automatic": False}
@@ -320,7 +320,7 @@ async def test_a_plan_says_that_a_network_waits_with_the_data_that_a_rollback_ma
             assert "deletionTimestamp" not in (await user.live(kind, "shop"))["metadata"]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_plan_lists_the_source_of_a_kept_backup_that_waits_because_of_the_installations_setting() -> None:
     backup = cloud_manifest("Backup", "copy", {"arubacloud.com/delete-policy": "orphan"}, volumeReference="data")
     async with running_both_operators(prune="confirm-deletion") as platform:

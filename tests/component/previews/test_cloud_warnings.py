@@ -16,7 +16,7 @@ from tests.support.component.user import blueprint, component
 from tests.support.console import open_port
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_rule_from_the_console_is_a_difference_with_and_without_an_api_key(tmp_path, monkeypatch):
     async with running_both_operators() as platform:
         system, file = platform.system, tmp_path / "app.yaml"

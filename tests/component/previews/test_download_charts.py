@@ -128,7 +128,7 @@ def test_check_renders_a_downloaded_chart_and_blames_no_local_file(run_check, re
     assert "cannot download app 3.0.0" in error
 
 
-@pytest.mark.quick
+@pytest.mark.core
 def test_a_download_ends_when_the_index_is_too_large(monkeypatch, tmp_path):
     class LargeIndex(SimpleHTTPRequestHandler):
         def do_GET(self):

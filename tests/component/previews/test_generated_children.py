@@ -9,7 +9,7 @@ from tests.support.component.git_team import child, folder, git_team
 from tests.support.component.rollbacks import claim
 from tests.support.component.user import config_map
 
-pytestmark = [pytest.mark.core, pytest.mark.quick, pytest.mark.prune_automatic]
+pytestmark = [pytest.mark.core, pytest.mark.prune_automatic]
 
 SETTINGS = config_map("settings")
 CHILD = child("NAME", "PATH").replace("  path: PATH", "  path: PATH\n  namespace: NAME")
@@ -76,6 +76,7 @@ async def test_the_files_of_a_new_child_need_not_be_valid_without_a_render(tmp_p
         assert planned == {"root": ["create one"], "one": ["create settings"]}
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("shop", "error"), [("kustomization", "shop"), ("secret", "not base64")])
 async def test_invalid_files_that_no_child_renders_prevent_a_plan(tmp_path, shop, error):
     async with git_team(tmp_path, folder("apps", config_map("parent"))) as team:
@@ -100,6 +101,7 @@ async def test_a_namespace_that_the_same_commit_creates_gets_a_child(tmp_path, p
         assert planned == {"root": ["create one"], "one": ["create settings"]}
 
 
+@pytest.mark.quick
 async def test_a_folder_of_a_child_with_another_source_is_still_loose(tmp_path):
     other = child("other", "shop", sourceRef={"blueprint": {"name": "other"}})
     async with git_team(tmp_path, folder("apps", config_map("parent"))) as team:
@@ -107,6 +109,7 @@ async def test_a_folder_of_a_child_with_another_source_is_still_loose(tmp_path):
         assert [item["name"] for item in json.loads(output.json)["component"]["objects"]] == ["settings"]
 
 
+@pytest.mark.quick
 async def test_the_root_is_planned_although_its_child_renders_its_manifest(tmp_path):
     files = children_for('list "default"', ".", "boot") | folder("boot", child("new", "apps"))
     async with git_team(tmp_path, folder("first", SETTINGS) | folder("apps", config_map("first"))) as team:
@@ -119,6 +122,7 @@ ROOT = {"cluster.yaml": child("root", "apps")}
 SOURCE = source("GitRepository", "repo", url="https://git.example/repo", interval="1m")
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     "files",
     [
@@ -135,12 +139,14 @@ def test_check_reads_the_folder_of_a_generated_child_only_through_it(run_check, 
     assert run_check(files | {"source.yaml": SOURCE}) == ([], [])
 
 
+@pytest.mark.quick
 def test_check_finds_a_mistake_in_the_folder_of_a_generated_child_once(run_check):
     files = ROOT | for_folders("one") | {"shops/one/all.yaml": SETTINGS.replace("kind:", "date: {}\nkind:")}
     errors, _ = run_check(files | {"source.yaml": SOURCE})
     assert [error.partition(":")[0] for error in errors] == ["shops/one/all.yaml"]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     "files",
     [
@@ -154,6 +160,7 @@ def test_check_accepts_a_root_that_applies_its_own_file(run_check, files):
     assert run_check(files) == ([], [])
 
 
+@pytest.mark.quick
 async def test_a_new_folder_may_have_objects_of_any_kind(tmp_path):
     async with git_team(tmp_path, for_folders()) as team:
         files = for_folders("default") | {"shops/default/all.yaml": claim("data")}

@@ -27,7 +27,6 @@ TEMPLATE = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: shown}\ndata: {tex
 
 
 @pytest.mark.core
-@pytest.mark.quick
 async def test_each_level_of_children_is_continued_only_once(tmp_path, monkeypatch):
     names = ["apps", *(f"level-{number}" for number in range(5))]
     files = folder(names[-1], SETTINGS)
@@ -270,7 +269,7 @@ async def test_a_suspended_child_is_named_and_a_broken_root_file_ends_the_plan(t
         assert broken.says("plan: extra.yaml, document 1")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.prune_automatic
 @pytest.mark.parametrize("policy", ["delete", "orphan"])
 async def test_a_namespace_is_planned_after_the_child_that_is_removed_with_it(tmp_path, policy):
@@ -284,7 +283,7 @@ async def test_a_namespace_is_planned_after_the_child_that_is_removed_with_it(tm
         assert (await team.user.get("Namespace", "red") is None) == (policy == "delete")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_child_is_not_planned_with_a_spec_that_a_later_wave_replaces(tmp_path):
     def repository(*settings, **spec):
         late = yaml.safe_load(child("late", **spec))
@@ -300,7 +299,7 @@ async def test_a_child_is_not_planned_with_a_spec_that_a_later_wave_replaces(tmp
         assert await team.user.get("ConfigMap", "added") is None
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_root_takes_its_own_manifest_over_from_a_child(tmp_path):
     root, shop = child("root", "apps"), config_map("shop")
     async with git_team(tmp_path, folder("apps", child("shop")) | folder("shop", shop, root)) as team:
@@ -321,7 +320,7 @@ async def test_a_removed_admission_rule_does_not_wait_for_a_stuck_workload(tmp_p
         assert remarks == {"rule": [], "old": ["waits until Deployment default/web is ready"]}
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize(("change", "waits"), [("nothing", False), ("files", True), ("spec", True), ("mend", False)])
 async def test_a_removal_waits_for_a_stuck_child_only_if_the_commit_changes_that_child(tmp_path, change, waits):
     own, stuck = config_map("own"), deployment("web")
@@ -338,7 +337,7 @@ async def test_a_removal_waits_for_a_stuck_child_only_if_the_commit_changes_that
         assert bool(await team.user.get("ConfigMap", "old")) == waits
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_removal_does_not_wait_for_the_root_that_applies_its_own_manifest(tmp_path):
     kept = child("root", "apps"), deployment("web", ready_after="0s")
     async with git_team(tmp_path, folder("apps", *kept, config_map("old"))) as team:

@@ -21,7 +21,6 @@ from tests.support.component.commands import Commands, fake_host
 from tests.support.component.deploying import deploy, packed_manifests
 from tests.support.component.user import blueprint, component, config_map
 
-pytestmark = pytest.mark.quick
 DISK = "BlockStorage default/data"
 ASKING = {"ARUBA_CONFIRM_DELETION": "true"}
 ONLY_DISKS = {"kinds": ("BlockStorage",)}
@@ -44,6 +43,7 @@ async def apply_and_wait(platform, *manifests):
     await platform.system.until(platform.system.all_active)
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("cause", ["none", "applied by Flux", "variable", "installed setting"])
 async def test_a_plan_says_that_the_operator_asks_before_it_prunes_data(tmp_path, cause):
     volume = yaml.safe_load(disk())
@@ -65,6 +65,7 @@ async def test_a_plan_says_that_the_operator_asks_before_it_prunes_data(tmp_path
     assert text.endswith("1 of 2 objects would be Ready or gone, and 1 only after a confirmation.") == asks
 
 
+@pytest.mark.core
 async def test_a_component_is_ready_only_after_the_answer_to_the_cloud_operator(tmp_path):
     async with running_both_operators(environ=ASKING, **ONLY_DISKS) as platform:
         await platform.deploy(PROJECT, disk())
@@ -77,6 +78,7 @@ async def test_a_component_is_ready_only_after_the_answer_to_the_cloud_operator(
         await platform.system.until_reason("BlockStorage", "data", "ConfirmationRequired")
 
 
+@pytest.mark.core
 async def test_a_plan_expects_no_second_question_after_a_confirmation_on_the_component(tmp_path):
     async with running_both_operators(environ=ASKING, **ONLY_DISKS) as platform:
         await platform.deploy(PROJECT, disk())
@@ -89,6 +91,7 @@ async def test_a_plan_expects_no_second_question_after_a_confirmation_on_the_com
     assert data["risks"] == {"deletesData": [DISK]}
 
 
+@pytest.mark.core
 async def test_remove_expects_no_question_of_the_cloud_operator():
     async with running_both_operators(environ=ASKING, **ONLY_DISKS) as platform:
         await deploy(platform.user, packed_manifests(PROJECT, disk()))
@@ -98,6 +101,7 @@ async def test_remove_expects_no_question_of_the_cloud_operator():
     assert "confirmation" not in text
 
 
+@pytest.mark.quick
 async def test_a_plan_fails_if_a_wanted_object_is_deleted_with_its_owner(tmp_path):
     async with running_both_operators(**ONLY_DISKS) as platform:
         await apply_and_wait(platform, PROJECT, disk())
@@ -108,6 +112,7 @@ async def test_a_plan_fails_if_a_wanted_object_is_deleted_with_its_owner(tmp_pat
     assert f"! {DISK} would be Deleted, not Ready It is deleted together with Project default/shop" in text
 
 
+@pytest.mark.core
 async def test_a_plan_says_that_a_schedule_loses_its_kept_source(tmp_path):
     async with running_both_operators() as platform:
         await apply_and_wait(platform, PROJECT, disk("data", ORPHANED))
@@ -136,6 +141,7 @@ WAITING = (*NETWORK[1:], BOOT_DISK, server())
 APP = (blueprint("app", *WAITING), component("app"))
 
 
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("files", "succeeds"),
     [

@@ -46,7 +46,7 @@ def leaks(values: list[str], *texts: str) -> list[str]:
 LOOKUP = '(lookup "v1" "Secret" "default" "values").data.word | b64dec'
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("word", "spec"),
     [
@@ -85,7 +85,7 @@ async def test_the_old_value_is_hidden_if_the_commit_stops_using_the_secret(user
     assert output.says(f"~ data.color: {'blue' if has_release else '(hidden)'} → green")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_generated_password_is_hidden_in_a_field_that_gets_it(user) -> None:
     await user.install_files(settings("randAlphaNum 20", encodings={"upper": ENCODINGS["upper"]}))
     files = settings("randAlphaNum 20", "green")
@@ -140,7 +140,7 @@ async def test_a_decrypted_value_is_hidden(user) -> None:
     assert output.says("~ data.basic: (hidden) → (hidden) ~ data.color: blue → green")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_value_that_is_decrypted_after_the_build_is_hidden(user) -> None:
     key = age_key()
 
@@ -155,7 +155,7 @@ async def test_a_value_that_is_decrypted_after_the_build_is_hidden(user) -> None
     assert output.says("~ data.color: blue → green ~ data.word: (hidden) → (hidden)")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_preview_of_a_rollback_hides_the_secret_fields_of_both_revisions(user) -> None:
     await user.apply(secret("values", values="word: old-sesame"))
     await user.install_files(settings(".Values.word"), rollback={"history": 3}, **VALUES_FROM)

@@ -69,7 +69,7 @@ def cloud_changes(data):
     return [(item["action"], item["kind"], item.get("afterResume", False)) for item in data["aruba"]["changes"]]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_edit_of_a_suspended_volume_is_a_change_that_waits(new_team):
     async with new_team() as team:
         await team.apply(PROJECT, disk(), disk("other"))
@@ -94,7 +94,7 @@ async def test_a_manifest_that_ends_the_suspension_does_not_wait(new_team):
         assert "resume" not in text
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("may_read_namespace", [True, False])
 async def test_a_suspended_namespace_delays_a_repair_and_a_new_object(new_team, may_read_namespace):
     async with new_team() as team:
@@ -170,7 +170,7 @@ async def test_the_suspended_cloud_objects_of_a_component_are_compared_with_the_
         assert sorted(cloud_changes(data)) == [("add", "SecurityRule", True), ("change", "BlockStorage", True)]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_component_prunes_a_suspended_volume_after_the_resume(new_team):
     async with new_team() as team:
         await team.apply(*app(PROJECT, disk()))
@@ -186,7 +186,7 @@ async def test_a_component_prunes_a_suspended_volume_after_the_resume(new_team):
         assert await team.platform.cloud_kinds() == ["Project"]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_pruning_of_an_observed_volume_remains_blocked(new_team):
     async with new_team() as team:
         await team.apply(*app(PROJECT, disk()))
@@ -196,7 +196,7 @@ async def test_the_pruning_of_an_observed_volume_remains_blocked(new_team):
         assert "BlockStorage default/data is paused" in text
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_component_that_was_suspended_by_hand_stays_suspended_when_its_manifest_is_applied(new_team):
     async with new_team() as team:
         await team.apply(*app(PROJECT, disk()))

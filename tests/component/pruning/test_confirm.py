@@ -21,7 +21,6 @@ pytestmark = pytest.mark.core
 ASKING = {"prune": "confirm-deletion", "environ": {"ARUBA_CONFIRM_DELETION": "true"}, "kinds": ("BlockStorage",)}
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize(("answer", "is_kept"), [("--yes", False), ("--keep", True)])
 async def test_the_answer_to_a_prune_needs_only_the_permission_to_change_the_component(answer, is_kept):
     async with running_components(prune="confirm-data") as cluster:
@@ -47,7 +46,6 @@ async def test_the_answer_to_a_prune_needs_only_the_permission_to_change_the_com
         assert "Nothing waits" in await kubectl("component confirm")
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize(("answer", "is_kept"), [("--yes", False), ("--keep", True)])
 async def test_the_deletion_of_a_component_with_data_deletes_nothing_before_the_answer(answer, is_kept):
     async with running_components(prune="confirm-deletion") as cluster:
@@ -77,7 +75,6 @@ async def test_other_deletions_of_a_component_do_not_ask(setting, annotation, ha
         await user.delete_and_wait("Component", "app")
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize("data_namespace", ["team", "default"])
 async def test_the_deletion_of_a_namespace_asks_only_for_data_outside_it(data_namespace):
     async with running_components(prune="confirm-deletion") as cluster:
@@ -139,7 +136,7 @@ async def test_a_confirmation_that_destroys_no_data_does_not_warn_of_data():
         assert ("destroys no data" in printed, "with all data" in printed) == (True, False)
 
 
-@pytest.mark.parametrize("step", [pytest.param("prune", marks=pytest.mark.quick), "delete", "prune the child"])
+@pytest.mark.parametrize("step", [pytest.param("prune", marks=pytest.mark.core), "delete", "prune the child"])
 async def test_one_confirmation_is_enough_for_both_operators(step):
     async with running_both_operators(**ASKING) as platform:
         user = platform.user
@@ -159,7 +156,6 @@ async def test_one_confirmation_is_enough_for_both_operators(step):
         assert await platform.cloud_kinds() == []
 
 
-@pytest.mark.quick
 async def test_the_cloud_operator_asks_for_a_deletion_that_nobody_has_confirmed_on_the_component():
     async with running_both_operators(**ASKING | {"prune": "automatic"}) as platform:
         await platform.deploy(PROJECT, disk())
@@ -168,7 +164,6 @@ async def test_the_cloud_operator_asks_for_a_deletion_that_nobody_has_confirmed_
         await platform.system.until_reason("BlockStorage", "data", "ConfirmationRequired")
 
 
-@pytest.mark.quick
 async def test_a_confirmation_ends_when_the_manifests_have_the_object_again():
     async with running_components(prune="confirm-data") as cluster:
         user = cluster.user()
@@ -192,7 +187,6 @@ async def test_a_confirmation_ends_when_the_manifests_have_the_object_again():
         await user.until_status("Ready", "need your confirmation")
 
 
-@pytest.mark.quick
 async def test_a_pruning_that_would_be_blocked_is_not_confirmed():
     async with running_both_operators(**ASKING) as platform:
         await platform.deploy(PROJECT, disk())

@@ -22,7 +22,7 @@ from tests.support.component.git_team import child, folder, git_team
 from tests.support.component.rollbacks import claim
 from tests.support.component.user import blueprint, component, config_map
 
-pytestmark = pytest.mark.quick
+pytestmark = pytest.mark.core
 ORPHANED = {"arubacloud.com/delete-policy": "orphan"}
 PROTECTED_PROJECT = cloud_manifest("Project", "shop", PROTECTED)
 

@@ -92,7 +92,6 @@ async def nested_volumes_wait(step):
         yield user
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize("step", ["prune", "delete"])
 async def test_one_answer_names_and_deletes_the_volumes_of_all_depths(step):
     async with nested_volumes_wait(step) as user:
@@ -103,7 +102,6 @@ async def test_one_answer_names_and_deletes_the_volumes_of_all_depths(step):
         assert [await user.get(PVC, name) for name in ("data-db-0", "orders", "thumbnails")] == [None] * 3
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize(("step", "name"), [("prune", "orders"), ("prune", "data-db-0"), ("delete", "data-db-0")])
 async def test_a_volume_that_the_list_omits_costs_a_second_question(step, name, omitted):
     async with nested_volumes_wait(step) as user:
@@ -120,7 +118,6 @@ async def test_a_volume_that_the_list_omits_costs_a_second_question(step, name, 
         await user.until_gone("Component", "shop", within=120)
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize("step", ["prune", "delete"])
 async def test_a_consent_that_is_written_by_hand_covers_everything(step, omitted):
     async with nested_volumes_wait(step) as user:
@@ -190,7 +187,6 @@ async def test_the_second_question_names_a_volume_that_the_user_cannot_read():
         await remote.until_gone(PVC, "data")
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize("place", ["manifests", "child", "by hand"])
 async def test_a_cloud_disk_that_the_list_omits_costs_a_second_question(place, omitted):
     async with running_both_operators(prune="confirm-data", kinds=("BlockStorage",)) as platform:
@@ -212,7 +208,6 @@ async def test_a_cloud_disk_that_the_list_omits_costs_a_second_question(place, o
         await platform.system.until(platform.system.all_gone, within=600)
 
 
-@pytest.mark.quick
 async def test_a_disk_that_was_deleted_earlier_gets_the_list_with_the_consent(omitted):
     async with running_both_operators(**ASKING, kinds=("BlockStorage",)) as platform:
         await platform.deploy(PROJECT, disk(), disk("other"))
@@ -225,7 +220,6 @@ async def test_a_disk_that_was_deleted_earlier_gets_the_list_with_the_consent(om
         assert CONFIRMED_DATA in await platform.annotations("BlockStorage", "data")
 
 
-@pytest.mark.quick
 async def test_data_that_a_remaining_server_uses_is_listed_and_not_confirmed():
     async with running_both_operators(**ASKING, kinds=("CloudServer",)) as platform:
         using = (*NETWORK, BOOT_DISK, server(dataVolumeReferences=[{"name": "ledger"}]))
@@ -240,7 +234,6 @@ async def test_data_that_a_remaining_server_uses_is_listed_and_not_confirmed():
         assert CONFIRM not in await platform.annotations("Component", "app")
 
 
-@pytest.mark.quick
 async def test_a_deletion_that_cannot_start_is_not_confirmed_until_the_obstacle_is_kept():
     async with running_both_operators(**ASKING, kinds=("BlockStorage",)) as platform:
         await platform.user.apply(blueprint("shop", PROJECT, disk("safe", PROTECTED)))
@@ -256,7 +249,6 @@ async def test_a_deletion_that_cannot_start_is_not_confirmed_until_the_obstacle_
         await platform.user.until_gone(PVC, "logs")
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize("kept", ["disk", "project"])
 async def test_nothing_asks_about_a_resource_that_is_kept_anyway(kept):
     async with running_both_operators(**ASKING, kinds=("BlockStorage",)) as platform:
@@ -267,7 +259,6 @@ async def test_nothing_asks_about_a_resource_that_is_kept_anyway(kept):
         assert await platform.cloud_kinds() == ["BlockStorage", "Project"]
 
 
-@pytest.mark.quick
 async def test_a_childs_resources_that_are_kept_are_not_listed():
     async with running_both_operators(**ASKING) as platform:
         await platform.user.apply(blueprint("shop", disk("kept", ORPHAN), disk(), database()))
@@ -280,7 +271,6 @@ async def test_a_childs_resources_that_are_kept_are_not_listed():
         assert [row["name"] for row in await platform.system.resources("BlockStorage")] == ["kept"]
 
 
-@pytest.mark.quick
 async def test_a_service_is_retired_with_one_answer_while_its_last_backup_is_kept():
     async with running_both_operators(**ASKING) as platform:
         backups = (
@@ -316,7 +306,6 @@ async def child_with_last_backup_waits(step):
         yield platform
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize(
     ("step", "lost", "remaining"),
     [("prune", ["cache", "data", "last"], ["last"]), ("delete", ["cache"], ["data", "last"])],
@@ -330,7 +319,6 @@ async def test_confirm_says_whether_the_source_of_a_childs_last_backup_remains(s
         assert await platform.cloud_kinds() == ["Backup", *(["BlockStorage"] if "data" in remaining else []), "Project"]
 
 
-@pytest.mark.quick
 async def test_a_child_whose_only_data_is_the_source_of_its_last_backup_asks():
     async with running_both_operators(prune="", kinds=("Backup",)) as platform:
         backup = cloud_manifest("Backup", "last", ORPHAN, volumeReference="data")
@@ -343,7 +331,6 @@ async def test_a_child_whose_only_data_is_the_source_of_its_last_backup_asks():
         assert await platform.cloud_kinds() == ["Backup", "Project"]
 
 
-@pytest.mark.quick
 async def test_a_consent_that_is_written_by_hand_leaves_the_source_of_a_childs_last_backup():
     async with child_with_last_backup_waits("prune") as platform:
         user = platform.user
@@ -352,7 +339,6 @@ async def test_a_consent_that_is_written_by_hand_leaves_the_source_of_a_childs_l
         assert await platform.cloud_kinds() == ["Backup", "BlockStorage", "Project"]
 
 
-@pytest.mark.quick
 async def test_nothing_asks_about_a_disk_that_was_refused_before_it_got_a_resource():
     async with running_both_operators(**ASKING, kinds=("BlockStorage",)) as platform:
         await platform.user.deploy(PROJECT, disk("lv"))
@@ -361,7 +347,6 @@ async def test_nothing_asks_about_a_disk_that_was_refused_before_it_got_a_resour
         await platform.user.until_gone("BlockStorage", "lv", within=120)
 
 
-@pytest.mark.quick
 async def test_an_obstacle_does_not_hide_the_data_that_is_deleted_with_a_project():
     async with running_both_operators(**ASKING, kinds=("BlockStorage",)) as platform:
         await platform.deploy(SETTINGS, PROJECT)
@@ -373,7 +358,6 @@ async def test_an_obstacle_does_not_hide_the_data_that_is_deleted_with_a_project
         assert names(shown["losses"]) == ["by-hand", "protected", "shop"]
 
 
-@pytest.mark.quick
 async def test_a_kept_project_of_the_parent_does_not_hide_the_disk_of_a_child():
     async with running_both_operators(**ASKING, kinds=("BlockStorage",)) as platform:
         await platform.user.apply(blueprint("shop", disk()))
@@ -385,7 +369,6 @@ async def test_a_kept_project_of_the_parent_does_not_hide_the_disk_of_a_child():
         await platform.user.until_gone("Component", "app", within=900)
 
 
-@pytest.mark.quick
 async def test_nothing_asks_about_a_database_that_its_orphaned_server_keeps():
     async with running_both_operators(**ASKING) as platform:
         await platform.deploy(*NETWORK, dbaas(ORPHAN), database())
@@ -394,7 +377,6 @@ async def test_nothing_asks_about_a_database_that_its_orphaned_server_keeps():
         assert "DBaaSDatabase" in await platform.cloud_kinds()
 
 
-@pytest.mark.quick
 async def test_without_a_question_a_kept_backup_still_keeps_its_source():
     async with running_both_operators(kinds=("Backup",)) as platform:
         await platform.deploy(PROJECT, disk(), cloud_manifest("Backup", "last", ORPHAN, volumeReference="data"))
@@ -402,7 +384,6 @@ async def test_without_a_question_a_kept_backup_still_keeps_its_source():
         await platform.assert_cloud_has_only(["Backup", "BlockStorage", "Project"])
 
 
-@pytest.mark.quick
 async def test_one_printed_command_deletes_all_copies_that_are_in_the_way():
     async with running_both_operators(**ASKING, kinds=("Backup", "Snapshot")) as platform:
         user = platform.user
@@ -421,7 +402,6 @@ async def test_one_printed_command_deletes_all_copies_that_are_in_the_way():
         assert await platform.cloud_kinds() == ["Project"]
 
 
-@pytest.mark.quick
 async def test_one_answer_is_enough_for_an_adopted_project_with_a_disk():
     async with running_both_operators(**ASKING, kinds=("BlockStorage",)) as platform:
         await platform.deploy(SETTINGS, cloud_manifest("Project", "shop", ORPHAN))

@@ -38,7 +38,6 @@ async def question(user, name="app"):
     return [token.partition("@")[0].partition(":")[0] for token in tokens]
 
 
-@pytest.mark.quick
 async def test_a_renamed_volume_waits_while_the_rest_proceeds_and_its_manifest_ends_the_question(user):
     await user.install(BASE, claim("old"), config_map("unused"))
     uid = (await user.live(PVC, "old"))["metadata"]["uid"]
@@ -50,7 +49,6 @@ async def test_a_renamed_volume_waits_while_the_rest_proceeds_and_its_manifest_e
     assert (await user.live(PVC, "old"))["metadata"]["uid"] == uid
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize(
     ("volume", "spec", "asks"),
     [
@@ -68,7 +66,6 @@ async def test_a_written_delete_policy_is_a_consent_unless_the_user_has_chosen_q
     assert (bool(await question(user)), bool(await user.get(PVC, "data"))) == (asks, asks)
 
 
-@pytest.mark.quick
 async def test_a_policy_that_asks_for_confirmations_asks_only_about_a_namespace_with_data(user):
     namespaces = manifest("Namespace", "empty"), manifest("Namespace", "team")
     await user.install(BASE, *namespaces, config_map("c", "empty"), profile="recommended-v1")
@@ -81,7 +78,6 @@ async def test_a_policy_that_asks_for_confirmations_asks_only_about_a_namespace_
     assert await question(user) == ["Namespace/team"]
 
 
-@pytest.mark.quick
 async def test_a_rollback_asks_only_about_a_namespace_with_data_even_if_that_has_a_consent(user):
     await user.install(BASE, rollback={"history": 5})
     await user.install(BASE, manifest("Namespace", "empty"), as_revision=2, rollback={"history": 5})
@@ -96,7 +92,7 @@ async def test_a_rollback_asks_only_about_a_namespace_with_data_even_if_that_has
     assert await question(user) == ["Namespace/team"]
 
 
-@pytest.mark.parametrize("prune", [pytest.param("", marks=pytest.mark.quick), "confirm-deletion"])
+@pytest.mark.parametrize("prune", [pytest.param("", marks=pytest.mark.core), "confirm-deletion"])
 async def test_containers_without_data_are_pruned_without_a_question(prune):
     async with running_components(prune=prune) as cluster:
         user = cluster.user()
@@ -111,7 +107,6 @@ async def test_containers_without_data_are_pruned_without_a_question(prune):
         assert await user.get("ConfigMap", "b") is None
 
 
-@pytest.mark.quick
 async def test_one_question_names_the_data_in_children_namespaces_and_later_waves(user):
     await user.apply(blueprint("child", child("inner")), blueprint("inner", claim("deep")))
     late = widget("late", delete_order=1)
@@ -136,8 +131,8 @@ async def test_one_question_names_the_data_in_children_namespaces_and_later_wave
     [
         (child(metadata=AUTOMATIC), claim("data")),
         (child(deletePolicy="Delete"), claim("data")),
-        pytest.param(child(), claim("data", delete_policy="delete"), marks=pytest.mark.quick),
-        pytest.param(child(), child("inner", AUTOMATIC), marks=pytest.mark.quick),
+        pytest.param(child(), claim("data", delete_policy="delete"), marks=pytest.mark.core),
+        pytest.param(child(), child("inner", AUTOMATIC), marks=pytest.mark.core),
     ],
 )
 async def test_a_consent_inside_a_child_needs_no_question_of_its_parent(user, subject, volume):
@@ -147,7 +142,7 @@ async def test_a_consent_inside_a_child_needs_no_question_of_its_parent(user, su
     assert (await question(user), await user.get(PVC, "data"), await user.get("Component", "child")) == ([], None, None)
 
 
-@pytest.mark.parametrize(("count", "answer"), [pytest.param(30, "--yes", marks=pytest.mark.quick), (30, "--keep")])
+@pytest.mark.parametrize(("count", "answer"), [pytest.param(30, "--yes", marks=pytest.mark.core), (30, "--keep")])
 async def test_one_answer_covers_the_whole_list(user, count, answer):
     await user.install("\n---\n".join([BASE, *(claim(f"uploads-of-the-customer-{index}") for index in range(count))]))
     await user.set_manifests(BASE)
@@ -161,7 +156,6 @@ async def test_one_answer_covers_the_whole_list(user, count, answer):
 # The deletion of a Component
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize(
     ("metadata", "spec", "content", "asks"),
     [
@@ -200,7 +194,6 @@ async def test_undelete_cancels_the_pruning_by_a_tool(user, tmp_path, monkeypatc
     assert await question(user) == ["delete"]
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize("metadata", [BY_FLUX, {}])
 async def test_a_namespace_that_a_tool_may_have_pruned_does_not_take_data_of_other_namespaces_along(user, metadata):
     await user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "team", **metadata}})
@@ -217,7 +210,6 @@ async def test_a_namespace_that_a_tool_may_have_pruned_does_not_take_data_of_oth
 # deploy
 
 
-@pytest.mark.quick
 async def test_deploy_deletes_a_removed_volume_only_with_delete_data(user, capsys):
     assert await deploy(user, packed_manifests(BASE, claim("data"))) == 0
     assert await deploy(user, packed_manifests(BASE)) == 0
@@ -227,7 +219,6 @@ async def test_deploy_deletes_a_removed_volume_only_with_delete_data(user, capsy
     assert (await user.get(PVC, "data"), (await user.status()).get("unconfirmed")) == (None, None)
 
 
-@pytest.mark.quick
 async def test_delete_data_does_not_answer_for_data_that_only_a_lookup_has_removed(user):
     switch = '{{ if lookup "v1" "ConfigMap" "default" "switch" }}\n' + claim("data") + "{{ end }}"
     files = chart(base=BASE, data=switch)
@@ -243,7 +234,6 @@ async def test_delete_data_does_not_answer_for_data_that_only_a_lookup_has_remov
 # Cloud objects
 
 
-@pytest.mark.quick
 async def test_a_project_without_data_is_pruned_without_a_question():
     async with running_both_operators(prune="", kinds=("BlockStorage", "Subnet", "SecurityGroup")) as team:
         await team.deploy(BASE, *NETWORK, disk("scratch", {"arubacloud.com/allow-delete": "scratch"}))
@@ -251,7 +241,6 @@ async def test_a_project_without_data_is_pruned_without_a_question():
         assert (await question(team.user), await team.cloud_kinds()) == ([], [])
 
 
-@pytest.mark.quick
 async def test_a_project_asks_for_a_volume_that_no_manifest_has_named():
     async with running_both_operators(prune="", kinds=("BlockStorage",)) as team:
         await team.deploy(BASE, PROJECT)

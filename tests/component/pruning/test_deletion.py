@@ -19,7 +19,6 @@ SHOP_NAMESPACE = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": 
 REMOVE_FINALIZERS = {"metadata": {"finalizers": None}}
 
 
-@pytest.mark.quick
 @pytest.mark.component_scenario(71)
 async def test_a_foreign_instance_of_a_crd_blocks_the_deletion(user) -> None:
     await foreign_instance(user)  # the scenario: a custom object that the Component does not manage
@@ -34,7 +33,6 @@ async def existing_config_maps(user: User, *names: str) -> list[str]:
     return [name for name in names if await user.get("ConfigMap", name)]
 
 
-@pytest.mark.quick
 @pytest.mark.component_scenario(69)
 async def test_objects_are_deleted_wave_by_wave(user) -> None:
     names = ("first", "second", "third")
@@ -54,7 +52,6 @@ async def test_objects_are_deleted_wave_by_wave(user) -> None:
     await user.until_gone("Component", "app")
 
 
-@pytest.mark.quick
 @pytest.mark.component_scenario(70)
 async def test_a_namespace_is_deleted_after_its_contents(user) -> None:
     namespace = "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}"
@@ -68,7 +65,6 @@ async def test_a_namespace_is_deleted_after_its_contents(user) -> None:
     await user.until_gone("Namespace", "shop")
 
 
-@pytest.mark.quick
 @pytest.mark.component_scenario(72)
 async def test_a_foreign_instance_of_a_crd_does_not_block_an_orphaning_deletion(user) -> None:
     await user.install(crd_manifest(GROUP), config_map("kept"), deletePolicy="Orphan")
@@ -79,7 +75,6 @@ async def test_a_foreign_instance_of_a_crd_does_not_block_an_orphaning_deletion(
     assert await user.get("ConfigMap", "kept")
 
 
-@pytest.mark.quick
 @pytest.mark.component_scenario(73)
 async def test_an_instance_of_an_additional_managed_type_blocks_the_deletion(user) -> None:
     await user.apply(crd_manifest("a.b.x.io", "Deep"), crd_manifest("x.io", "Flat"))
@@ -125,7 +120,6 @@ async def test_a_foreign_finalizer_on_the_component_blocks_the_deletion_of_its_o
     assert await existing_config_maps(user, "one") == []
 
 
-@pytest.mark.quick
 @pytest.mark.component_scenario(78)
 async def test_an_object_that_somebody_else_created_again_is_not_deleted(user) -> None:
     await user.install(config_map("one", delete_order=-1), config_map("last"))
@@ -157,7 +151,6 @@ def component_in_shop(*manifests: str) -> list[Object]:
     return [SHOP_NAMESPACE, *({**each, "metadata": {"name": "app", "namespace": "shop"}} for each in objects)]
 
 
-@pytest.mark.quick
 async def test_the_namespace_of_the_component_is_not_pruned_but_is_deleted_with_it(user) -> None:
     namespace = manifest("Namespace", "shop", delete_policy="delete")  # it is older than the Component
     await user.apply(*component_in_shop(namespace, config_map("inside")))
@@ -182,7 +175,6 @@ async def test_a_deleted_namespace_deletes_the_component_in_it_and_is_recreated_
     assert await user.get("ConfigMap", "outside", namespace="other") is None
 
 
-@pytest.mark.quick
 async def test_an_edited_inventory_neither_loses_an_object_nor_deletes_a_foreign_one(user) -> None:
     await user.apply(config_map("foreign"), blueprint("app", config_map("one")))
     await user.apply(component("app", requeueInterval="10s"))
@@ -195,7 +187,6 @@ async def test_an_edited_inventory_neither_loses_an_object_nor_deletes_a_foreign
     assert await existing_config_maps(user, "one", "foreign") == ["foreign"]
 
 
-@pytest.mark.quick
 async def test_the_namespace_and_the_crd_of_a_kept_object_are_kept_too(user) -> None:
     namespace = "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}"
     kept = config_map("data", "shop", delete_policy="orphan"), custom_object(GROUP, "kept", delete_policy="orphan")

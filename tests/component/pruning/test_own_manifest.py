@@ -9,7 +9,7 @@ from tests.support.component.rollbacks import claim
 from tests.support.component.upgrades import PVC
 from tests.support.component.user import config_map
 
-pytestmark = [pytest.mark.core, pytest.mark.quick, pytest.mark.prune_automatic]
+pytestmark = [pytest.mark.core, pytest.mark.prune_automatic]
 
 
 def repository(holder, *own):

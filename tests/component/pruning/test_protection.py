@@ -46,7 +46,6 @@ async def test_an_orphan_or_keep_annotation_that_was_set_by_hand_survives_update
     assert await user.live("ConfigMap", "data") == live
 
 
-@pytest.mark.quick
 async def test_an_adopted_namespace_is_kept_when_the_manifests_drop_it_a_second_time(user) -> None:
     await deploy(user, "app", config_map("data"))
     await user.apply(namespace("shop"))

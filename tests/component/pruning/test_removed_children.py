@@ -14,7 +14,7 @@ from tests.support.component.upgrades import PVC
 from tests.support.component.user import blueprint, component, config_map
 from tests.support.rbac import bare_object, binding, role, rule
 
-pytestmark = [pytest.mark.core, pytest.mark.quick]
+pytestmark = pytest.mark.core
 OWN = config_map("own")
 RED = json.dumps({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "red"}})
 NEEDS = (("Blueprint", "shop"), ("ServiceAccount", "deployer"), ("Role", "deployer"), ("RoleBinding", "deployer"))
@@ -130,6 +130,7 @@ async def test_a_confirmed_namespace_is_deleted_after_the_child_that_was_removed
         await user.until_gone("Namespace", "red")
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("step", ["prune", "delete"])
 @pytest.mark.prune_automatic
 async def test_a_child_deletes_its_objects_before_it_loses_its_permissions(step):

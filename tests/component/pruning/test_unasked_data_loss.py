@@ -79,7 +79,7 @@ async def test_an_owner_is_not_pruned_with_a_claim_that_is_kept_or_still_in_the_
 
 
 @pytest.mark.parametrize(
-    "looked_up", [pytest.param((PVC, "data"), marks=pytest.mark.quick), ("ConfigMap", "once")], ids=[PVC, "ConfigMap"]
+    "looked_up", [pytest.param((PVC, "data"), marks=pytest.mark.core), ("ConfigMap", "once")], ids=[PVC, "ConfigMap"]
 )
 @pytest.mark.prune_automatic
 async def test_an_object_that_is_created_once_is_kept_until_its_template_is_removed(user, looked_up) -> None:
@@ -101,7 +101,7 @@ async def test_an_object_that_is_created_once_is_kept_until_its_template_is_remo
     await user.until_gone(PVC, "data")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_rollback_and_its_end_do_not_delete_data_that_only_a_lookup_has_removed(user) -> None:
     files = chart(a=config_map("a", text="v{{ .Values.n }}"), data=unless_exists("Secret", "switch", claim("data")))
     await user.install_files(files, values={"n": 1}, **WITH_QUICK_ROLLBACK)
@@ -190,7 +190,7 @@ async def test_data_that_leaves_the_manifests_without_an_edit_waits_for_consent(
     await user.until_gone(PVC, "data")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_rollback_deletes_no_newer_data_without_consent(user) -> None:
     await deploy(user, "app", stateful_set("db", replicas=1, whenScaled="Delete"), **WITH_QUICK_ROLLBACK)
     newer = claim("uploads"), stateful_set("cache"), stateful_set("queue", whenDeleted="Delete")

@@ -24,7 +24,7 @@ NEW_VERSION = {
 }
 
 
-@pytest.mark.parametrize("held_back", [pytest.param(False, marks=pytest.mark.quick), True])
+@pytest.mark.parametrize("held_back", [pytest.param(False, marks=pytest.mark.core), True])
 async def test_a_child_never_applies_the_new_files_with_its_old_values(held_back):
     async with running_pipeline(FILES) as pipeline:
         gate = {"apps/first.yaml": deployment("first", ready_after="50s", apply_order=-1)} if held_back else {}

@@ -47,7 +47,7 @@ async def test_a_dependency_with_the_same_source_is_upgraded_first(user) -> None
     await user.until_live("ConfigMap", "b", lambda live: live["data"]["text"] == "new", within=1)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("depender_change", ["deleted", "edited"])
 @pytest.mark.component_scenario(81)
 async def test_a_dependency_is_deleted_after_its_depender(cluster, user, depender_change) -> None:

@@ -49,7 +49,7 @@ async def test_why_finds_an_aborted_rollout_and_the_choice_makes_it_an_error_unt
     assert "Problems below it" not in await kubectl("component why app")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_by_default_a_failure_is_an_error_until_it_ends_and_starts_no_operation(user) -> None:
     await install_rollout(user, rollback={"history": 2}, timeout="20s")
     before = await user.status()
@@ -67,7 +67,7 @@ async def test_by_default_a_failure_is_an_error_until_it_ends_and_starts_no_oper
     assert (after["operation"], after["history"]) == (before["operation"], before["history"])
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_by_default_a_failure_holds_back_no_wave_and_no_pruning_and_is_not_rolled_back(user) -> None:
     def sealed(version: int) -> str:
         return manifest("SealedSecret", "login", "bitnami.com/v1", {"version": version})
@@ -135,7 +135,7 @@ async def test_deploy_fails_at_once_and_a_hotfix_passes(user) -> None:
     assert await run("app:3", "Healthy") == 0
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_hotfix_passes_although_the_status_has_no_generation(user) -> None:
     def database(size: int) -> str:
         return manifest("Cluster", "db", "postgresql.cnpg.io/v1", {"instances": size})

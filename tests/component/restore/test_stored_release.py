@@ -231,7 +231,7 @@ async def test_a_plain_restore_changes_nothing_and_runs_nothing(has_key) -> None
         runs.close()
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_restore_finds_a_workload_that_an_interrupted_pass_takes_over_between_two_reads() -> None:
     async with running_components() as old:
         await old.user().install_files(full_chart(1))

@@ -142,7 +142,7 @@ async def test_a_reverted_removal_of_a_child_keeps_its_volume_until_it_is_undele
         assert BACK_IN_SOURCE not in await platform.annotations("Component", "shop")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.prune_automatic
 async def test_a_mounted_claim_is_not_deleted_so_that_a_revert_keeps_it(user):
     database = workload("db", pod_mounting("data"))

@@ -84,7 +84,7 @@ async def test_a_rolled_back_upgrade_is_retried_only_after_a_relevant_change_or_
     await until_rolled_back(user)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_failed_hook_is_tried_again_and_the_old_chart_runs_its_rollback_hooks(user, runs) -> None:
     def files(text: str) -> Object:
         return chart(
@@ -113,7 +113,7 @@ async def test_a_namespace_that_is_missing_for_a_short_time_does_not_fail_the_up
     await user.until_ready(revision=2)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_an_upgrade_does_not_time_out_while_the_operator_cannot_read_the_component(cluster, user) -> None:
     await deploy_versions(user, count=1, timeout="60s")
     await user.set_manifests(deployment("new", ready_after="10s"), deployment("next", ready_after="50s", apply_order=1))
@@ -134,7 +134,7 @@ async def test_a_broken_version_after_an_unfinished_one_is_rolled_back_too(user)
     assert await config_map_text(user) == "1"
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("spec", [{"rollback": {"history": 3, "automatic": False}}, {}])
 async def test_nothing_is_rolled_back_without_history_or_with_automatic_false(user, spec) -> None:
     await user.install(*version_manifests("1"), timeout="20s", **spec)
@@ -228,7 +228,7 @@ async def test_a_rollback_request_on_a_new_component_is_ignored(user) -> None:
     await user.until_ready(within=0)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_corrupted_history_secret_is_never_applied_and_is_written_again(user) -> None:
     async def corrupt_history() -> None:
         name = (await user.status())["history"][-1]["secret"]
@@ -381,7 +381,7 @@ async def test_the_command_rolls_back_to_the_revision_in_use_and_not_to_an_aband
     assert await config_map_text(user) == "1"
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_an_upgrade_that_has_changed_nothing_continues_when_its_ownership_conflict_ends(user) -> None:
     await user.apply(blueprint("other", config_map("theirs")), component("other"))
     moved_away = config_map("gone", moved="true")  # a placeholder for an object that another Component has now
@@ -393,7 +393,7 @@ async def test_an_upgrade_that_has_changed_nothing_continues_when_its_ownership_
     await user.until_ready(revision=2, within=ROLLBACK_TIMEOUT)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_confirmation_or_a_suspension_by_kubectl_apply_does_not_retry_a_failed_upgrade(user) -> None:
     await deploy_versions(user, count=1)
     await user.set_manifests(*version_manifests("2", takes="never"))
@@ -408,7 +408,7 @@ async def test_a_confirmation_or_a_suspension_by_kubectl_apply_does_not_retry_a_
     assert (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"] == resource_version
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_rollback_hook_that_fails_says_how_to_go_on(user, runs) -> None:
     def files(text: str, takes: str) -> Object:
         return chart(
@@ -476,7 +476,7 @@ async def test_a_deletion_removes_an_unlisted_history_secret_and_keeps_a_secret_
     assert (await history_secrets(user), bool(await user.get("Secret", name))) == ([], True)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_no_rollback_follows_a_first_installation_a_later_outage_or_an_upgrade_without_history(user) -> None:
     await user.deploy(*version_manifests("1", takes="never"), rollback={"history": 3, "retries": 1}, timeout="5s")
     await asyncio.sleep(60)
@@ -504,7 +504,7 @@ async def test_an_upgrade_whose_permissions_are_corrected_gets_its_full_timeout(
     await user.until_ready(revision=2, within=600)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_an_upgrade_in_which_only_a_hook_has_run_is_undone(user, runs) -> None:
     def files(takes: str) -> Object:
         up, down = hook_job("up", "pre-upgrade", takes=takes), hook_job("down", "pre-rollback")

@@ -119,7 +119,7 @@ async def test_withdrawing_a_rollback_prunes_a_pvc_that_it_brought_back_only_aft
     await user.until_gone(PVC, "files")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_rollback_keeps_the_secret_of_the_data_that_it_keeps(user) -> None:
     await user.install(config_map("a"), rollback={"history": 3})
     await user.set_manifests(config_map("a"), config_map("db"), claim("db"), manifest("Secret", "db"))

@@ -11,8 +11,6 @@ from tests.support.component.runs import hook_job
 from tests.support.component.user import blueprint, component, config_map
 from tests.support.rendering import chart
 
-pytestmark = pytest.mark.quick
-
 HISTORY = {"rollback": {"history": 5, "automatic": False}}
 
 
@@ -72,6 +70,7 @@ async def suspended_after_missing_source(user) -> str:
     return "spec.suspend"
 
 
+@pytest.mark.core
 @pytest.mark.parametrize(
     "fail",
     [
@@ -93,6 +92,7 @@ async def test_a_change_that_has_written_nothing_is_not_rolled_back_by_default(u
     assert await config_map_text(user) == "1"
 
 
+@pytest.mark.quick
 async def test_without_an_earlier_revision_none_is_advised(user) -> None:
     kubectl = await install_versions(user, count=1)
     await template_error(user)
@@ -101,6 +101,7 @@ async def test_without_an_earlier_revision_none_is_advised(user) -> None:
     assert "--to-revision" not in str(raised.value.message)
 
 
+@pytest.mark.quick
 async def test_a_failed_fix_after_a_rollback_does_not_lead_further_back(user) -> None:
     kubectl = await install_versions(user, count=3)
     await kubectl("component rollback app")
@@ -110,6 +111,7 @@ async def test_a_failed_fix_after_a_rollback_does_not_lead_further_back(user) ->
         await kubectl("component rollback app")
 
 
+@pytest.mark.quick
 async def test_a_failed_pre_upgrade_hook_is_rolled_back_to_the_revision_in_use_as_why_advises(user) -> None:
     for number in (1, 2):
         await user.install_files(chart(a=config_map("a", text=str(number))), as_revision=number, **HISTORY)
@@ -121,6 +123,7 @@ async def test_a_failed_pre_upgrade_hook_is_rolled_back_to_the_revision_in_use_a
     assert "Rolled back to revision 2" in await kubectl("component rollback app")
 
 
+@pytest.mark.core
 async def test_a_template_error_after_a_change_that_has_written_is_rolled_back(user) -> None:
     kubectl = await install_versions(user)
     await user.set_manifests(config_map("a", text="3"), deployment("web", ready_after="never"))
@@ -130,6 +133,7 @@ async def test_a_template_error_after_a_change_that_has_written_is_rolled_back(u
     assert await config_map_text(user) == "2"
 
 
+@pytest.mark.core
 async def test_an_outage_of_the_source_is_no_failed_change(user) -> None:
     kubectl = await install_versions(user, count=3)
     await user.patch("Blueprint", "app", {"metadata": {"finalizers": None}})
@@ -140,12 +144,14 @@ async def test_an_outage_of_the_source_is_no_failed_change(user) -> None:
         assert await config_map_text(user) == text
 
 
+@pytest.mark.quick
 async def test_a_suspension_is_no_failed_change(user) -> None:
     kubectl = await install_versions(user)
     await suspend(user)
     assert "A rollback to revision 1" in await kubectl("component rollback app --dry-run")
 
 
+@pytest.mark.quick
 async def test_a_dependency_that_fails_later_is_no_failed_change(user) -> None:
     await user.apply(blueprint("base", config_map("base")), component("base"))
     kubectl = await install_versions(user, dependencies=[{"name": "base"}], requeueInterval="20s")
@@ -154,6 +160,7 @@ async def test_a_dependency_that_fails_later_is_no_failed_change(user) -> None:
     assert "A rollback to revision 1" in await kubectl("component rollback app --dry-run")
 
 
+@pytest.mark.quick
 async def test_a_revision_that_breaks_later_is_rolled_back_also_after_an_edit_of_the_spec(user) -> None:
     kubectl = await install_versions(user, deployment("web", ready_after="0s"))
     await user.annotate("Deployment", "web", {"simulated/ready-after": "never"})
@@ -163,6 +170,7 @@ async def test_a_revision_that_breaks_later_is_rolled_back_also_after_an_edit_of
     assert "A rollback to revision 1" in await kubectl("component rollback app --dry-run")
 
 
+@pytest.mark.quick
 async def test_an_upgrade_that_has_only_dropped_an_object_so_far_is_rolled_back(user) -> None:
     """The operator waits for the Deployment before it prunes, and the rollback keeps the ConfigMap."""
     web = deployment("web", ready_after="0s", apply_order=-1)

@@ -15,8 +15,6 @@ from tests.support.component.user import User, blueprint, component, config_map,
 from tests.support.faults import inject, matching, respond_with_status
 from tests.support.rbac import binding, role, rule
 
-pytestmark = pytest.mark.quick
-
 HISTORY = {"rollback": {"history": 3, "automatic": False}}
 READ_COMPONENTS = rule("components blueprints blueprintversions", "get list", "core.cs.sap.com")
 EDIT_COMPONENTS = rule("components blueprints blueprintversions", group="core.cs.sap.com")
@@ -73,11 +71,13 @@ async def preview(kubectl: Commands, code: int = 0) -> str:
     return " ".join((await kubectl("component rollback app --dry-run", code)).split())
 
 
+@pytest.mark.quick
 async def test_without_the_permission_to_read_secrets_nothing_is_shown(cluster, user) -> None:
     await upgrade(user)
     assert "cannot be shown" in await preview(await commands_of(cluster, "view", READ_COMPONENTS), code=1)
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("spec", [{}, {"serviceAccountName": "deployer"}])
 @pytest.mark.prune_automatic
 async def test_a_read_only_user_sees_all_changes(cluster, user, spec) -> None:
@@ -91,6 +91,7 @@ async def test_a_read_only_user_sees_all_changes(cluster, user, spec) -> None:
     assert "the rollback would finish" in text
 
 
+@pytest.mark.quick
 @pytest.mark.prune_automatic
 async def test_a_team_member_previews_as_the_service_account(cluster, user) -> None:
     await user.apply(binding("deployer", "default", "admin"))
@@ -102,6 +103,7 @@ async def test_a_team_member_previews_as_the_service_account(cluster, user) -> N
     assert "not checked" not in text
 
 
+@pytest.mark.core
 async def test_a_missing_permission_of_the_service_account_stops_the_rollback(cluster, user) -> None:
     await user.apply(binding("deployer", "default", "admin"))
     await upgrade(user, serviceAccountName="deployer")
@@ -111,6 +113,7 @@ async def test_a_missing_permission_of_the_service_account_stops_the_rollback(cl
     assert "the rollback would not finish" in text
 
 
+@pytest.mark.core
 @pytest.mark.prune_automatic
 async def test_objects_that_the_user_may_not_read_are_unknown_and_do_not_prevent_the_rollback(cluster, user) -> None:
     same = role_text("same", "get")
@@ -128,6 +131,7 @@ async def test_objects_that_the_user_may_not_read_are_unknown_and_do_not_prevent
     assert await config_map_text(user) == "old"
 
 
+@pytest.mark.core
 async def test_a_child_whose_objects_the_user_may_not_read_is_unknown(cluster, user) -> None:
     def child(verb: str) -> tuple[str, ...]:
         return yaml.safe_dump(blueprint("child", role_text("reader", verb))), yaml.safe_dump(component("child"))
@@ -138,6 +142,7 @@ async def test_a_child_whose_objects_the_user_may_not_read_is_unknown(cluster, u
     assert "Would stop" not in text
 
 
+@pytest.mark.quick
 @pytest.mark.prune_automatic
 async def test_without_access_to_the_other_cluster_the_preview_still_warns_of_an_empty_volume(cluster, user) -> None:
     cluster.net.hosts["far.test"] = KubernetesApi(cluster.clock, seeded_random(2)).app
@@ -149,6 +154,7 @@ async def test_without_access_to_the_other_cluster_the_preview_still_warns_of_an
     assert "also has PersistentVolumeClaim default/old: if it is created again, it comes back EMPTY" in text
 
 
+@pytest.mark.core
 @pytest.mark.prune_automatic
 async def test_the_preview_needs_neither_the_source_nor_a_dependency_nor_the_end_of_a_suspension(cluster, user) -> None:
     await user.apply(blueprint("base", config_map("base")), component("base"))
@@ -162,6 +168,7 @@ async def test_the_preview_needs_neither_the_source_nor_a_dependency_nor_the_end
     assert "the rollback would finish" in text
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("ready_after", ["0s", "never"])
 async def test_the_preview_hides_the_secret_values_of_both_versions(user, ready_after) -> None:
     await user.apply(secret("values", values="word: the-first-word"))
@@ -178,6 +185,7 @@ async def test_the_preview_hides_the_secret_values_of_both_versions(user, ready_
     assert "-word" not in text
 
 
+@pytest.mark.quick
 async def test_a_read_only_user_sees_that_a_shared_crd_is_kept(cluster, user) -> None:
     await upgrade(user, new=(crd_manifest("example.org", "Gadget"),))
     await user.annotate("CustomResourceDefinition", "gadgets.example.org", {f"{SHARED_WITH_PREFIX}x": "c/default/x"})
@@ -187,6 +195,7 @@ async def test_a_read_only_user_sees_that_a_shared_crd_is_kept(cluster, user) ->
     assert "the rollback would finish" in text
 
 
+@pytest.mark.quick
 async def test_a_refusal_that_is_not_about_permissions_stops_the_rollback(cluster, user) -> None:
     await upgrade(user)
     kubectl = await commands_of(cluster, "edit", EDIT_COMPONENTS)
@@ -196,6 +205,7 @@ async def test_a_refusal_that_is_not_about_permissions_stops_the_rollback(cluste
     assert "the manifests no longer have" in text
 
 
+@pytest.mark.core
 async def test_a_rollback_is_requested_although_this_machine_cannot_make_a_plan(user) -> None:
     await upgrade(user)
     kubectl = Commands(user, fake_host(environ={"COMPONENT_PRUNE": "wrong"}))
@@ -204,6 +214,7 @@ async def test_a_rollback_is_requested_although_this_machine_cannot_make_a_plan(
     assert await config_map_text(user) == "old"
 
 
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("method", "path"), [("DELETE", "/configmaps/added"), ("PATCH", "/customresourcedefinitions/gadgets")]
 )
@@ -214,6 +225,7 @@ async def test_a_removal_that_admission_refuses_is_not_shown_as_done(cluster, us
     assert "the rollback would not finish" in await preview(Commands(user, fake_host()))
 
 
+@pytest.mark.quick
 async def test_a_revision_in_the_place_where_helm_takes_it_gets_a_pointer_to_the_option(user) -> None:
     output = await Commands(user).run("component rollback app 2 --dry-run")
     assert "--to-revision 2" in output.stderr

@@ -45,7 +45,7 @@ async def data_of(user, name: str, namespace: str = "default") -> dict[str, str]
     return {key: b64decode(text).decode() for key, text in (await user.live("Secret", name, namespace))["data"].items()}
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_requested_rollback_keeps_the_password_in_all_forms_and_undoes_the_rest(user) -> None:
     await user.apply(secret("values", values="{password: old-sesame, host: old-host}"))
     await user.install_files(chart_of(LOGIN, HOOK), valuesFrom=[{"name": "values"}], **WITH_QUICK_ROLLBACK)
@@ -65,7 +65,7 @@ async def test_a_requested_rollback_keeps_the_password_in_all_forms_and_undoes_t
     assert await data_of(user, "login") == expected
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_rotated_password_does_not_end_a_requested_rollback_but_another_value_does(user) -> None:
     await user.apply(secret("values", values="{password: first-sesame, host: db}"))
     versions = [chart_of(LOGIN, config_map("page", text=text)) for text in ("good", "bad")]
@@ -86,7 +86,7 @@ async def test_a_rotated_password_does_not_end_a_requested_rollback_but_another_
         assert (await user.live("ConfigMap", "page"))["data"] == {"text": page}
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_rollback_keeps_a_password_that_has_moved_to_a_secret_since(user) -> None:
     await user.install_files(chart_of(LOGIN), values={"password": "old-sesame", "host": "db"}, **WITH_QUICK_ROLLBACK)
     await user.apply(secret("values", values="password: new-example"))
@@ -109,7 +109,7 @@ stringData:
 """
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_rollback_keeps_a_connection_string_and_names_each_key_with_an_older_value(user) -> None:
     url = "jdbc:mysql://db/shop?user=shop&password={}".format
     await user.apply(secret("values", values=f"{{version: one, jdbc: '{url('old-sesame')}', pin: 1}}"))
@@ -156,7 +156,7 @@ async def install_two_revisions(user) -> None:
     await user.until_ready(2)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_secrets_of_another_namespace_are_stored_encrypted_and_still_work(user) -> None:
     await install_two_revisions(user)
     assert "sesame" not in await readable_text(user)

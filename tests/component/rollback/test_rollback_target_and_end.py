@@ -182,7 +182,7 @@ async def test_any_commit_ends_a_rollback_that_was_requested_after_the_revert(us
     await user.until_status("Ready", within=0)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_revert_of_a_template_error_ends_a_rollback_to_the_running_revision(user) -> None:
     await user.install_files(release("good"), **MANUAL)
     await commit(user, release("{{ broken"))
@@ -191,7 +191,7 @@ async def test_the_revert_of_a_template_error_ends_a_rollback_to_the_running_rev
     await user.until_status("Ready", within=0)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_an_automatic_rollback_is_announced_and_begins_on_time(user) -> None:
     spec = {"rollback": {"history": 3}}
     await user.install_files(release("good"), **spec)
@@ -268,7 +268,7 @@ async def test_a_finished_rollback_stays_finished_and_reports_a_lasting_outage_a
     assert (await user.live("Component", "app"))["metadata"]["resourceVersion"] == version
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_command_does_not_wait_for_an_object_that_was_broken_before(user) -> None:
     other = deployment("other")
     await user.deploy(config_map("a", text="good"), other, **MANUAL)

@@ -43,7 +43,7 @@ async def install_damaged(user, *others: str, **spec) -> None:
     await user.install(LOGIN, *others, as_revision=2, **spec)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_damaged_text_is_never_written_or_quoted_and_real_templates_and_variables_work(user) -> None:
     cases = {
         "url": (config_map("a", text="postgres://{{ .username }}:{{ .password }}@db"), {}),
@@ -91,7 +91,7 @@ async def test_nothing_of_a_refused_commit_is_written_or_pruned(user) -> None:
     assert await user.get("ConfigMap", "new") is None
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_an_applied_object_is_kept_and_repaired_until_its_content_would_change(user) -> None:
     await install_damaged(user)
     status = await user.status()
@@ -162,7 +162,7 @@ async def test_a_rollback_keeps_the_object_and_a_damaged_commit_does_not_end_it(
     await user.until_status("Ready", WARNING)
 
 
-@pytest.mark.parametrize("has_objects", [True, pytest.param(False, marks=pytest.mark.quick)])
+@pytest.mark.parametrize("has_objects", [True, pytest.param(False, marks=pytest.mark.core)])
 async def test_a_restore_brings_the_object_back(has_objects) -> None:
     async with running_components() as cluster:
         await install_damaged(cluster.user())
@@ -198,7 +198,7 @@ async def test_a_damaged_helm_hook_stops_the_release_but_a_missing_value_of_a_ch
     assert await config_map_text(user) == "a"
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_helm_hook_that_has_run_with_the_text_runs_again(user) -> None:
     def files(script: str, version: str):
         events = {"hook": "pre-install,pre-upgrade", "hook_delete_policy": "hook-succeeded"}

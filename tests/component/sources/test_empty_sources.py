@@ -50,7 +50,7 @@ def test_templates_that_are_switched_off_are_not_blank(name: str) -> None:
     assert (result.fault, result.objects, result.blank) == ("", [], False)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_an_emptied_source_needs_a_confirmation_each_time(user) -> None:
     for _ in range(2):
         await user.deploy(config_map("data"))
@@ -91,7 +91,7 @@ MANIFEST_AS_JSON = '{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name
 JSONNET = {"app/main.jsonnet": "{apiVersion: 'v1', kind: 'ConfigMap', metadata: {name: 'app'}}"}
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("files", "unread"),
     [
@@ -154,7 +154,7 @@ async def test_plan_reports_a_new_folder_without_manifests(tmp_path) -> None:
         assert (output.code, output.says("has no manifest, only main.jsonnet")) == (1, True)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_manifest_that_the_syntax_of_flux_would_skip_stops_the_release(user) -> None:
     files = {"a.json": MANIFEST_AS_JSON, "b.yaml": config_map("other"), "package.json": "{}"}
     await user.install_files(files)
@@ -165,7 +165,7 @@ async def test_a_manifest_that_the_syntax_of_flux_would_skip_stops_the_release(u
     await user.until_status("Ready")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_running_component_with_a_skipped_manifest_is_ready_until_its_next_change(user) -> None:
     files = {"a.json": MANIFEST_AS_JSON, "b.yaml": config_map("other")}
     spec = {"postBuild": {"syntax": "Flux"}}

@@ -17,8 +17,6 @@ from tests.support.component.user import component, config_map, crd_manifest
 from tests.support.rendering import chart, in_folder
 from tests.support.types import MERGE_PATCH_HEADERS
 
-pytestmark = pytest.mark.quick
-
 CHART = in_folder("shop", chart("shop", a=config_map("shop", text="{{ .Values.text }}")))
 SPEC = {"sourceRef": {"fluxExternalArtifact": {"name": "shop"}}, "path": "shop", "valuesFiles": ["production.yaml"]}
 GENERATOR = {
@@ -76,6 +74,7 @@ async def applied_text(user):
     return (await user.live("ConfigMap", "shop"))["data"]["text"]
 
 
+@pytest.mark.quick
 async def test_a_new_artifact_wakes_its_component():
     async with running_shop() as pipeline:
         assert await applied_text(pipeline.user) == "one"
@@ -85,6 +84,7 @@ async def test_a_new_artifact_wakes_its_component():
         assert "[latest@sha256:" in await pipeline.run("component tree shop")
 
 
+@pytest.mark.core
 async def test_a_bucket_still_wakes_its_component_although_the_crd_cannot_select_it():
     async with running_shop() as pipeline:
         for text in ("one", "two"):
@@ -96,12 +96,14 @@ async def test_a_bucket_still_wakes_its_component_although_the_crd_cannot_select
             await asyncio.sleep(60)
 
 
+@pytest.mark.quick
 async def test_an_artifact_in_the_folder_of_another_source_is_refused():
     async with running_shop() as pipeline:
         await generate(pipeline.flux, "text: two", place="externalartifact/other/shop")
         await pipeline.user.until_state("Error", "shop", "is not in the folder of this source")
 
 
+@pytest.mark.quick
 async def test_an_older_flux_is_named_and_the_component_continues_after_its_upgrade():
     async with running_components() as cluster:
         user = cluster.user()
@@ -113,6 +115,7 @@ async def test_an_older_flux_is_named_and_the_component_continues_after_its_upgr
         await user.until_state("Ready", "shop")
 
 
+@pytest.mark.core
 async def test_reconcile_fetches_git_and_then_asks_the_generator():
     async def answer_request():
         annotations = {}
@@ -134,6 +137,7 @@ async def test_reconcile_fetches_git_and_then_asks_the_generator():
         assert FETCH_REQUEST not in await annotations_of("ExternalArtifact")
 
 
+@pytest.mark.core
 async def test_why_finds_the_failing_repository_behind_a_ready_artifact():
     async with running_shop() as pipeline:
         assert await pipeline.run.root_causes("component why shop") == {}
@@ -142,6 +146,7 @@ async def test_why_finds_the_failing_repository_behind_a_ready_artifact():
         assert list(await pipeline.run.root_causes("component why shop")) == ["GitRepository/repo"]
 
 
+@pytest.mark.core
 async def test_plan_does_not_take_the_checkout_for_the_artifact(tmp_path):
     files = folder("apps", config_map("a")) | {"shop/notes.md": "Not the chart"}
     async with git_team(tmp_path, files) as team:
@@ -150,6 +155,7 @@ async def test_plan_does_not_take_the_checkout_for_the_artifact(tmp_path):
         assert output.says("Flux builds ExternalArtifact default/shop from this commit"), output.text
 
 
+@pytest.mark.core
 async def test_plan_knows_that_a_new_generator_creates_the_artifact(tmp_path):
     async with git_team(tmp_path, folder("apps", config_map("a"))) as team:
         await team.user.install_crd(crd_manifest(GENERATOR_GROUP, "ArtifactGenerator"))
@@ -157,6 +163,7 @@ async def test_plan_knows_that_a_new_generator_creates_the_artifact(tmp_path):
         assert output.says("comes from ArtifactGenerator default/shop, which is new"), output.text
 
 
+@pytest.mark.quick
 def test_check_neither_renders_a_folder_of_the_same_name_nor_misses_the_generated_source(run_check):
     files = {"a.yaml": child("shop", **SPEC), "b.yaml": yaml.safe_dump(GENERATOR), "shop/notes.md": "Not the chart"}
     errors, unchecked = run_check(files)

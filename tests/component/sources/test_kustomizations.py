@@ -131,7 +131,7 @@ async def test_images_and_patches_are_applied_after_variables_are_substituted(us
     assert (spec["replicas"], spec["template"]["spec"]["containers"][0]["image"]) == (3, "example.org/app:2")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.component_scenario(41)
 async def test_encrypted_files_are_applied_only_with_the_right_key(user) -> None:
     key = age_key()

@@ -89,7 +89,7 @@ async def test_a_webhook_call_with_deeply_nested_values_is_answered(cluster, use
         assert response.status_code == 200, response.text
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("malformed", ["[" * 5000 + "]" * 5000, '"no object"'], ids=["deep", "wrong type"])
 async def test_a_malformed_component_still_blocks_the_deletion_of_what_it_uses(cluster, user, malformed) -> None:
     source = {"blueprint": {"name": "app"}, "httpRepository": "HERE"}  # "HERE" is replaced in the JSON text

@@ -12,7 +12,7 @@ from tests.support.component.upgrades import PVC
 from tests.support.component.user import config_map, secret
 from tests.support.rendering import chart
 
-pytestmark = [pytest.mark.core, pytest.mark.quick]
+pytestmark = pytest.mark.core
 
 SOON = CONFIG_POLL + 5
 LOOKUPS = {
@@ -86,6 +86,7 @@ async def test_each_change_among_many_looked_up_objects_is_noticed(user, shape):
     await until_summary(user, "baaaz")
 
 
+@pytest.mark.quick
 async def test_lookups_need_no_permission_to_list(cluster, user):
     for number in range(5):
         await set_input(user, "by Namespace", number, "a")
@@ -95,6 +96,7 @@ async def test_lookups_need_no_permission_to_list(cluster, user):
     await until_summary(user, "abaaa")
 
 
+@pytest.mark.quick
 async def test_a_template_that_needs_an_object_continues_soon_after_it_exists(user):
     await user.deploy('{{ $_ := mustLookup "v1" "Secret" "default" "db" }}\n' + config_map("settings"))
     await user.until_status("Error")
@@ -103,6 +105,7 @@ async def test_a_template_that_needs_an_object_continues_soon_after_it_exists(us
     await user.until_status("Ready", within=SOON)
 
 
+@pytest.mark.quick
 async def test_a_chart_that_looks_up_only_its_own_secret_is_not_polled(cluster, user):
     word = 'dig "data" "word" (randAlphaNum 16 | b64enc) (lookup "v1" "Secret" "default" "db")'
     await user.install_files(
@@ -111,11 +114,13 @@ async def test_a_chart_that_looks_up_only_its_own_secret_is_not_polled(cluster, 
     assert await requests_at_rest(cluster) == []
 
 
+@pytest.mark.quick
 async def test_a_component_without_lookups_is_not_polled(cluster, user):
     await user.install(config_map("settings"))
     assert await requests_at_rest(cluster) == []
 
 
+@pytest.mark.quick
 @pytest.mark.prune_automatic
 async def test_data_that_vanishes_through_a_polled_lookup_waits_for_a_confirmation(user):
     await user.apply(secret("switch", word="hello"))

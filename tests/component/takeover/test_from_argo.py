@@ -18,7 +18,7 @@ from tests.support.rendering import chart
 IMAGES = [f"example.org/migrate:{number}" for number in (1, 2, 3)]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("name", SCENARIOS)
 async def test_the_shared_scenario_succeeds(user, name) -> None:
     await SCENARIOS[name](user, "app")

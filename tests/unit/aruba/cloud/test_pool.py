@@ -13,6 +13,7 @@ from hooks.aruba.model.wire import Call
 from hooks.common.clock import SystemClock, seeded_random
 from hooks.common.http import AsyncClient
 from hooks.common.http import Limits as PoolLimits
+from tests.support.time import within
 
 BODY = b'{"access_token": "token-1", "expires_in": 3600}'  # answers the token request, and each write too
 
@@ -52,7 +53,7 @@ async def test_the_pool_still_works_after_many_cancelled_calls():
         cloud = CloudClient(lambda: urls, credentials, http, clock, seeded_random(1), ClientLimits(rate=100_000.0))
 
         def call():
-            return cloud.write("t", Call("PUT", "/projects/p1", {}))  # tenant "t"
+            return within(8, cloud.write("t", Call("PUT", "/projects/p1", {})))  # tenant "t"
 
         for attempt in range(300):
             task = asyncio.create_task(call())
