@@ -45,7 +45,8 @@ async def release_all(cluster: CommandClient, kinds: list[Kind], paths: list[tup
     if args.all:
         targets, results = await _list_targets(cluster, selected, args.namespace)
     else:
-        targets, results = _name_targets(selected[0], paths, cluster.namespace), {}
+        targets = dict(_target(selected[0], namespace or cluster.namespace, name) for namespace, name in paths)
+        results = {}
     controllers = await _read_controllers(cluster, selected[0] if args.kind else None)
     # Deleting a controller releases all objects of its kind, so it needs that request, and a list of them.
     deletes_controllers = args.all and not args.namespace and not results and not any(operators.values())
@@ -93,10 +94,6 @@ def _parse_names(kinds: list[Kind], args: Namespace) -> list[tuple[str, str]]:
             raise ValueError(f"{text} is not in --namespace {args.namespace}: specify only one namespace")
         found.append((namespace or args.namespace, name))
     return found
-
-
-def _name_targets(kind: Kind, paths: list[tuple[str, str]], default_namespace: str) -> dict[str, ReleaseTarget]:
-    return dict(_target(kind, namespace or default_namespace, name) for namespace, name in paths)
 
 
 async def _list_targets(

@@ -73,7 +73,7 @@ async def print_tree(objects: ObjectClient, namespace: str, args: Namespace) -> 
         }
         print(json.dumps(report, indent=2))
     elif nodes:
-        print(*_format_rows(_mark_dropped(_mark_edited(nodes, edits)), facts, namespace), "", sep="\n")
+        print(*_format_rows(_with_reasons(nodes, edits), facts, namespace), "", sep="\n")
         for message in (*_summarize(nodes, elsewhere), *_describe_attempts(nodes), *_describe_edits(edits)):
             print_message(for_cluster(message, args))
         for sentence in _summarize_billable(nodes, facts, has_failed_lists=bool(problems and listing.incomplete)):
@@ -127,6 +127,10 @@ def _build_nodes(views: dict[Key, ObjectView], roots: list[ObjectView] | None) -
     return [*nodes, *cloud.walk(obj for obj in roots if obj.key not in visible)]
 
 
+def _components_of(nodes: list[TreeNode]) -> list[ObjectView]:
+    return [node.item for node in nodes if isinstance(node.item, ObjectView) and is_component(node.item.key)]
+
+
 def _cloud_objects_of(nodes: list[TreeNode]) -> dict[Key, ObjectView]:
     items = (node.item for node in nodes)
     return {item.key: item for item in items if isinstance(item, ObjectView) and not is_component(item.key)}
@@ -154,30 +158,22 @@ def _count_in_other_namespaces(everywhere: list[ObjectView], nodes: list[TreeNod
 
 
 async def _find_live_edits(objects: ObjectClient, nodes: list[TreeNode]) -> dict[AnyKey, LiveEdits]:
-    components = [node.item for node in nodes if isinstance(node.item, ObjectView) and is_component(node.item.key)]
+    components = _components_of(nodes)
     finder = LiveEditFinder(objects.cluster, reads_history=len(components) <= MAX_HISTORIES)
     return {obj.key: await finder.find(obj.raw) for obj in components}
 
 
-def _mark_edited(nodes: list[TreeNode], edits: dict[AnyKey, LiveEdits]) -> list[TreeNode]:
-    """Gives edited and deleted objects a reason that says so, unless they are not ready for another reason."""
-    reasons = {edit.key: "Deleted" if edit.deleted else "Edited" for found in edits.values() for edit in found.edits}
+def _with_reasons(nodes: list[TreeNode], edits: dict[AnyKey, LiveEdits]) -> list[TreeNode]:
+    """Gives a reason to the objects that look ready, but were edited, deleted, or dropped by their Component."""
+    reasons: dict[AnyKey, str] = {}
+    for found in edits.values():
+        reasons |= {edit.key: "Deleted" if edit.deleted else "Edited" for edit in found.edits}
+    for obj in _components_of(nodes):
+        reasons |= {entry.key: Phase.SCHEDULED_FOR_DELETION for entry in inventory_of(obj) if entry.is_dropped}
     return [
         node._replace(item=obj._replace(reason=reasons[obj.key])) if obj.ready and obj.key in reasons else node
         for node in nodes
         for obj in [node.item]
-    ]
-
-
-def _mark_dropped(nodes: list[TreeNode]) -> list[TreeNode]:
-    """Gives a reason to the Components and cloud objects that look healthy, but that their Component has dropped."""
-    components = (node.item for node in nodes if isinstance(node.item, ObjectView) and is_component(node.item.key))
-    dropped = {entry.key for obj in components for entry in inventory_of(obj) if entry.is_dropped}
-    return [
-        node._replace(item=node.item._replace(reason=Phase.SCHEDULED_FOR_DELETION))
-        if node.item.ready and node.item.key in dropped
-        else node
-        for node in nodes
     ]
 
 

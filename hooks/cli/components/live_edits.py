@@ -1,6 +1,6 @@
 """Finds the objects of a Component that somebody has edited or deleted, and says when the operator reverts that.
 
-Start with `find_live_edits`. It only reads, and no result has the value of a field.
+Start with `LiveEditFinder`. It only reads, and no result has the value of a field.
 """
 
 from __future__ import annotations
@@ -101,10 +101,9 @@ class LiveEdits(NamedTuple):
         """Returns the edits as they are if a plan that writes these objects is applied."""
         edits = (
             edit._replace(fate=Fate("This plan writes the object: see above.", edit.fate.reverted))
-            if edit.fate.reverted is not False and Key(key.group, key.kind, key.namespace, key.name) in written
+            if edit.fate.reverted is not False and edit.key in written
             else edit
             for edit in self.edits
-            for key in [edit.key]
         )
         return self._replace(edits=tuple(edits))
 
@@ -122,11 +121,6 @@ class LiveEdits(NamedTuple):
     def as_json(self) -> Raw:
         advice = {"advice": list(map(str, self.advice)), "remedies": list(map(advice_as_json, self.advice))}
         return {"edits": [edit.as_json() for edit in self.edits], "unknown": list(self.unknown)} | advice
-
-
-async def find_live_edits(cluster: CommandClient, component: Raw) -> LiveEdits:
-    """Returns the live edits of a Component. For several Components, one `LiveEditFinder` needs fewer requests."""
-    return await LiveEditFinder(cluster).find(component)
 
 
 class LiveEditFinder:

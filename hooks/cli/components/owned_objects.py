@@ -1,6 +1,7 @@
 """Reads the metadata of the objects that Components own, with their `managedFields`, in few requests."""
 
 from collections import Counter
+from collections.abc import Mapping
 from functools import partial
 
 from hooks.cli.connection.answers import Answers
@@ -41,13 +42,12 @@ class OwnedObjectReader:
                 raise
         if listed and (found := listed.get((key.namespace, key.name))):
             return found
-        path = await self._path(key, version, key.namespace, key.name)  # the object may only have lost the label
-        return await self._cluster.get_path(path, METADATA_ONLY) if path else None
+        return await self.read(key, version, METADATA_ONLY)  # the object may only have lost the label
 
-    async def read(self, key: Key, version: str) -> Raw | None:
-        """Returns the whole object."""
+    async def read(self, key: Key, version: str, headers: Mapping[str, str] | None = None) -> Raw | None:
+        """Returns the object, by default as a whole."""
         path = await self._path(key, version, key.namespace, key.name)
-        return await self._cluster.get_path(path) if path else None
+        return await self._cluster.get_path(path, headers) if path else None
 
     async def list_kind(self, kind: tuple[str, str], namespace: str) -> list[Raw] | None:
         """Returns the whole objects of a group and kind, with any owner, or None if they cannot be read."""

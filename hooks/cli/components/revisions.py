@@ -4,12 +4,14 @@ from base64 import b64decode
 
 from hooks.cli.connection.cluster import CommandClient, if_readable
 from hooks.cli.inspection.component_settings import read_installed_settings
+from hooks.cli.objects.component_lookup import require_component
 from hooks.cli.objects.object_client import CommandError
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import RequestFailed
 from hooks.common.settings import SettingsWatcher
-from hooks.component.model.component import Component, keeps_history, read_component
+from hooks.component.model.component import Component, keeps_history
 from hooks.component.model.faults import Fault, refused
+from hooks.component.model.keys import component_key_of
 from hooks.component.model.revisions import find_revision, valid_entries
 from hooks.component.model.status import Revision
 from hooks.component.names import KEY_SECRET
@@ -28,9 +30,7 @@ from hooks.kube.transport import path_of
 
 def require_history(raw: Raw) -> Component:
     """Parses a Component. Raises `CommandError` if it has no history and asks for none."""
-    component, name = read_component(raw), f"Component {raw['metadata']['namespace']}/{raw['metadata']['name']}"
-    if not isinstance(component, Component):
-        raise CommandError(f"{name}: {component.text}")
+    component, name = require_component(raw), component_key_of(raw)
     if not component.status.history and not keeps_history(raw):
         raise CommandError(
             f"{name} keeps no history. To return to an earlier version, deploy the previous files and values again. "

@@ -31,7 +31,7 @@ class SourceClient:
         `waiting` are the objects that are built from this one. Generators can form a cycle.
         """
         live = await self._require(key)
-        for origin in find_origins(key, live):
+        for origin in origins_of(key, live):
             # Flux keeps no index of an OCI registry, and does not answer a request for one.
             if origin not in waiting and dig(await self._require(origin), "spec", "type") != "oci":
                 await self.fetch(origin, (*waiting, key))
@@ -86,12 +86,6 @@ def describe_source(key: Key, live: Raw | None) -> SourceState:
     if dig(live, "spec", "suspend") and (revision := dig(live, "status", "artifact", "revision")):
         return SourceState(revision=str(revision))
     return fetch_state(live)
-
-
-def find_origins(key: Key, live: Raw) -> list[Key]:
-    """Returns the objects from which Flux builds this one."""
-    origins = origins_of(Key(key.group, key.kind, key.namespace, key.name), live)
-    return [key._replace(**origin._asdict()) for origin in origins]
 
 
 async def fetch_sources(sources: SourceClient, components: list[ObjectView], wanted: str | None = None) -> None:

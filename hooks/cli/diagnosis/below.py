@@ -4,6 +4,7 @@ from typing import NamedTuple
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.keys import cloud_key
+from hooks.cli.connection.cluster import if_readable
 from hooks.cli.objects.cached_reader import CachedReader
 from hooks.cli.objects.inventory import local_entries
 from hooks.cli.objects.keys import display_order, is_component, is_schedule
@@ -43,7 +44,7 @@ class FailureFinder:
 
     def __init__(self, reader: CachedReader) -> None:
         self._reader = reader
-        self._by_owner: dict[Key, dict[Key | None, list[Key]] | None] = {}
+        self._by_owner: dict[Key, dict[Key | None, list[Key]]] = {}
 
     async def find(self, top: ObjectView) -> Findings:
         failing: list[ObjectView] = []
@@ -71,23 +72,17 @@ class FailureFinder:
             return [*keys, *last_copy_of(obj)]
         catalog = self._reader.objects.catalog
         for kind in catalog.children(catalog[obj.key.kind]):
-            by_owner = await self._list_by_owner(cloud_key(str(kind), "", ""))
+            by_owner = await if_readable(self._list_by_owner(cloud_key(str(kind), "", "")))
             if by_owner is None:
-                by_owner = await self._list_by_owner(cloud_key(str(kind), obj.key.namespace, ""))
+                by_owner = await if_readable(self._list_by_owner(cloud_key(str(kind), obj.key.namespace, "")))
                 unread.append(f"the kind {kind}" if by_owner is None else "other Namespaces")
             keys += (by_owner or {}).get(obj.key, ())
         return keys
 
-    async def _list_by_owner(self, collection: Key) -> dict[Key | None, list[Key]] | None:
-        """Returns None if the collection cannot be listed."""
+    async def _list_by_owner(self, collection: Key) -> dict[Key | None, list[Key]]:
         if collection not in self._by_owner:
-            try:
-                listed = await self._reader.list_collection(collection)
-            except RequestFailed:
-                self._by_owner[collection] = None
-                return None
-            by_owner: dict[Key | None, list[Key]] = {}
+            listed = await self._reader.list_collection(collection)
+            by_owner = self._by_owner[collection] = {}
             for key, raw in (listed or {}).items():
                 by_owner.setdefault(parse_object(self._reader.objects.catalog, key, raw).owner, []).append(key)
-            self._by_owner[collection] = by_owner
         return self._by_owner[collection]

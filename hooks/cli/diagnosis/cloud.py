@@ -88,10 +88,8 @@ async def diagnose(context: SearchContext, obj: ObjectView) -> Diagnosis:
         remark = (
             "Its Namespace is being deleted, and waits for it. Without its protection, its resource is deleted too."
         )
-        causes, steps = (
-            [],
-            Message(f"{remark} A kept resource can be imported elsewhere.", (KEEP_RESOURCE.advise(obj.subject),)),
-        )
+        causes = []
+        steps = Message(f"{remark} A kept resource can be imported elsewhere.", (KEEP_RESOURCE.advise(obj.subject),))
     diagnosis = diagnosis_of(obj, steps, causes)
     is_fine = obj.is_healthy or (obj.reason in IN_PROGRESS_REASONS and not obj.failing)
     if causes or steps or not is_fine:
@@ -104,31 +102,19 @@ def _possible_causes(catalog: Catalog, obj: ObjectView) -> list[Key]:
     """Returns the possible causes. A missing reference is one even if the status complains about a mismatch."""
     if obj.is_healthy or obj.suspended or not obj.reason:
         return []
-    if not obj.deleting:
-        keys = [key for _, key in obj.references]
-        if obj.reason == RESIZE_BLOCKED:
-            return [key for key in keys if key in _awaited(obj)]
-        if obj.reason in WAITING_REASONS:  # a server also waits for rules and other servers, without a reference
-            return [
-                *keys,
-                *(key for key in sorted(_awaited(obj), key=display_order) if key not in keys and catalog.get(key.kind)),
-            ]
-        return keys if obj.reason.endswith("Mismatch") else []
-    return [
-        key
-        for key in sorted(_awaited(obj), key=display_order)
-        if obj.reason in WAITING_REASONS and catalog.get(key.kind)
-    ]
-
-
-def _awaited(obj: ObjectView) -> set[Key]:
-    return set(obj.message.objects)
+    references = [] if obj.deleting else [key for _, key in obj.references]
+    if obj.reason == RESIZE_BLOCKED:
+        return [key for key in references if key in obj.message.objects]
+    if obj.reason in WAITING_REASONS:  # a server also waits for rules and other servers, without a reference
+        others = (key for key in set(obj.message.objects) if key not in references and catalog.get(key.kind))
+        return [*references, *sorted(others, key=display_order)]
+    return references if obj.reason.endswith("Mismatch") else []
 
 
 def _is_blocked_by(obj: ObjectView, other: ObjectView) -> bool:
     """Whether a reference blocks the object. An Active reference does so only if the operator waits for it."""
     is_inactive = other.phase != Phase.ACTIVE and obj.reason != "Timeout"
-    is_blocking = not other.ready and (is_inactive or other.key in _awaited(obj))
+    is_blocking = not other.ready and (is_inactive or other.key in obj.message.objects)
     return obj.reason in (*WAITING_REASONS, RESIZE_BLOCKED) and is_blocking
 
 

@@ -33,7 +33,7 @@ from hooks.common.text import capitalize, list_first
 from hooks.component.model.component import Component, keeps_history, read_component
 from hooks.component.model.dependencies import unmet_reason
 from hooks.component.model.health_checks import rules_of
-from hooks.component.model.kinds import JOB
+from hooks.component.model.kinds import DAEMON_SET, JOB
 from hooks.component.model.messages import without_advice
 from hooks.component.model.operations import has_nothing_to_undo, is_upgrading
 from hooks.component.model.parents import has_rendered, parent_of
@@ -189,7 +189,7 @@ async def _parent_causes(context: SearchContext, key: Key) -> list[Cause]:
 
 async def _outdated_daemon_sets(context: SearchContext, obj: ObjectView) -> list[Cause]:
     """Returns the DaemonSets that count as ready, although their Pods are updated only when somebody deletes them."""
-    keys = (key for key, _ in local_entries(obj) if (key.group, key.kind) == workload.DAEMON_SET)
+    keys = (key for key, _ in local_entries(obj) if (key.group, key.kind) == DAEMON_SET)
     found = {key: await if_readable(context.reader.get(key)) for key in keys}
     return [Candidate(key, raw) for key, raw in found.items() if raw and workload.waits_for_pod_deletion(raw)]
 

@@ -147,10 +147,8 @@ def _walk(
         # A Component can have thousands of objects that wait for the same thing. One line sums them up.
         siblings: list[str] = []
         stack += ((item, depth + 1, None, ""), (siblings, depth + 1, None, ""))
-        summed, conjunction = (
-            siblings if is_component(key) and causes[1:] else None,
-            "but " if item.despite_causes else "because ",
-        )
+        summed = siblings if is_component(key) and causes[1:] else None
+        conjunction = "but " if item.despite_causes else "because "
         stack += ((cause, depth + 1, summed, conjunction) for cause in reversed(causes))
 
 

@@ -2,7 +2,6 @@
 
 import re
 
-from hooks.cli.components.sources import find_origins
 from hooks.cli.connection.cluster import if_readable, meta
 from hooks.cli.diagnosis import finalizers, remedies
 from hooks.cli.diagnosis.diagnosis import NOT_FOUND, NOT_READY, OUTDATED, Candidate, Cause, Diagnosis, SearchContext
@@ -15,6 +14,7 @@ from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import capitalize
 from hooks.component.engine.observe.kstatus import ReadinessResult, in_progress
 from hooks.component.engine.observe.readiness import assess_status
+from hooks.component.model.kinds import DAEMON_SET, DEPLOYMENT, JOB, POD, PVC, STATEFUL_SET
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.pods import (
     NOT_CREATED_REASONS,
@@ -28,10 +28,9 @@ from hooks.component.model.pods import (
 )
 from hooks.component.model.status import Readiness
 from hooks.component.sources import flux
+from hooks.component.sources.flux_origins import origins_of
 
-POD, PVC, JOB = ("", "Pod"), ("", "PersistentVolumeClaim"), ("batch", "Job")
-DEPLOYMENT, REPLICA_SET = ("apps", "Deployment"), ("apps", "ReplicaSet")
-STATEFUL_SET, DAEMON_SET = ("apps", "StatefulSet"), ("apps", "DaemonSet")
+REPLICA_SET = ("apps", "ReplicaSet")
 POD_OWNERS = (REPLICA_SET, STATEFUL_SET, DAEMON_SET, JOB)
 REVISION_ANNOTATION = "deployment.kubernetes.io/revision"
 _DENIED = re.compile(r"\b40[13]\b|authoriz|denied", re.IGNORECASE)
@@ -129,7 +128,7 @@ async def find_failing_origins(context: SearchContext, source: Candidate) -> lis
     chain, visited = [source], {source.key}
     for obj in chain:
         field = "spec.sourceRef" if obj.key.group == flux.GROUP else "spec.sources"
-        for key in (key for key in find_origins(*obj) if key not in visited):
+        for key in (key for key in origins_of(*obj) if key not in visited):
             visited.add(key)
             try:
                 found = await context.reader.get(key)

@@ -154,8 +154,8 @@ def _find_unpruned_data(raw: Raw) -> list[Key]:
     return [item.key for item in waiting if may_hold_data(item.key)]
 
 
-def _lacks_own_identity(obj: ObjectView, _change: ValuePair) -> bool:
-    return not (dig(obj.raw, "spec", "serviceAccountName") or dig(obj.raw, "spec", "kubeConfig"))
+def has_own_identity(component: Raw) -> bool:
+    return bool(dig(component, "spec", "serviceAccountName") or dig(component, "spec", "kubeConfig"))
 
 
 def _is_in_unlisted_namespace(obj: ObjectView, change: ValuePair) -> bool:
@@ -191,7 +191,7 @@ _OF_CLOUD = (
 )
 _OF_COMPONENTS = (
     Protection("options", "prune", ("automatic", "", "confirm-data"), _would_stop_asking, guards_data=True),
-    Protection("options", "defaultServiceAccount", ("",), _lacks_own_identity),
+    Protection("options", "defaultServiceAccount", ("",), lambda obj, _change: not has_own_identity(obj.raw)),
     Protection("options", "artifactServers", ("any",), _uses_other_server),
     Protection("options", "httpSources", ("any",), _uses_url),
     *map(_as_protection, TEAM_OPTIONS),

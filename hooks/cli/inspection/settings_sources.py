@@ -12,7 +12,7 @@ from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.inspection.finding import Finding, fail, not_checked, warn
 from hooks.cli.installation.setup import Step
 from hooks.cli.installation.workloads import Workload
-from hooks.common.kube_types.objects import dig
+from hooks.common.kube_types.objects import dig, list_at
 from hooks.common.kube_types.results import RequestFailed
 from hooks.common.parsing.text import normalize_bytes
 
@@ -89,20 +89,17 @@ async def read_sources(
             read_names.append(name)
         elif mounted:
             unread += [name] if source.kind == "ConfigMap" else []
-            fix = (
-                restore_config_map
-                if source.kind == "ConfigMap" and workload and source.name == workload.name
-                else "create it"
-            )
+            is_own = source.kind == "ConfigMap" and workload and source.name == workload.name
+            fix = restore_config_map if is_own else "create it"
             findings.append(fail(f"{name} is missing, but {workload} uses it", fix))
     if default_names and not read_names and not environ:
         not_found = warn(
             f"no ConfigMap or Secret {' or '.join(default_names)} in {namespace}", "pass their namespace as --namespace"
         )
         return None, findings or [not_found]
-    unreadable = {_setting_key(name.removeprefix(prefix)) for name in references} | (
-        {"client-id", "client-secret"} if secret_unreadable else set()
-    )
+    unreadable = {_setting_key(name.removeprefix(prefix)) for name in references}
+    if secret_unreadable:
+        unreadable |= {"client-id", "client-secret"}
     origin = ", ".join(read_names) or str(workload)
     sources = SettingsSources(data["ConfigMap"], data["Secret"], environ, frozenset(unreadable), origin, tuple(unread))
     return sources, findings
@@ -131,7 +128,7 @@ def _decode_base64(text: str) -> str:
 
 def _mounted_objects(workload: Workload | None) -> Iterator[MountedObject]:
     """Yields what the pods mount or take variables from."""
-    for volume in _pod_spec_list(workload, "volumes"):
+    for volume in list_at(workload and workload.raw, "spec", "template", "spec", "volumes"):
         for part in (volume, *(dig(volume, "projected", "sources") or ())):
             yield from _referenced_objects(part)
     for container in workload.containers if workload is not None else ():
@@ -156,8 +153,3 @@ def read_environment(workload: Workload | None, prefix: str) -> tuple[dict[str, 
     # The API server omits an empty value.
     plain = {name: str(entry.get("value", "")) for name, entry in prefixed.items() if "valueFrom" not in entry}
     return plain, frozenset(prefixed.keys() - plain.keys())
-
-
-def _pod_spec_list(workload: Workload | None, member: str) -> list[Any]:
-    found = dig(workload.raw, "spec", "template", "spec", member) if workload is not None else None
-    return found if isinstance(found, list) else []

@@ -10,18 +10,14 @@ from hooks.cli.connection.cluster import CommandClient, if_readable, meta
 from hooks.cli.inspection import remedies
 from hooks.cli.inspection.finding import Finding, ok, read_for_check, warn
 from hooks.cli.inspection.rbac import GROUPS_OF_ALL, SYSTEM_NAMESPACES, Grant, Grantee, Rbac, read_rbac
-from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
-from hooks.component.model.kinds import BLUEPRINT_KIND
 from hooks.component.model.names import GROUP
-from hooks.component.sources import flux
 
 TOPIC = "teams"
 GUIDE = "docs/operate/teams.md"
 _QUOTA = f"count/components.{GROUP}"
 _USER_ROLES = ("view", "edit", "admin", "cluster-admin")
-_SOURCES = {"blueprint": BLUEPRINT_KIND, **{kind.field: (flux.GROUP, kind.name) for kind in flux.KINDS}}
 
 
 class TeamSetup(NamedTuple):
@@ -56,14 +52,6 @@ def describe_metacontroller(namespace: str) -> Finding:
         "administrator with them"
     )
     return ok(text)._replace(topic=TOPIC)
-
-
-def find_source(component: Raw) -> Key | None:
-    """Returns the Blueprint or the Flux source of a Component."""
-    for field, (group, kind) in _SOURCES.items():
-        if ref := dig(component, "spec", "sourceRef", field):
-            return Key(group, kind, ref.get("namespace") or meta(component)["namespace"], ref["name"])
-    return None
 
 
 def _describe_restricted(setup: TeamSetup) -> Iterator[Finding]:

@@ -11,9 +11,8 @@ from hooks.cli.connection.cluster import METACONTROLLER_API, CommandClient, is_a
 from hooks.cli.installation.operators import OperatorChart
 from hooks.cli.installation.releases import api
 from hooks.cli.installation.webhooks import called_service
-from hooks.cli.objects.object_client import CommandError
+from hooks.cli.objects.object_client import require
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import RequestFailed
 from hooks.common.kube_types.tool_keys import HELM_RELEASE, MANAGED_BY, TOOL_KEYS
 
 CONTROLLERS = f"{METACONTROLLER_API}/compositecontrollers"
@@ -76,15 +75,10 @@ async def adopt_controllers(cluster: CommandClient, controllers: Iterable[Raw], 
     for controller in controllers:
         name = meta(controller)["name"]
         change = {"metadata": metadata, "spec": {"resyncPeriodSeconds": None}}
-        try:
-            await cluster.patch_path(f"{CONTROLLERS}/{name}", change, api.MANAGER)
-        except RequestFailed as error:
-            cause = f"cannot adopt the CompositeController {name}: {error}"
-            raise CommandError(f"{cause}. Run the command again") from None
+        request = cluster.patch_path(f"{CONTROLLERS}/{name}", change, api.MANAGER)
+        await require(request, f"cannot adopt the CompositeController {name}", step="Run the command again")
 
 
 async def _remove_cleanup_finalizer(cluster: CommandClient, controller: Raw) -> None:
     path = f"{CONTROLLERS}/{meta(controller)['name']}"
-    await api.change_finalizers(
-        cluster, path, controller, lambda names: [name for name in names if name != CLEANUP_FINALIZER]
-    )
+    await api.remove_finalizers(cluster, path, controller, CLEANUP_FINALIZER)

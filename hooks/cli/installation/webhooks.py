@@ -5,7 +5,7 @@ from typing import Any, NamedTuple
 
 from hooks.cli.installation.workloads import Workload
 from hooks.common.http import URL, InvalidURL
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dict_at, dig
 
 _SERVICE_HOST = re.compile(r"([a-z0-9][-a-z0-9]*)\.([a-z0-9][-a-z0-9]*)\.svc(\.[-a-z0-9.]+)?")
 
@@ -63,8 +63,8 @@ def called_service(controller: Raw) -> ServiceAddress | None:
 
 def find_selected_workload(service: Raw, address: ServiceAddress, workloads: list[Workload]) -> Workload | None:
     """Returns the workload whose Pods a Service selects."""
-    selector = dig(service, "spec", "selector")
-    if not isinstance(selector, dict) or not selector:
+    selector = dict_at(service, "spec", "selector")
+    if not selector:
         return None
     candidates = (workload for workload in workloads if workload.namespace == address.namespace)
     return next((workload for workload in candidates if selector.items() <= workload.labels.items()), None)

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from hooks.cli.connection.cluster import CommandClient, meta, path_name
 from hooks.cli.installation.operators import OperatorChart
 from hooks.common.advice import Subject
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dict_at, dig, list_at
 from hooks.common.kube_types.results import KubeFailure, RequestFailed
 
 
@@ -31,13 +31,12 @@ class Workload(NamedTuple):
     @property
     def labels(self) -> Raw:
         """Labels of its pods."""
-        found = dig(self.raw, "spec", "template", "metadata", "labels")
-        return found if isinstance(found, dict) else {}
+        return dict_at(self.raw, "spec", "template", "metadata", "labels")
 
     @property
     def containers(self) -> list[Raw]:
-        found = dig(self.raw, "spec", "template", "spec", "containers")
-        return [item for item in found if isinstance(item, dict)] if isinstance(found, list) else []
+        found = list_at(self.raw, "spec", "template", "spec", "containers")
+        return [item for item in found if isinstance(item, dict)]
 
     @property
     def images(self) -> list[str]:

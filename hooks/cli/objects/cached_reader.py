@@ -64,11 +64,8 @@ class CachedReader:
         self._listings: dict[str, ObjectListing] = {}
 
     async def list_all(self, namespace: str) -> ObjectListing:
-        if namespace not in self._listings:
-            self._listings[namespace] = await self._list_all(namespace)
-        return self._listings[namespace]
-
-    async def _list_all(self, namespace: str) -> ObjectListing:
+        if namespace in self._listings:
+            return self._listings[namespace]
         cloud = [cloud_key(kind.names.kind, namespace, "") for kind in self.objects.catalog]
         if has_schedules(self.objects.catalog):
             cloud.append(cloud_key(SCHEDULE.kind, namespace, ""))
@@ -83,7 +80,8 @@ class CachedReader:
             not (readable and failure.permanent) or any(kind in kinds for kinds in readable)
             for kind, failure in failures.items()
         )
-        return ObjectListing(views, failures, bool(readable or failures), incomplete)
+        self._listings[namespace] = ObjectListing(views, failures, bool(readable or failures), incomplete)
+        return self._listings[namespace]
 
     async def _list_operator(self, collections: list[Key], version: str) -> dict[str, ListResult]:
         """Lists the kinds of one operator. Checks a 403 against discovery, because it can mean that no CRD exists."""

@@ -12,7 +12,8 @@ from hooks.cli.usage.options import COMPONENT_NAME_FORMS
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import list_first
-from hooks.component.model.component import Component
+from hooks.component.model.component import Component, read_component
+from hooks.component.model.keys import component_key_of
 from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.resources import COMPONENT
 from hooks.kube.transport import path_of
@@ -66,6 +67,14 @@ async def find_component(cluster: CommandClient, arguments: Sequence[str], names
             f"there is no Component {name!r} in {scope}", name, [meta(item)["name"] for item in listed], "component"
         )
     return {"apiVersion": COMPONENT.api_version, "kind": COMPONENT.kind, **matches[0]}
+
+
+def require_component(raw: Raw) -> Component:
+    """Returns the parsed Component. Raises `CommandError` if its status is not valid."""
+    component = read_component(raw)
+    if not isinstance(component, Component):
+        raise CommandError(f"{component_key_of(raw)}: {component.text}")
+    return component
 
 
 async def annotate_component(cluster: CommandClient, component: Component, name: str, value: str | None) -> None:

@@ -59,7 +59,7 @@ def _parse_entry(item: Raw, cluster: str, messages: dict[Key, str]) -> Inventory
         phase = state
     message = "" if ready else dig(item, "hook", "message") or messages.get(key, "")
     reason = "Hook" if item.get("hook") else "" if ready or state == phase else state if started else item.get("phase")
-    located = RemoteKey(key, cluster) if cluster else key
+    located = RemoteKey(*key, cluster) if cluster else key
     is_dropped = bool(item.get("since"))
     return InventoryEntry(located, phase, ready, reason or "", Message(message), started, is_dropped)
 

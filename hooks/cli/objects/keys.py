@@ -13,34 +13,21 @@ from hooks.component.model.kinds import COMPONENT_KIND
 class RemoteKey(NamedTuple):
     """Identifies an object that a Component has in another cluster. It equals no `Key` of this cluster."""
 
-    key: Key
+    group: str
+    kind: str
+    namespace: str
+    name: str
     cluster: str
 
-    @property
-    def group(self) -> str:
-        return self.key.group
-
-    @property
-    def kind(self) -> str:
-        return self.key.kind
-
-    @property
-    def namespace(self) -> str:
-        return self.key.namespace
-
-    @property
-    def name(self) -> str:
-        return self.key.name
-
     def __str__(self) -> str:
-        return str(self.key)
+        return str(without_cluster(self))
 
 
 AnyKey = Key | RemoteKey
 
 
 def without_cluster(key: AnyKey) -> Key:
-    return key.key if isinstance(key, RemoteKey) else key
+    return Key(key.group, key.kind, key.namespace, key.name)
 
 
 def cluster_of(key: AnyKey) -> str:

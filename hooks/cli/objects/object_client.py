@@ -48,12 +48,14 @@ class CommandError(Exception):
         return type(self)(self.message.with_cause(f"{self.message.cause.removesuffix('.')}. {sentence}"))
 
 
-async def require(request: Awaitable[Result], problem: str, error_type: type[CommandError] = CommandError) -> Result:
-    """Returns the result of a request. A failure ends the command with `problem` and the failure's text."""
+async def require(
+    request: Awaitable[Result], problem: str, error_type: type[CommandError] = CommandError, *, step: str = ""
+) -> Result:
+    """Returns the result of a request. A failure ends the command with `problem`, the failure's text, and `step`."""
     try:
         return await request
     except RequestFailed as error:
-        raise error_type(f"{problem}: {error}") from None
+        raise error_type(f"{problem}: {error}. {step}" if step else f"{problem}: {error}") from None
 
 
 class ObjectClient:

@@ -107,8 +107,8 @@ class ProgressMessages:
         self._cause, self._indent = before.cause, indent
         self._advised: set[Advice] = set()
 
-    def print(self, message: Message, *, always: bool = False) -> None:
-        if message and (always or without_traces(message.cause) != without_traces(self._cause)):
+    def print(self, message: Message) -> None:
+        if message and without_traces(message.cause) != without_traces(self._cause):
             advice = tuple(item for item in message.advice if item not in self._advised)
             print_message(Message(self._indent + message.cause, advice))
             self._advised.update(advice)

@@ -94,7 +94,7 @@ class CheckoutRoots(NamedTuple):
         """
         keys_by_folder: dict[str, set[Key]] = defaultdict(set)
         for obj in self.objects:
-            for place in _places_of(obj):
+            for place in (obj.origin.path, *parents_of(obj.origin.path)):
                 keys_by_folder[place].add(obj.key)
         keys = {obj.key for obj in self.objects}
         others = (raw for raw in live_components if Key.of(raw) not in keys or has_owner(raw))
@@ -147,10 +147,6 @@ def replace_source(documents: Documents, folder: Path, namespace: str) -> LocalF
 
 def _own_sources(objects: Sequence[CheckedObject], files: SourceFolder) -> list[FluxSource]:
     return OwnSources(objects, folders_of(files)).sources
-
-
-def _places_of(obj: CheckedObject) -> tuple[str, ...]:
-    return obj.origin.path, *parents_of(obj.origin.path)
 
 
 def _flux_source(component: Raw) -> FluxSource | None:

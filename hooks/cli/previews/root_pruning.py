@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from hooks.cli.connection.cluster import if_readable
 from hooks.cli.previews.checkout import CheckoutRoots
-from hooks.common.advice import Message, Subject, Tool
+from hooks.common.advice import Message, Tool
 from hooks.common.advice.subject import Applier
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, is_deleting
@@ -165,8 +165,7 @@ def _plan_removed(component: Raw) -> ComponentPlan:
 
 
 def _applier_of(live: Raw) -> Applier:
-    key = Key.of(live)
-    return Subject.of(key.group, key.kind, live["metadata"]).applier
+    return Applier.of(live["metadata"])
 
 
 def _is_exempt(live: Raw) -> bool:

@@ -10,7 +10,7 @@ from contextlib import asynccontextmanager
 import pytest
 import yaml
 
-from hooks.cli.components.live_edits import find_live_edits
+from hooks.cli.components.live_edits import LiveEditFinder
 from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.objects.object_client import CommandError
 from hooks.cli.previews import cloud as cloud_plan
@@ -186,7 +186,7 @@ async def test_the_preview_of_a_rollback_lists_what_is_kept(monkeypatch: pytest.
         assert "EMPTY" not in text
         await platform.roll_back()  # to revision 1
         cluster = CommandClient(platform.user.client, platform.user.clock)
-        found = await find_live_edits(cluster, await platform.user.live("Component", "app"))
+        found = await LiveEditFinder(cluster).find(await platform.user.live("Component", "app"))
         # The operator will revert no manual edit of a dependent. `reverted` is None if that is unknown.
         assert [edit.summary for edit in found.edits if edit.fate.reverted is not False] == []
 

@@ -16,14 +16,14 @@ def parent_with(status):
 def test_an_object_in_another_cluster_is_not_its_namesake_in_this_cluster():
     parent = parent_with({"cluster": "edge"})
     [entry] = inventory_of(parent)
-    assert entry.key == RemoteKey(CHILD, "edge") != CHILD
+    assert entry.key == RemoteKey(*CHILD, "edge") != CHILD
     assert not is_component(entry.key)
     assert local_entries(parent) == []
     assert [key for key, _ in local_entries(parent_with({}))] == [CHILD]
 
 
 def test_a_remote_key_is_printed_like_any_other():
-    key = RemoteKey(Key("apps", "Deployment", "shop", "web"), "edge")
+    key = RemoteKey("apps", "Deployment", "shop", "web", "edge")
     assert str(key) == "Deployment shop/web"
     assert list(key_as_json(key).items()) == [
         ("group", "apps"),
@@ -37,5 +37,5 @@ def test_a_remote_key_is_printed_like_any_other():
 def test_printed_keys_are_ordered_by_kind_and_not_by_group():
     deployment = Key("apps", "Deployment", "shop", "web")
     service = Key("", "Service", "shop", "web")
-    remote = RemoteKey(deployment, "edge")
+    remote = RemoteKey(*deployment, "edge")
     assert sorted([service, remote, deployment], key=display_order) == [deployment, remote, service]

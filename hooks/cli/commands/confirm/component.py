@@ -6,7 +6,7 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.cli.commands.confirm.losses import Listed, Losses, describe_resource, list_billed
 from hooks.cli.inspection.component_settings import read_installed_settings
 from hooks.cli.objects.cached_reader import CachedReader
-from hooks.cli.objects.object_client import CommandError
+from hooks.cli.objects.component_lookup import require_component
 from hooks.cli.objects.views import ObjectView
 from hooks.cli.previews.deletion import find_obstacles, preview_deletions
 from hooks.common.advice import Message
@@ -23,7 +23,7 @@ from hooks.component.engine.observe.ownership import reported_message
 from hooks.component.engine.observe.relations import Relatives
 from hooks.component.engine.read.described import copied_keys, find_switch, referenced_keys, resource_id
 from hooks.component.model import remedies
-from hooks.component.model.component import Component, read_component
+from hooks.component.model.component import Component
 from hooks.component.model.confirmation import UNLISTED_PREFIX
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.kinds import SERVING_KINDS
@@ -37,7 +37,7 @@ KEEP_PREFIX = "keep:"
 
 async def find_component_losses(reader: CachedReader, obj: ObjectView, tokens: Collection[str]) -> Losses:
     """Returns the data that the Component deletes if its annotation `confirm` has these tokens."""
-    component = require_component(obj)
+    component = require_component(obj.raw)
     subjects = {token.rpartition("@")[0] for token in tokens}
     confirmed = {item.key for item in component.status.inventory if token_subject(item.key) in subjects}
     ends_obstacle = any(token.startswith(KEEP_PREFIX) for token in tokens)
@@ -68,18 +68,11 @@ async def find_component_losses(reader: CachedReader, obj: ObjectView, tokens: C
 
 async def find_asked_tokens(reader: CachedReader, obj: ObjectView, keys: Collection[Key]) -> list[str]:
     """Returns the tokens of those of these dropped objects for which the Component would ask."""
-    component = await _with_settings(reader, require_component(obj))
+    component = await _with_settings(reader, require_component(obj.raw))
     preview = await preview_deletions(reader.objects.cluster, _build_request(component, (), ()))
     snapshot = preview.forecast.snapshot
     asked = (key for key, deletion in preview.forecast.deletions.objects.items() if deletion.wait is Wait.CONFIRMATION)
     return sorted(consent_token(snapshot.live[key]) for key in asked if key in keys and key in snapshot.live)
-
-
-def require_component(obj: ObjectView) -> Component:
-    component = read_component(obj.raw)
-    if not isinstance(component, Component):
-        raise CommandError(f"{obj.key}: {component.text}")
-    return component
 
 
 async def _with_settings(reader: CachedReader, component: Component) -> Component:

@@ -6,11 +6,11 @@ from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from hooks.aruba.model.catalog import Catalog
-from hooks.aruba.model.phases import GROUP
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.cli.objects.billable import is_billable
 from hooks.cli.objects.facts import read_facts
 from hooks.cli.objects.views import parse_cloud_object
+from hooks.cli.previews.rendered import is_cloud_object
 from hooks.common.advice import Message
 from hooks.common.kube_types.confirmed_data import ConfirmedData, Identity, resource_entry
 from hooks.common.kube_types.keys import Key
@@ -68,20 +68,16 @@ class Losses(NamedTuple):
 
 def describe_resource(live: Raw, catalog: Catalog) -> str:
     """Returns facts such as the size, or an empty text if this is no cloud object with a resource."""
-    kind = catalog.get(live["kind"]) if _is_cloud_object(live) else None
+    kind = catalog.get(live["kind"]) if is_cloud_object(live) else None
     return ", ".join(read_facts(parse_cloud_object(kind, live)).texts) if kind and live.get("status") else ""
 
 
 def list_billed(objects: Iterable[Raw], catalog: Catalog) -> tuple[Listed, ...]:
     """Returns those of the objects that cost money. A schedule does, because it goes on making copies."""
     billed = []
-    for live in filter(_is_cloud_object, objects):
+    for live in filter(is_cloud_object, objects):
         if live["kind"] == SCHEDULE.kind:
             billed.append(Listed(Identity.of(live), "it goes on making copies"))
         elif is_billable(live["kind"]) and (dig(live, "status", "resourceID") or not live.get("status")):
             billed.append(Listed(Identity.of(live), describe_resource(live, catalog)))
     return tuple(sorted(set(billed)))
-
-
-def _is_cloud_object(live: Raw) -> bool:
-    return bool(live["apiVersion"].partition("/")[0] == GROUP)

@@ -3,10 +3,11 @@
 from collections.abc import Sequence
 from datetime import datetime
 
-from hooks.cli.commands.confirm.component import find_asked_tokens, find_component_losses, require_component
+from hooks.cli.commands.confirm.component import find_asked_tokens, find_component_losses
 from hooks.cli.commands.confirm.losses import Losses
 from hooks.cli.commands.confirm.review import MAX_LIST_LENGTH, Answer, Change, ReleaseReview, Review, annotation_patch
 from hooks.cli.objects.cached_reader import CachedReader
+from hooks.cli.objects.component_lookup import require_component
 from hooks.cli.objects.keys import is_component
 from hooks.cli.objects.object_client import CommandError
 from hooks.cli.objects.views import ObjectView, parse_component
@@ -50,7 +51,7 @@ def _is_window_closed(reader: CachedReader, obj: ObjectView, waiting: WaitingRel
     """After the approval of a loosening, the windows of the spec count."""
     if not dig(obj.raw, "status", "gate", "loosening"):
         return waiting.opensAt is not None
-    spec = require_component(obj).spec
+    spec = require_component(obj.raw).spec
     return bool(spec and spec.release and next_opening(spec.release, reader.objects.cluster.clock.now()))
 
 
@@ -65,7 +66,7 @@ async def _find_data(reader: CachedReader, obj: ObjectView, waiting: WaitingRele
 
     Data that an earlier release has dropped is left out, so that nobody has to delete it in order to approve a fix.
     """
-    component, now = require_component(obj), reader.objects.cluster.clock.now()
+    component, now = require_component(obj.raw), reader.objects.cluster.clock.now()
     dropped = {item.key for item in component.status.inventory if entry_of(item.key) in waiting.dropped}
     inventory = [mark_unneeded(item, now) if item.key in dropped else item for item in component.status.inventory]
     status = obj.raw["status"] | {"inventory": [item.model_dump(mode="json") for item in inventory]}

@@ -8,9 +8,9 @@ from argparse import Namespace
 from collections.abc import Iterator, Sequence
 from http import HTTPStatus
 
-from hooks.cli.commands.confirm.component import require_component
 from hooks.cli.components.revisions import read_revision
 from hooks.cli.connection.cluster import CommandClient
+from hooks.cli.objects.component_lookup import require_component
 from hooks.cli.objects.views import ObjectView
 from hooks.cli.previews.cloud import check_rendered
 from hooks.cli.previews.component_report import build_report
@@ -38,7 +38,7 @@ async def plan_release(
     waiting = waiting_release(obj.raw)
     if waiting is None or waiting.release is None:
         return {}
-    component = require_component(obj)
+    component = require_component(obj.raw)
     stored = await read_revision(cluster, component, waiting.release.as_revision)
     if not isinstance(stored, StoredManifests):
         notes = [f"only names are shown, because the manifests are not readable: {stored.text}"]

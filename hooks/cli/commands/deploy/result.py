@@ -10,7 +10,7 @@ from hooks.cli.commands.deploy.charts import has_tests
 from hooks.cli.commands.deploy.git import read_fetched
 from hooks.cli.commands.deploy.waiting import EXIT_FAILED, wait_for_component
 from hooks.cli.components.chart_notes import read_notes
-from hooks.cli.components.live_edits import LiveEdits, find_live_edits
+from hooks.cli.components.live_edits import LiveEditFinder, LiveEdits
 from hooks.cli.components.verdict import default_timeout
 from hooks.cli.connection.cluster import CRD_API, CommandClient, if_readable
 from hooks.cli.connection.cluster_flags import for_cluster
@@ -70,7 +70,7 @@ async def _read_result(cluster: CommandClient, path: str, *, is_new: bool) -> tu
     live = await if_readable(cluster.get_path(path))
     if live is None:
         return None, LiveEdits()
-    return live, LiveEdits() if is_new else await find_live_edits(cluster, live)
+    return live, LiveEdits() if is_new else await LiveEditFinder(cluster).find(live)
 
 
 def _name_missing(found: LiveEdits) -> str:

@@ -160,8 +160,9 @@ def _explain_outdated(live: Raw, applied: Raw, source: SourceState | None, *, aw
     if source and not _has_attempted(live, source):
         shown = message_of(live).cause or "it has no status"
         return source.message or Message(f"the Component does not have the new files yet: {shown}")
-    lacks_retry = awaits_retry and not is_request_handled(parse_component(live))
-    if not _is_current(live) or lacks_retry or _has_unread_answer(live, applied):
+    obj = parse_component(live)
+    lacks_retry = awaits_retry and not is_request_handled(obj)
+    if obj.is_outdated or lacks_retry or _has_unread_answer(live, applied):
         check = remedies.CHECK_OPERATOR.advise(plugin="component")
         return Message("the operator has not processed this change yet", (check,))
     return None
@@ -179,11 +180,6 @@ def _has_attempted(live: Raw, source: SourceState) -> bool:
     """Whether the status is about the fetched files. A suspended Component never reads them."""
     attempted = dig(live, "status", "lastAttemptedDigest")
     return bool(dig(live, "spec", "suspend") or (source.digest and source.digest == attempted))
-
-
-def _is_current(live: Raw) -> bool:
-    """Whether the status is that of the current generation. An earlier Ready or Error says nothing about it."""
-    return bool(dig(live, "status", "observedGeneration") == live["metadata"]["generation"])
 
 
 def _describe_remediation(live: Raw) -> str:

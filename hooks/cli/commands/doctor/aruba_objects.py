@@ -74,9 +74,8 @@ def check_go_operator(
 ) -> list[Finding]:
     """Reports a running Go operator. With two active operators, both create and delete resources."""
     findings = []
-    running = (
-        [item for item in find_predecessors(ARUBA, workloads) if item.replicas] if isinstance(workloads, list) else []
-    )
+    listed = workloads if isinstance(workloads, list) else []
+    running = [item for item in find_predecessors(ARUBA, listed) if item.replicas]
     for workload in running:
         message = f"the Go operator is running ({workload})"
         if any(base_urls):

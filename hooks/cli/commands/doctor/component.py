@@ -12,6 +12,7 @@ from hooks.cli.inspection.component_settings import check_settings
 from hooks.cli.inspection.finding import Finding, fail, not_checked, ok, warn
 from hooks.cli.inspection.flux_access import check_flux_access
 from hooks.cli.inspection.permissions import Permission, check_permissions, permissions_in, review_access
+from hooks.cli.inspection.protections import has_own_identity
 from hooks.cli.inspection.teams import check_teams
 from hooks.cli.installation.operators import COMPONENT
 from hooks.cli.installation.setup import OperatorSetup, Step
@@ -170,8 +171,7 @@ async def _check_without_default_account(
     cluster: CommandClient, account: tuple[str, str], items: list[Raw]
 ) -> list[Finding]:
     """Names the Components that get the permissions of an operator which is no administrator."""
-    identity_fields = ("serviceAccountName", "kubeConfig")
-    no_account = [path_name(item) for item in items if not any(dig(item, "spec", field) for field in identity_fields)]
+    no_account = [path_name(item) for item in items if not has_own_identity(item)]
     if not no_account or await if_readable(review_access(cluster, account, Permission("*", "*", "*"))) is not False:
         return []
     text = f"Components without a ServiceAccount have only the operator's limited permissions: {list_first(no_account)}"

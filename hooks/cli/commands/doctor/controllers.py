@@ -11,7 +11,7 @@ from hooks.cli.inspection.finding import Finding, fail, merge_by_fix, not_checke
 from hooks.cli.inspection.metacontroller import apply_crds
 from hooks.cli.installation.setup import InstallMethod, OperatorSetup, Step
 from hooks.cli.installation.webhooks import webhook_url
-from hooks.common.advice import Subject, Tool
+from hooks.common.advice import Applier, Tool
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import RequestFailed
 from hooks.common.kube_types.tool_keys import MANAGED_BY
@@ -51,7 +51,7 @@ async def check_controllers(
     bases = [base for base, _ in results.values() if base]
     problems = {f"{plural}.{expected.names.group}": finding for plural, (_, finding) in results.items() if finding}
     matching = len(results) - len(problems)
-    urls = _format_urls(bases)
+    urls = " and ".join(dict.fromkeys(bases)) or "no URL"
     summary = [ok(f"CompositeControllers: {matching} of {len(expected.kinds)} match this version and call {urls}")]
     findings = [*(summary if matching else []), *merge_by_fix(problems), *_check_duplicates(expected, controllers)]
     findings += await _check_decorators(cluster, expected, controllers, setup) if expected.names.decorators else []
@@ -105,10 +105,6 @@ def _resync_periods(expected: ExpectedManifests, controllers: list[Raw]) -> dict
     periods = {meta(item).get("name"): dig(item, "spec", "resyncPeriodSeconds") for item in controllers}
     by_kind = {kind: periods.get(f"{plural}.{expected.names.group}") for plural, kind in expected.kinds.items()}
     return {kind: float(period) for kind, period in by_kind.items() if isinstance(period, int) and period > 0}
-
-
-def _format_urls(bases: list[str]) -> str:
-    return " and ".join(dict.fromkeys(bases)) or "no URL"
 
 
 def _check_controller(
@@ -171,7 +167,7 @@ def _check_duplicates(expected: ExpectedManifests, controllers: list[Raw]) -> li
         resource = dig(parent, "resource")
         if group == expected.names.group and resource in expected.names.plurals and name != f"{resource}.{group}":
             message = f"CompositeController {name} also serves {resource}: both controllers would create resources"
-            applier = Subject.of("", "CompositeController", meta(item)).applier
+            applier = Applier.of(meta(item))
             source = "" if applier.tool is Tool.HAND else f"remove it from {applier.manifests}"
             findings.append(fail(message, remedies.DELETE_DUPLICATE.advise(name=name, source=source)))
     return findings

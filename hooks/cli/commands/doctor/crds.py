@@ -9,7 +9,7 @@ from hooks.cli.connection.cluster import CRD_API, CommandClient, meta
 from hooks.cli.inspection.finding import Finding, fail, merge_by_fix, not_checked, ok, warn
 from hooks.cli.installation.setup import OperatorSetup, Step
 from hooks.common.kube_types.conditions import conditions_by_type
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dig, list_at
 from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.common.text import list_first
 
@@ -121,9 +121,8 @@ def _compare_version(name: str, desired: Raw, live: Raw, fix: Step) -> Finding |
 
 
 def _find_version(crd: Raw, name: str) -> Raw:
-    versions = dig(crd, "spec", "versions")
-    found = (item for item in versions if dig(item, "name") == name) if isinstance(versions, list) else iter(())
-    return next(found, {})
+    versions = list_at(crd, "spec", "versions")
+    return next((item for item in versions if dig(item, "name") == name), {})
 
 
 def find_difference(desired: Any, live: Any, path: str = "") -> str:

@@ -135,9 +135,8 @@ async def check_installation(
     findings = [api_ok, *crd_findings, *await _check_ambiguous_names(cluster, expected), *parts]
     if metacontroller.workload:
         findings.append(describe_metacontroller(metacontroller.workload.namespace))
-    return findings, InstalledOperator(
-        expected, setup, controllers, workloads, metacontroller, servers, namespace, is_down
-    )
+    operator = InstalledOperator(expected, setup, controllers, workloads, metacontroller, servers, namespace, is_down)
+    return findings, operator
 
 
 def _find_namespace(servers: Sequence[ServerReport], setup: OperatorSetup) -> str:

@@ -57,16 +57,13 @@ async def check_kind_groups(
     in_use = {catalog[kind].group for kind, items in (await cluster.list_kinds(disabled)).items() if dig(items, 0)}
     setup = installed.setup
     for group in catalog.groups:
+        fix = setup.enable_group(group)
         if group in enabled_groups and setting is not None and group not in setting:
-            text = f"the group {group} has CompositeControllers, but the operator does not serve it"
+            yield fail(f"the group {group} has CompositeControllers, but the operator does not serve it", *fix)
         elif group not in enabled_groups and group in (setting or ()):
-            text = f"the setting kind-groups includes {group}, but the group has no CompositeControllers"
+            yield fail(f"the setting kind-groups includes {group}, but the group has no CompositeControllers", *fix)
         elif group in in_use:
-            text = f"the group {group} is disabled, so its objects are not reconciled"
-        else:
-            text = ""
-        if text:
-            yield fail(text, *setup.enable_group(group))
+            yield fail(f"the group {group} is disabled, so its objects are not reconciled", *fix)
         elif group in enabled_groups:
             yield ok(f"the group {group} is enabled")
     if enabled_groups and installed.workload is not None:

@@ -19,6 +19,7 @@ from hooks.cli.commands.import_.writing import (
     write_stdout,
 )
 from hooks.cli.connection.cluster_flags import cluster_flags, for_cluster
+from hooks.cli.objects.object_client import CommandError
 from hooks.cli.output.formatting import print_line, print_stderr
 from hooks.cli.usage.import_ import STDOUT
 from hooks.common.advice import Message
@@ -34,12 +35,12 @@ class SwitchStep(NamedTuple):
     commands: Sequence[Command] = ()
 
 
-def select(keys: Iterable[Key], selectors: Sequence[str]) -> list[Key] | str:
-    """Returns the objects that `--resource` names, or all without it. Returns a text if one matches nothing."""
+def select(keys: Iterable[Key], selectors: Sequence[str]) -> list[Key]:
+    """Returns the objects that `--resource` names, or all without it. Raises `CommandError` if one matches nothing."""
     names = {key: {key.name, f"{key.kind}/{key.name}".lower(), f"{key.kind}s/{key.name}".lower()} for key in keys}
     wanted = {selector.lower() for selector in selectors}
     if unknown := sorted(wanted.difference(*names.values())):
-        return f"--resource {unknown[0]} matches nothing: pass NAME or KIND/NAME, and check --namespace"
+        raise CommandError(f"--resource {unknown[0]} matches nothing: pass NAME or KIND/NAME, and check --namespace")
     return [key for key in names if not wanted or wanted & names[key]]
 
 
@@ -95,10 +96,6 @@ def write_components(
     return int(any(result.is_blocked for result in results))
 
 
-def _output_name(args: Namespace) -> str:
-    return SUGGESTED_FILE if args.output == STDOUT else str(args.output)
-
-
 def _format(result: ImportedComponent) -> str:
     """Returns the manifests below their notes, or only the notes."""
     title = f"Replaces {result.origin}" if result.component else f"{result.origin} is left out"
@@ -124,8 +121,10 @@ def _print_notes(results: Sequence[ImportedComponent]) -> None:
 
 
 def _print_steps(steps: Sequence[SwitchStep], args: Namespace) -> None:
-    place = "Save the manifests as" if args.output == STDOUT else "The manifests are in"
-    print(f"\n{place} {_output_name(args)}. To switch:", file=sys.stderr)
+    place = (
+        f"Save the manifests as {SUGGESTED_FILE}" if args.output == STDOUT else f"The manifests are in {args.output}"
+    )
+    print(f"\n{place}. To switch:", file=sys.stderr)
     for number, step in enumerate(steps, 1):
         print(file=sys.stderr)
         print_line(f"{number}. {step.text}{':' if step.commands else '.'}", sys.stderr)

@@ -26,6 +26,7 @@ from hooks.cli.commands.import_.components import (
 from hooks.cli.commands.import_.flux_cluster import check_downloads, read_cluster
 from hooks.cli.connection.cluster import CommandClient, with_cluster
 from hooks.cli.inspection.flux_access import SUBJECT
+from hooks.cli.objects.object_client import CommandError
 from hooks.cli.output.formatting import report_failure
 from hooks.cli.remedies import CHECK_OPERATOR
 from hooks.cli.usage.import_ import STDOUT
@@ -49,10 +50,11 @@ def import_from_flux(args: Namespace) -> int:
 
 async def import_cluster(cluster: CommandClient, args: Namespace) -> int:
     namespace = "" if args.all_namespaces else args.namespace or cluster.namespace
-    if isinstance(setup := await read_cluster(cluster, namespace), str):
-        return report_failure("import", setup)
-    if isinstance(results := _translate(setup, namespace, args), str):
-        return report_failure("import", results)
+    try:
+        setup = await read_cluster(cluster, namespace)
+        results = _translate(setup, namespace, args)
+    except CommandError as error:
+        return report_failure("import", error.message)
     warnings = [
         *warn_of_lost_markers(setup),
         *warn_of_renovate(results, args.files or find_checkout(".")),
@@ -65,10 +67,11 @@ def _import_files(args: Namespace) -> int:
     from hooks.cli.commands.import_.flux_files import read_repository  # noqa: PLC0415 - it loads Helm's library
 
     checkout = args.files or find_checkout(args.filename[0])
-    if isinstance(files := read_repository(args.filename, checkout, args.namespace), str):
-        return report_failure("import", files)
-    if isinstance(results := _translate(files.setup, args.namespace or "", args), str):
-        return report_failure("import", results)
+    try:
+        files = read_repository(args.filename, checkout, args.namespace)
+        results = _translate(files.setup, args.namespace or "", args)
+    except CommandError as error:
+        return report_failure("import", error.message)
     results = files.keep_markers(results)
     output = None if args.output == STDOUT else Path(args.output)
     warnings = [
@@ -81,15 +84,13 @@ def _import_files(args: Namespace) -> int:
     return write_components(results, list(_steps(files.setup, results, args)), args, warnings)
 
 
-def _translate(setup: FluxSetup, namespace: str, args: Namespace) -> list[ImportedComponent] | str:
-    """Returns the Components for the selected objects, or why none is selected."""
+def _translate(setup: FluxSetup, namespace: str, args: Namespace) -> list[ImportedComponent]:
+    """Returns the Components for the selected objects. Raises `CommandError` if none is selected."""
     selected = select((key for key in setup.applied if namespace in ("", key.namespace)), args.resource)
-    if isinstance(selected, str):
-        return selected
     left_out = [] if args.resource else list(list_left_out(setup, namespace))
     if not selected and not left_out:
         place = f"in the namespace {namespace}: pass another one, or -A" if namespace else "to import"
-        return f"there is no Kustomization and no HelmRelease {place}"
+        raise CommandError(f"there is no Kustomization and no HelmRelease {place}")
     return [*import_flux(setup, selected), *left_out]
 
 

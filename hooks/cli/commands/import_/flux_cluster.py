@@ -9,6 +9,7 @@ from hooks.cli.installation import operators
 from hooks.cli.installation.setup import find_setup
 from hooks.cli.installation.setup.detection import find_webhooks_workload
 from hooks.cli.installation.workloads import survey_workloads
+from hooks.cli.objects.object_client import CommandError, require
 from hooks.cli.output.formatting import print_stderr
 from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
@@ -45,10 +46,9 @@ _AT_RISK = {
 """What a user must check who cannot list a kind in all Namespaces."""
 
 
-async def read_cluster(cluster: CommandClient, namespace: str) -> FluxSetup | str:
-    """Returns the setup, or why it cannot be read. Objects outside `namespace` matter as dependents and parents."""
-    if isinstance(objects := await _list_all(cluster, namespace), str):
-        return objects
+async def read_cluster(cluster: CommandClient, namespace: str) -> FluxSetup:
+    """Objects outside `namespace` matter as dependents and parents. Raises `CommandError` if a list fails."""
+    objects = await _list_all(cluster, namespace)
     applied = {key: raw for key, raw in objects.items() if key[:2] in APPLIED_KINDS}
     parents = {key: parent for key, raw in applied.items() if (parent := _parent_of(raw))}
     optional = {key for raw in applied.values() for key in optional_references(FluxObject(raw))}
@@ -76,21 +76,18 @@ async def check_downloads(cluster: CommandClient) -> list[Message]:
     return [finding.message for finding in findings if finding.level is Level.WARN]
 
 
-async def _list_all(cluster: CommandClient, namespace: str) -> dict[Key, Raw] | str:
-    try:
-        resources = await cluster.resources(fresh=True)
-    except RequestFailed as error:
-        return f"cannot read the cluster: {error}"
+async def _list_all(cluster: CommandClient, namespace: str) -> dict[Key, Raw]:
+    resources = await require(cluster.resources(fresh=True), "cannot read the cluster")
     objects: dict[Key, Raw] = {}
     for kind in (*_NEEDED, *_HELPFUL):
         resource = resources.find(*kind)
         if resource is None and kind[0] in resources.unavailable:
-            return f"the API group {kind[0]} is down: repair it, and run the command again"
+            raise CommandError(f"the API group {kind[0]} is down: repair it, and run the command again")
         try:
             listed = await _list_widest(cluster, resource, namespace) if resource else []
         except RequestFailed as error:
             if kind in _NEEDED or not namespace or error.failure.code != 403:
-                return f"cannot list the objects of the kind {kind[1]}: {error}"
+                raise CommandError(f"cannot list the objects of the kind {kind[1]}: {error}") from None
         else:
             objects |= {Key.of(raw): raw for raw in listed}
     return objects | await _list_for_notes(cluster, resources, namespace)

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from hooks.cli.checkout.source_folder import SourceFolder
+from hooks.cli.objects.object_client import CommandError
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.documents import Content, read_objects
 from hooks.common.parsing.errors import InvalidFileError
@@ -40,8 +41,8 @@ class FluxFiles(NamedTuple):
         return self.tracer.keep_markers(results, self.traced) if self.traced else results
 
 
-def read_repository(names: Sequence[str], checkout: Path, namespace: str | None) -> FluxFiles | str:
-    """Returns Flux's objects, or why they cannot be read. `namespace` is for objects that name none."""
+def read_repository(names: Sequence[str], checkout: Path, namespace: str | None) -> FluxFiles:
+    """Returns Flux's objects. `namespace` is for objects that name none. Raises `CommandError`."""
     top = checkout.resolve()
     single_files = read_files(name for name in names if name == STDIN or not Path(name).is_dir())
     try:
@@ -54,9 +55,9 @@ def read_repository(names: Sequence[str], checkout: Path, namespace: str | None)
 
         setup = follow(repository, single_files)
     except OSError as error:
-        return f"cannot read {error.filename}: {error.strerror}"
+        raise CommandError(f"cannot read {error.filename}: {error.strerror}") from None
     except (InvalidFileError, BadInput) as error:
-        return str(error)
+        raise CommandError(str(error)) from None
     tracer = MarkerTracer()
     contents = {name: content for name, content in single_files.items() if isinstance(content, bytes)}
     changed_single_files = tracer.insert_placeholders(contents)

@@ -51,10 +51,9 @@ async def import_from_helm(
     namespace = "" if args.all_namespaces else args.namespace or cluster.namespace
     try:
         releases, components = await list_releases(cluster, namespace), await _list_components(cluster, namespace)
+        selected = select(releases, args.resource)
     except CommandError as error:
         return report_failure("import", error.message)
-    if isinstance(selected := select(releases, args.resource), str):
-        return report_failure("import", selected)
     if not selected:
         place = f"in the namespace {namespace}: pass another one, or -A" if namespace else "in this cluster"
         return report_failure("import", f"there is no Helm release {place}")

@@ -33,8 +33,8 @@ def find_image_changes(
     installation: ChartInstallation, rendered: Sequence[Raw], workloads: Sequence[Workload]
 ) -> Iterator[ImageChange]:
     running = {str(workload): workload.images[0] for workload in workloads if workload.images}
-    released = {item.images[0] for item in _workloads_in(installation.release.objects if installation.release else ())}
-    for workload in _workloads_in(rendered):
+    released = {item.images[0] for item in workloads_in(installation.release.objects if installation.release else ())}
+    for workload in workloads_in(rendered):
         new = workload.images[0]
         change = ImageChange(workload, running.get(str(workload), new), new)
         if change.is_other_build or new not in (change.old, *released):
@@ -82,7 +82,7 @@ def _names_build(values: Raw) -> bool:
     return any(dig(image, key) is not None for image in images for key in ("tag", "digest"))
 
 
-def _workloads_in(objects: Sequence[Raw]) -> list[Workload]:
+def workloads_in(objects: Sequence[Raw]) -> list[Workload]:
     return [Workload(item["kind"], item) for item in objects if item["kind"] in ("Deployment", "StatefulSet")]
 
 

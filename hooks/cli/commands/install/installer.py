@@ -305,8 +305,7 @@ class Installer:
     async def _create(self, *objects: Raw) -> None:
         for item in objects:
             if await api.create_if_missing(self._cluster, item):
-                name = "/".join(filter(None, (item["metadata"].get("namespace"), item["metadata"]["name"])))
-                self._report(f"Created the {item['kind']} {name}")
+                self._report(f"Created the {item['kind']} {path_name(item)}")
 
     async def _apply(self, target: PlannedInstallation) -> None:
         installation, values = target

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 from itertools import chain
 
+from hooks.cli.commands.install.images import workloads_in
 from hooks.cli.commands.install.secret_access import access_objects, check_secret_namespaces
 from hooks.cli.inspection.component_settings import serves_components
 from hooks.cli.inspection.finding import Finding
@@ -91,18 +92,16 @@ def export_manifests(
         _for_gitops(item) for item in unique.values() if not dig(item, "metadata", "annotations", "helm.sh/hook")
     ]
     documents.sort(key=lambda item: (*_FIRST_KINDS, item["kind"]).index(item["kind"]))
-    header = ["These manifests contain no Secrets. Create them once, or with your own tool:"] * bool(
-        commands
-    ) + commands
+    introduction = "These manifests contain no Secrets. Create them once, or with your own tool:"
+    header = [introduction, *commands] if commands else []
     text = "".join(f"# {line}\n" for line in header) + "".join(f"---\n{to_yaml(item)}" for item in documents)
     cloud = (describe_key_users(Rbac(documents), namespace) for chart, namespace, _ in chosen if chart.has_api_key)
     return text, [*chain.from_iterable(cloud), *_describe_teams(documents), *_describe_metacontroller(documents)]
 
 
 def _describe_metacontroller(objects: list[Raw]) -> list[Finding]:
-    workloads = (item for item in objects if item["kind"] in ("Deployment", "StatefulSet"))
-    found = (item["metadata"] for item in workloads if item["metadata"]["name"].endswith("metacontroller"))
-    return [describe_metacontroller(metadata["namespace"]) for metadata in found]
+    found = (workload for workload in workloads_in(objects) if workload.name.endswith("metacontroller"))
+    return [describe_metacontroller(workload.namespace) for workload in found]
 
 
 def _describe_teams(objects: list[Raw]) -> list[Finding]:

@@ -9,10 +9,12 @@ from hooks.cli.commands.install.stopped import Stopped
 from hooks.cli.commands.install.stopped_cloud_access import find_components_without_cloud_role, read_planned_rbac
 from hooks.cli.commands.install.team_namespaces import has_account
 from hooks.cli.connection.cluster import CommandClient, meta, path_name
-from hooks.cli.inspection.protections import TEAM_OPTIONS
+from hooks.cli.inspection.protections import TEAM_OPTIONS, has_own_identity
 from hooks.cli.inspection.rbac import RBAC_API, Access
-from hooks.cli.inspection.teams import GUIDE, find_source
+from hooks.cli.inspection.teams import GUIDE
 from hooks.cli.installation.releases import api
+from hooks.cli.objects.inventory import source_of
+from hooks.cli.objects.views import parse_component
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.model.names import API_VERSION, GROUP
 from hooks.component.sources import flux
@@ -75,7 +77,7 @@ async def _lose_operators_permissions(
     """Checks the Components without a ServiceAccount, which have had the operator's permissions so far."""
     deleted = [item for item in components if meta(item).get("deletionTimestamp")]
     yield _stopped(deleted, "they are being deleted", "Wait until that has ended")
-    affected = [item for item in components if not _has_own_identity(item)]
+    affected = [item for item in components if not has_own_identity(item)]
     elsewhere = [item for item in affected if _has_objects_elsewhere(item)]
     yield _stopped(elsewhere, "they have objects outside their Namespace", _USE_ACCOUNT)
     account = restriction.after["options"]["defaultServiceAccount"]
@@ -91,10 +93,6 @@ async def _lose_operators_permissions(
         if group not in restriction.granted_groups:
             option = ", or add --set component.rbac.aggregate=true" if group == GROUP else ""
             yield _stopped(users, f"the role admin cannot write the kind {kind}", _USE_ACCOUNT + option)
-
-
-def _has_own_identity(component: Raw) -> bool:
-    return bool(dig(component, "spec", "serviceAccountName") or dig(component, "spec", "kubeConfig"))
 
 
 def _inventory(component: Raw) -> Sequence[Raw]:
@@ -137,7 +135,7 @@ def _use_other_servers(components: Sequence[Raw], restriction: Restriction) -> I
     allowed = tuple(restriction.after["options"]["artifactServers"])
     users: dict[str, list[Raw]] = defaultdict(list)
     for item in components:
-        source, url = find_source(item), dig(item, "status", "sourceRef", "artifact", "url")
+        source, url = source_of(parse_component(item)), dig(item, "status", "sourceRef", "artifact", "url")
         if source and source.group == flux.GROUP and url and not is_allowed(url, allowed):
             users[flux.server_of(url)].append(item)
     for server, found in users.items():

@@ -7,13 +7,14 @@ only when it next reads the repository's index. A new HelmChart also fails until
 from typing import NamedTuple
 
 from hooks.cli.components.fetching import SourceState, last_result
-from hooks.cli.components.sources import SourceClient, describe_source, find_origins
+from hooks.cli.components.sources import SourceClient, describe_source
 from hooks.common.advice import Message
 from hooks.common.clock import Clock
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import RequestFailed
 from hooks.component.sources import flux
+from hooks.component.sources.flux_origins import origins_of
 
 ANSWER_TIMEOUT = 60.0
 """Seconds after which a failure counts although Flux has not answered. It is Flux's default timeout for a fetch."""
@@ -67,7 +68,7 @@ class SourceRetries:
 
     async def _refresh_repository(self, key: Key, live: Raw) -> SourceState | None:
         """Returns why a HelmChart waits for its repository or fails with it. None means that the chart is next."""
-        repository_key = next(iter(find_origins(key, live)), None)
+        repository_key = next(iter(origins_of(key, live)), None)
         if repository_key is None:
             return None
         try:

@@ -16,7 +16,7 @@ from hooks.cli.components.deployed import note_appliers, source_kind
 from hooks.cli.connection.cluster import CommandClient, path_name
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.objects.arguments import run_with_objects
-from hooks.cli.objects.component_lookup import parse_component_name
+from hooks.cli.objects.component_lookup import parse_component_name, require_component
 from hooks.cli.objects.keys import advise_command
 from hooks.cli.objects.object_client import CommandError, ObjectClient
 from hooks.cli.objects.views import ObjectView, message_of, parse_component
@@ -30,7 +30,7 @@ from hooks.common.kube_types.results import RequestFailed
 from hooks.common.kube_types.tool_keys import DELETION_CONFIRMED
 from hooks.common.text import list_first, one_line
 from hooks.component.engine.decide.pruning.keep_or_delete import has_hooks_to_run
-from hooks.component.model.component import Component, read_component
+from hooks.component.model.component import Component
 from hooks.component.model.dependencies import dependency_names
 from hooks.component.model.keys import component_key
 from hooks.component.model.remedies import DELETE_OBJECT
@@ -112,9 +112,7 @@ def _print_notes(source_forecasts: list[Forecast], deleted: Iterable[LiveObject 
 def _check_removable(raw: Raw, sources: Sequence[LiveObject], neighbours: Neighbours) -> Component:
     """Returns the parsed Component. A deletion cannot be undone, so known obstacles are reported before it starts."""
     namespace, name = raw["metadata"]["namespace"], raw["metadata"]["name"]
-    component, subject = read_component(raw), parse_component(raw).subject
-    if not isinstance(component, Component):
-        raise CommandError(f"Component {namespace}/{name}: {component.text}")
+    component, subject = require_component(raw), parse_component(raw).subject
     if component.deleting:
         return component
     if source_kind(raw, namespace, name) not in [source.resource for source in sources]:
@@ -136,7 +134,7 @@ def _print_forecasts(forecasts: Sequence[Forecast]) -> None:
     for title, deleted in (("Will be deleted:", True), ("Will be kept:", False)):
         groups: dict[tuple[str, str], list[str]] = {}
         for entry in (entry for entry in forecasts if entry.deleted == deleted):
-            groups.setdefault((entry.key.kind, entry.remark), []).append("/".join(filter(None, entry.key[2:])))
+            groups.setdefault((entry.key.kind, entry.remark), []).append(entry.key.path)
         if groups:
             print_message(title)
         for (kind, remark), names in groups.items():
@@ -211,4 +209,4 @@ def _still_deleting(item: LiveObject) -> CommandError:
         return CommandError(f"{cause}. It is kept while a Component uses it, also one in another Namespace")
     if item.resource != COMPONENT:
         return CommandError(f"{cause}. Check that its controller runs")
-    return CommandError(cause, advise_command(component_key(item.key.namespace, item.key.name), EXPLAIN))
+    return CommandError(cause, advise_command(item.key, EXPLAIN))

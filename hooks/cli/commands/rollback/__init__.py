@@ -23,7 +23,7 @@ from hooks.cli.remedies import EXPLAIN, RECONCILE
 from hooks.common.times import format_precise
 from hooks.component.model.component import Component, read_component
 from hooks.component.model.gate import waiting_release
-from hooks.component.model.keys import component_key
+from hooks.component.model.keys import component_key_of
 from hooks.component.model.messages import describe_rolling_back
 from hooks.component.model.names import ROLLBACK
 from hooks.component.model.revisions import find_revision, have_same_objects, valid_entries
@@ -76,7 +76,7 @@ async def roll_back(objects: ObjectClient, namespace: str, args: Namespace) -> i
 def _nothing_to_roll_back(component: Component) -> CommandError:
     """The default would be the revision before a working one, which the user probably does not expect."""
     in_use = current_revision(component) or component.status.history[-1]
-    key = component_key(component.namespace, component.name)
+    key = component_key_of(component.raw)
     cause = message_of(component.raw).cause.rstrip(".")
     text = (
         f"nothing was rolled back: the latest change of {key} has not written anything, so revision {in_use.revision} "
@@ -129,9 +129,7 @@ def _refuse_helm_syntax(names: Sequence[str]) -> None:
 
 async def _undo(cluster: CommandClient, component: Component, args: Namespace) -> int:
     if ROLLBACK not in component.annotations:
-        retry = advise_command(
-            component_key(component.namespace, component.name), RECONCILE, verb="retry a failed upgrade"
-        )
+        retry = advise_command(component_key_of(component.raw), RECONCILE, verb="retry a failed upgrade")
         raise CommandError("there is no manual rollback to undo", retry)
     await annotate_component(cluster, component, ROLLBACK, None)
     print(f"Component {component.namespace}/{component.name} is applying its source again")
@@ -165,6 +163,6 @@ async def _wait_until(
             if all(condition.reason != Reason.RESTARTING for condition in live.status.conditions):
                 progress.print_step(message)
         if cluster.clock.monotonic() >= deadline:
-            why = advise_command(component_key(obj.namespace, obj.name), EXPLAIN)
+            why = advise_command(component_key_of(obj.raw), EXPLAIN)
             raise CommandError(f"not finished within {args.timeout:g} s (the operator keeps trying)", why)
         await cluster.clock.sleep(POLL_INTERVAL)

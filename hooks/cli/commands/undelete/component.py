@@ -15,12 +15,12 @@ from pathlib import Path
 
 from hooks.cli.commands.undelete.cloud import undelete_cloud_object
 from hooks.cli.commands.undelete.component_report import can_undelete, report_deletion, report_late_losses
-from hooks.cli.commands.undelete.component_status import read_saved
 from hooks.cli.commands.undelete.delete_hooks import stop_delete_hooks
 from hooks.cli.commands.undelete.journal import UndeleteJournal
 from hooks.cli.commands.undelete.pause_deletion import check_not_deleted_again
 from hooks.cli.commands.undelete.replace_component import check_replaceable, pause, replace_component, resume
 from hooks.cli.objects.cached_reader import CachedReader
+from hooks.cli.objects.component_lookup import require_component
 from hooks.cli.objects.deleters import find_pruner, is_namespace_deleting
 from hooks.cli.objects.inventory import local_entries
 from hooks.cli.objects.keys import display_order, is_component
@@ -80,7 +80,7 @@ async def _finish(
     objects: ObjectClient, journal: UndeleteJournal, file: Path, old: ObjectView, data_at_risk: Iterable[Key] = ()
 ) -> bool:
     try:
-        await stop_delete_hooks(objects, read_saved(old))
+        await stop_delete_hooks(objects, require_component(old.raw))
         new = await replace_component(objects, old)
         is_complete = await _undelete_dependents(objects, journal, new)
         is_intact = await report_late_losses(objects, data_at_risk)

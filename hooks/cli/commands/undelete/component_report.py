@@ -6,14 +6,15 @@ from contextlib import suppress
 from typing import NamedTuple
 
 from hooks.cli.commands.undelete.component_secrets import find_lost_revisions
-from hooks.cli.commands.undelete.component_status import read_saved, status_before_deletion
+from hooks.cli.commands.undelete.component_status import status_before_deletion
 from hooks.cli.commands.undelete.delete_hooks import started_delete_hooks
 from hooks.cli.commands.undelete.replace_component import KUBERNETES_FINALIZERS
 from hooks.cli.objects.cached_reader import CachedReader
+from hooks.cli.objects.component_lookup import require_component
 from hooks.cli.objects.inventory import source_of
 from hooks.cli.objects.keys import is_schedule
 from hooks.cli.objects.object_client import ObjectClient
-from hooks.cli.objects.views import ObjectView, parse_component
+from hooks.cli.objects.views import ObjectView
 from hooks.cli.output.formatting import print_message
 from hooks.common.advice import Tool
 from hooks.common.kube_types.keys import Key
@@ -50,8 +51,8 @@ def can_undelete(objects: ObjectClient, key: Key) -> bool:
 
 async def report_deletion(objects: ObjectClient, old: ObjectView) -> DeletionReport:
     """Prints the consequences of the deletion so far."""
-    component, reader = read_saved(old), CachedReader(objects)
-    before = read_saved(parse_component(old.raw | {"status": status_before_deletion(component)}))
+    component, reader = require_component(old.raw), CachedReader(objects)
+    before = require_component(old.raw | {"status": status_before_deletion(component)})
     untouched = {item.key for item in component.status.inventory if item.is_needed}
     groups: dict[str, list[str]] = defaultdict(list)
     data_at_risk = []

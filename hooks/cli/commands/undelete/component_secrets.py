@@ -13,8 +13,10 @@ from hooks.kube.transport import path_of
 
 
 async def release_secrets(cluster: CommandClient, old: Component, *, dry_run: bool = False) -> None:
-    for name in (*_history_names(old), *_hooks_names(old)):
-        await _remove_owners(cluster, old, name, dry_run=dry_run)
+    history = [entry.secret for entry in old.status.history if entry.secret]
+    change = {"metadata": {"ownerReferences": None}}
+    for name in (*history, *_hooks_names(old)):
+        await write(cluster, "PATCH", _path(old, name), change, f"keep the Secret {name}", dry_run=dry_run)
     for name in _hooks_names(old) if dry_run else ():
         await _copy(cluster, old, name, name, dry_run=True)
 
@@ -32,10 +34,6 @@ async def find_lost_revisions(cluster: CommandClient, old: Component) -> list[in
     return [entry.revision for entry in stored if await is_absent(cluster.get_path(_path(old, entry.secret)))]
 
 
-def _history_names(component: Component) -> list[str]:
-    return [entry.secret for entry in component.status.history if entry.secret]
-
-
 def _hooks_names(component: Component) -> list[str]:
     """The stored release needs no hand-over, because it has no owner, and no UID in its name."""
     name = find_hooks_secret(component)
@@ -44,11 +42,6 @@ def _hooks_names(component: Component) -> list[str]:
 
 def _path(component: Component, name: str | None = None) -> str:
     return path_of("/api/v1", "secrets", component.namespace, name)
-
-
-async def _remove_owners(cluster: CommandClient, old: Component, name: str, *, dry_run: bool) -> None:
-    change = {"metadata": {"ownerReferences": None}}
-    await write(cluster, "PATCH", _path(old, name), change, f"keep the Secret {name}", dry_run=dry_run)
 
 
 async def _copy(cluster: CommandClient, old: Component, name: str, new_name: str, *, dry_run: bool = False) -> None:

@@ -78,7 +78,8 @@ async def recreate_object(objects: ObjectClient, old: ObjectView) -> None:
     """Removes the old object, and hands its resource to a new one, even if a GitOps tool creates that first."""
     await _set_secret_owner(objects, old, None)
     await objects.patch_metadata(old, _without_finalizers)
-    new = await _create(objects, old) or await objects.get(old.key)
+    created = await require(_post(objects, old, _new_object(old)), f"cannot create {old.key} again")
+    new = await objects.get(old.key) if created is None else parse_cloud_object(objects.catalog[old.key.kind], created)
     if new is None or new.uid == old.uid:
         raise CommandError(f"{old.key} changed while it was being replaced")
     await _set_secret_owner(objects, old, new)
@@ -148,12 +149,6 @@ def _without_finalizers(live: ObjectView) -> Raw:
     if live.deletion_sent or live.annotations.get(names.MODE) != HOLD_ANNOTATIONS[names.MODE]:
         raise CommandError(f"someone removed {names.MODE} from {live.key}, so its deletion continues")
     return {"finalizers": []}
-
-
-async def _create(objects: ObjectClient, old: ObjectView) -> ObjectView | None:
-    """Creates the new object. Returns None if the name is taken."""
-    created = await require(_post(objects, old, _new_object(old)), f"cannot create {old.key} again")
-    return None if created is None else parse_cloud_object(objects.catalog[old.key.kind], created)
 
 
 async def _post(objects: ObjectClient, old: ObjectView, content: Raw, **query: str) -> Raw | None:

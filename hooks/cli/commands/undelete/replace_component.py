@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from hooks.cli.commands.undelete.component_secrets import hand_over_secrets, release_secrets
-from hooks.cli.commands.undelete.component_status import read_saved, status_before_deletion
+from hooks.cli.commands.undelete.component_status import status_before_deletion
 from hooks.cli.commands.undelete.requests import write
 from hooks.cli.connection.cluster import if_readable
 from hooks.cli.objects.cached_reader import CachedReader
+from hooks.cli.objects.component_lookup import require_component
 from hooks.cli.objects.inventory import inventory_of, source_of
 from hooks.cli.objects.object_client import MAX_ATTEMPTS, CommandError, ObjectClient
 from hooks.cli.objects.views import ObjectView
@@ -29,7 +30,7 @@ async def check_replaceable(objects: ObjectClient, old: ObjectView) -> None:
     """Checks with dry runs that RBAC, schema and admission allow each step."""
     await _create(objects, old, dry_run=True)
     await _write_status(objects, old, old.raw.get("status") or {}, dry_run=True)
-    await release_secrets(objects.cluster, read_saved(old), dry_run=True)
+    await release_secrets(objects.cluster, require_component(old.raw), dry_run=True)
 
 
 async def pause(objects: ObjectClient, obj: ObjectView) -> ObjectView | None:
@@ -41,7 +42,7 @@ async def pause(objects: ObjectClient, obj: ObjectView) -> ObjectView | None:
 
 async def replace_component(objects: ObjectClient, old: ObjectView) -> ObjectView:
     """Returns the new Component, which is paused. A parent Component or a GitOps tool may have created it first."""
-    saved, new = read_saved(old), await objects.get(old.key)
+    saved, new = require_component(old.raw), await objects.get(old.key)
     if new is not None and new.deleting and (new.uid == old.uid or not _continues(new, old)):
         await _create(objects, old, dry_run=True)  # a permission may have ended since the first check
         if new.uid != old.uid:
@@ -59,7 +60,7 @@ async def replace_component(objects: ObjectClient, old: ObjectView) -> ObjectVie
         print_message(f"{old.key} was installed again in the meantime, so it keeps its new status.")
     elif UNDELETE in new.annotations or not _continues(new, old):
         new = await _copy_status(objects, old, new)
-    await hand_over_secrets(objects.cluster, saved, read_saved(new))
+    await hand_over_secrets(objects.cluster, saved, require_component(new.raw))
     return new
 
 
@@ -77,7 +78,8 @@ async def resume(objects: ObjectClient, old: ObjectView, new: ObjectView) -> Non
 
 def _continues(new: ObjectView, old: ObjectView) -> bool:
     """Whether the Component has the status of the deleted one."""
-    return new.raw.get("status", {}).get("createdAt") is not None and read_saved(new).created == read_saved(old).created
+    has_record = new.raw.get("status", {}).get("createdAt") is not None
+    return has_record and require_component(new.raw).created == require_component(old.raw).created
 
 
 def _without_finalizers(live: ObjectView) -> Raw:
@@ -119,7 +121,7 @@ async def _remains(objects: ObjectClient, old: ObjectView, owner: Raw) -> bool:
 
 async def _copy_status(objects: ObjectClient, old: ObjectView, new: ObjectView) -> ObjectView:
     """Writes the status until a pass has kept it. The reply of a pass that was already running replaces it."""
-    status = status_before_deletion(read_saved(old))
+    status = status_before_deletion(require_component(old.raw))
     for _ in range(MAX_ATTEMPTS):
         live = await pause(objects, new)
         if live is None:

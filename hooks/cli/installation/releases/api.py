@@ -94,6 +94,10 @@ async def change_finalizers(
     raise CommandError(f"cannot change the finalizers of {path}: {cause}. Run the command again")
 
 
+async def remove_finalizers(cluster: CommandClient, path: str, item: Raw, *removed: str) -> None:
+    await change_finalizers(cluster, path, item, lambda names: [name for name in names if name not in removed])
+
+
 async def is_allowed(cluster: CommandClient, verb: str, resource: str, user: Raw | None = None) -> bool:
     """Whether the caller, or `user`, has a permission in all Namespaces. `resource` is `plural` or `plural.group`."""
     plural, _, group = resource.partition(".")

@@ -8,9 +8,8 @@ from hooks.cli.installation.operators import parse_version
 from hooks.cli.installation.releases import api
 from hooks.cli.installation.releases.installations import ChartInstallation
 from hooks.cli.installation.workloads import Workload, find_predecessors
-from hooks.cli.objects.object_client import CommandError
+from hooks.cli.objects.object_client import CommandError, require
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import list_first
 
 MIN_KUBERNETES = (1, 30)
@@ -30,10 +29,8 @@ PERMISSIONS = (
 
 async def check_cluster(cluster: CommandClient) -> str:
     """Checks the version of Kubernetes and the user's permissions, and returns the version."""
-    try:
-        found = await cluster.get_path("/version")
-    except RequestFailed as error:
-        raise CommandError(f"cannot reach the cluster at {cluster.server}: {error}. Check your kubeconfig") from None
+    problem = f"cannot reach the cluster at {cluster.server}"
+    found = await require(cluster.get_path("/version"), problem, step="Check your kubeconfig")
     version = str(dig(found, "gitVersion") or "")
     if parse_version(version) < MIN_KUBERNETES:
         raise CommandError(

@@ -41,7 +41,7 @@ async def find_setup(cluster: CommandClient, chart: OperatorChart) -> OperatorSe
     if marked is None:
         is_foreign = main_crd is not None and release_of(main_crd) is None
         return OperatorSetup(chart, InstallMethod.NONE, has_foreign_crds=is_foreign)
-    labels, applier = meta(marked).get("labels") or {}, _applier_of(marked)
+    labels, applier = meta(marked).get("labels") or {}, Applier.of(meta(marked))
     release, is_from_install = await _read_release(cluster, chart, marked) or (None, False)
     if FLUX_RELEASE[1] in labels:
         method = InstallMethod.HELM_RELEASE
@@ -52,7 +52,7 @@ async def find_setup(cluster: CommandClient, chart: OperatorChart) -> OperatorSe
     if release:
         manages_crds = dig(release.values, "crds", chart.crd_switch) is not False
     else:
-        manages_crds = applier.tool is not Tool.HAND and applier in map(_applier_of, crds)
+        manages_crds = applier.tool is not Tool.HAND and any(Applier.of(meta(crd)) == applier for crd in crds)
     version = labels.get("app.kubernetes.io/version", "") if labels.get(PART_OF) == chart.name else ""
     return OperatorSetup(
         chart, method, applier, release, version, manages_crds, read_at=f"{cluster.now():%Y%m%dT%H%M%S.%f}"
@@ -131,10 +131,6 @@ async def _find_marked_object(cluster: CommandClient, chart: OperatorChart) -> R
 def _in_group(listed: list[Raw], chart: OperatorChart) -> list[Raw]:
     """Returns the CRDs or controllers whose names end with the API group of the operator."""
     return [item for item in listed if is_in_group(item, chart)]
-
-
-def _applier_of(item: Raw) -> Applier:
-    return Applier.of(meta(item))
 
 
 async def _read_release(cluster: CommandClient, chart: OperatorChart, marked: Raw) -> tuple[ReleaseRecord, bool] | None:

@@ -15,7 +15,6 @@ from hooks.cli.installation.releases import api
 from hooks.cli.installation.setup.remedies import REMOVE_FINALIZERS
 from hooks.cli.objects.object_client import CommandError, require
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import list_first
 from hooks.common.webhook_api.controller import finalizer_name
 from hooks.component.model.conversion.status import is_from_sap
@@ -94,12 +93,12 @@ async def release(cluster: CommandClient) -> None:
     objects = await list_objects(cluster)
     of_sap = _find_objects_of_sap(objects)
     for dependent in await _find_held_dependents(cluster, objects, of_sap):
-        await _remove_finalizers(cluster, dependent, SAP_OPERATOR_NAME)
+        await api.remove_finalizers(cluster, dependent.path, dependent.item, SAP_OPERATOR_NAME)
         print(f"{dependent}: released")
     await delete_controllers(cluster, controllers)
     for obj in objects:
         if obj not in of_sap and (obj.has_our_finalizer or obj.has_sap_finalizer):
-            await _remove_finalizers(cluster, obj, obj.our_finalizer, SAP_OPERATOR_NAME)
+            await api.remove_finalizers(cluster, obj.path, obj.item, obj.our_finalizer, SAP_OPERATOR_NAME)
             print(f"{obj}: released")
 
 
@@ -118,7 +117,7 @@ async def hand_back(cluster: CommandClient) -> None:
         await _add_sap_finalizer(cluster, obj)
     await delete_controllers(cluster, controllers)
     for obj in objects:
-        await _remove_finalizers(cluster, obj, obj.our_finalizer)
+        await api.remove_finalizers(cluster, obj.path, obj.item, obj.our_finalizer)
         print(f"{obj}: handed back")
 
 
@@ -150,16 +149,8 @@ async def _add_sap_finalizer(cluster: CommandClient, obj: ListedObject) -> None:
     if obj.plural == "components" and not dig(obj.item, "status", "releaseService"):
         # Otherwise this operator would take the status for one of SAP's, even if that operator never starts.
         change = {"status": {"releaseService": "Helm"}}
-        try:
-            await patch_existing(cluster, f"{obj.path}/status", change, SAP_OPERATOR_NAME)
-        except RequestFailed as error:
-            raise CommandError(f"{obj} was not released: {error}. Run the command again") from None
+        request = patch_existing(cluster, f"{obj.path}/status", change, SAP_OPERATOR_NAME)
+        await require(request, f"{obj} was not released", step="Run the command again")
     await api.change_finalizers(
         cluster, obj.path, obj.item, lambda names: list(dict.fromkeys([*names, SAP_OPERATOR_NAME]))
-    )
-
-
-async def _remove_finalizers(cluster: CommandClient, obj: ListedObject, *removed: str) -> None:
-    await api.change_finalizers(
-        cluster, obj.path, obj.item, lambda names: [name for name in names if name not in removed]
     )
