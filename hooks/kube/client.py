@@ -22,7 +22,7 @@ from hooks.common.http import AsyncClient
 from hooks.common.http.responses import MemoryAllowance
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, RequestFailed
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, RequestRefused
 from hooks.kube.discovery import CACHE_TTL, Discovery
 from hooks.kube.interface import ListQuery, Patch, SearchQuery, WriteResult
 from hooks.kube.responses import is_not_found, json_body, to_body, to_write_result
@@ -109,9 +109,7 @@ class KubeClient(RestClient):
         """A refusal is a result too, so that it is cached."""
         try:
             crds = await self.as_itself().search(_CRDS)
-        except RequestFailed as error:
-            if not error.failure.permanent:
-                raise
+        except RequestRefused as error:
             return error.failure
         values = {crd["metadata"]["name"]: (crd["metadata"].get("annotations") or {}).get(name) for crd in crds}
         return {crd: value for crd, value in values.items() if value is not None}

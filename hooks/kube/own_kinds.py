@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
+from contextlib import suppress
 from datetime import datetime
 from functools import partial
 from typing import Any, TypeVar, cast
 
 from hooks.common.kube_types.objects import Changes, FencedObject, Raw, dig
-from hooks.common.kube_types.results import KubeFailure, Patched, RequestFailed, Stale, unless_refused
+from hooks.common.kube_types.results import KubeFailure, Patched, RequestFailed, RequestRefused, Stale
 from hooks.common.kube_types.secrets import SecretValue, secret_value_of
 from hooks.kube.client import KubeClient
 from hooks.kube.coalescing import ReadCoalescer
@@ -174,7 +175,7 @@ class OwnKinds:
         """Returns the UID of the Namespace kube-system, the usual ID of a cluster; empty if it may not be read."""
         if self._cluster_id is None:
             found = None
-            with unless_refused():
+            with suppress(RequestRefused):
                 found = await self.get_namespace("kube-system")
             self._cluster_id = str(dig(found, "metadata", "uid") or "")
         return self._cluster_id

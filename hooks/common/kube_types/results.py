@@ -4,8 +4,6 @@ An expected answer is a value: the object, None if there is none, or `Stale` for
 raises `RequestFailed`, which is caught where the code decides on it.
 """
 
-from collections.abc import Iterator
-from contextlib import contextmanager
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
@@ -58,16 +56,14 @@ class KubeFailure(NamedTuple):
 class RequestFailed(Exception):
     """Carries a `KubeFailure` up to the code that ends the pass, or that can do without the request."""
 
+    def __new__(cls, failure: KubeFailure) -> "RequestFailed":  # noqa: PYI034 - it can be a subclass
+        """Chooses the subclass for the failure, as `OSError` does for its number."""
+        return super().__new__(RequestRefused if failure.permanent else cls, failure.text)
+
     def __init__(self, failure: KubeFailure) -> None:
         super().__init__(failure.text)
         self.failure = failure
 
 
-@contextmanager
-def unless_refused() -> Iterator[None]:
-    """Ends the block quietly at a permanent failure, such as a missing permission. Any other failure passes."""
-    try:
-        yield
-    except RequestFailed as error:
-        if not error.failure.permanent:
-            raise
+class RequestRefused(RequestFailed):
+    """The failure is permanent, as that of a missing permission is."""

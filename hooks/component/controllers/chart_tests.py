@@ -5,7 +5,7 @@ The objects of the tests are kept as long as the request stands, so that the com
 
 from datetime import timedelta
 
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestRefused
 from hooks.common.text import capitalize, one_line
 from hooks.component.controllers.desired.damaged_text import refuse_damaged_text
 from hooks.component.controllers.desired.rendering import Desired
@@ -42,9 +42,7 @@ async def handle_test_request(component: Component, desired: Desired, outcome: O
         return _with_result(outcome, last, HookResult.FAILED, fault.text)
     try:
         plan = await rollout.run_hooks(component, event._replace(hooks=desired.tests, request=request))
-    except RequestFailed as error:
-        if not error.failure.permanent:
-            raise
+    except RequestRefused as error:
         return _with_result(outcome, last, HookResult.FAILED, error.failure.text)
     outcome = outcome.merge(StatusChanges(hooks=plan.inventory))
     if plan.faults:

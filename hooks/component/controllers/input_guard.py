@@ -14,7 +14,7 @@ from contextlib import suppress
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig, is_deleting, list_at
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, unless_refused
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, RequestRefused
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.wake_labels import labels_of
 from hooks.component.engine.decide.handover.takers import peer_summary
@@ -82,7 +82,7 @@ class InputGuard:
 
     async def release(self) -> None:
         """Removes the labels that only this Component has needed. Only a failure that is worth a retry is raised."""
-        with unless_refused():
+        with suppress(RequestRefused):
             await self._unlabel(self._recorded | self._named)
 
     def _is_at_rest(self, status: Raw) -> bool:
@@ -131,7 +131,7 @@ class InputGuard:
             keys = await self._without_inputs_of_others(keys)
         for key in sorted(keys):
             if resource := await self._find_kind(key):
-                with unless_refused():
+                with suppress(RequestRefused):
                     await self._set_label(resource, key, None)
 
     async def _without_inputs_of_others(self, keys: set[Key]) -> set[Key]:

@@ -19,7 +19,7 @@ failed request is a `RequestFailed`: `backoff` retries a temporary failure, and 
 """
 
 from hooks.common.advice import Message
-from hooks.common.kube_types.results import KubeFailure, RequestFailed
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, RequestRefused
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers import operations
 from hooks.component.controllers.consents import withdraw_consents
@@ -97,9 +97,7 @@ async def _run_operations(component: Component, ports: Ports, subscribe: Subscri
 
     try:
         outcome = await _roll_back_or_release(component, dependencies, stored, target, ports)
-    except RequestFailed as error:
-        if not error.failure.permanent:
-            raise
+    except RequestRefused as error:
         outcome = request_refused(error.failure, component.namespace).merge(Progress(cannot_start=True))
     if outcome.progress.cannot_start and outcome.state is not State.PROCESSING:  # such a pass is repeated in a moment
         outcome = await operations.repair(component, outcome, stored, target, ports)

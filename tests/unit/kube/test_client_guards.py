@@ -6,7 +6,7 @@ import pytest
 from starlette.responses import JSONResponse
 
 from hooks.common.http import Response
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, RequestRefused, Stale
 from hooks.kube.responses import is_not_found, is_precondition_failed, to_failure
 from tests.support.failures import raised_failure
 from tests.unit.kube.server import KubeClientHarness, never_respond, status, vpc
@@ -163,3 +163,10 @@ async def test_concurrent_calls_all_end_before_the_failure_of_the_first_is_raise
 
     failure = await raised_failure(responding().kube.gather([fail("a", 2), fail("b", 1), fail("c", 3)]))
     assert (failure.text, ended) == ("a", ["b", "a", "c"])
+
+
+@pytest.mark.parametrize(("code", "expected"), [(403, RequestRefused), (429, RequestFailed), (503, RequestFailed)])
+async def test_only_a_permanent_failure_is_a_refusal(code, expected):
+    with pytest.raises(RequestFailed) as raised:
+        await responding(code).kube.get_shared("vpcs", "b", "a")
+    assert type(raised.value) is expected

@@ -24,7 +24,7 @@ from hooks.aruba.model.output import Accepted, Download, Written
 from hooks.aruba.model.ports import Outputs, Ports
 from hooks.common.advice import Advice, Message
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, RequestRefused, Stale
 
 WAITING, UNAVAILABLE, CONFLICT = "WaitingForSecret", "SecretUnavailable", "SecretConflict"
 
@@ -92,9 +92,7 @@ class _SecretWriter:
     async def write(self) -> SecretState | StaleCheck:
         try:
             live = await self._secrets.get(self._namespace, self._name)
-        except RequestFailed as error:
-            if not error.failure.permanent:
-                raise
+        except RequestRefused as error:
             text = f"Kubernetes refuses to write {self._description}"
             return SecretState(self._recorded, UNAVAILABLE, text, advise_role_binding(self._namespace, error.failure))
         if live is not None and not decide.is_ours(self._ctx, live):

@@ -1,9 +1,10 @@
 """Runs the delete hooks of a chart from their stored manifests. The source is not needed."""
 
 from collections.abc import Iterable
+from contextlib import suppress
 
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import RequestFailed, unless_refused
+from hooks.common.kube_types.results import RequestFailed, RequestRefused
 from hooks.component.controllers.deletion.terminating_namespace import namespace_is_terminating
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import Release
@@ -43,9 +44,7 @@ async def _load_hooks(
         return _skip_hooks(component, event, terminating, ports)
     try:
         stored = await _read_stored_hooks(component, operation, ports)
-    except RequestFailed as error:
-        if not error.failure.permanent:
-            raise
+    except RequestRefused as error:
         raise FaultError(refused(f"cannot read the {event} hooks: {error.failure.text}")) from None
     if stored is None and await namespace_is_terminating(component, ports):
         return _skip_hooks(component, event, component.namespace, ports)
@@ -83,7 +82,7 @@ def _skip_hooks(component: Component, event: str, namespace: str, ports: Ports) 
 async def _find_terminating(namespaces: Iterable[str], rollout: Rollout) -> str | None:
     """Returns a Namespace that is terminating or deleted. A Namespace that may not be read counts as active."""
     for name in filter(None, namespaces):
-        with unless_refused():
+        with suppress(RequestRefused):
             found = await rollout.client.get(NAMESPACES, "", name)
             if found is None or found["metadata"].get("deletionTimestamp"):
                 return name

@@ -1,11 +1,12 @@
 """Finalizes a Component: waits for depending Components, runs the Helm delete hooks, and deletes the objects."""
 
 from collections.abc import Iterable
+from contextlib import suppress
 from dataclasses import replace
 from http import HTTPStatus
 
 from hooks.common.advice import Message
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, unless_refused
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, RequestRefused
 from hooks.common.text import list_first
 from hooks.component.clusters.remotes import no_slot_failure
 from hooks.component.clusters.target import TargetCluster
@@ -70,9 +71,9 @@ async def delete_component(component: Component, ports: Ports) -> Outcome:
     result = await delete_inventory(component, propagation, ports)
     if result is not DELETED:
         return await _with_undelete_advice(_with_permission_advice(result), component, ports)
-    with unless_refused():  # a refusal does not block the deletion
+    with suppress(RequestRefused):  # a refusal does not block the deletion
         await _delete_release(component, ports)
-    with unless_refused():
+    with suppress(RequestRefused):
         await ports.history.clear(component)
     if not reads_lease:  # otherwise this pass has seen that the Lease is gone or still has its owner
         await ports.cascade.delete_lease(component)
@@ -167,7 +168,7 @@ async def _handle_failure(failure: KubeFailure, component: Component, ports: Por
     records = (*component.status.inventory, *component.hooks)
     all_inside = not remote and all(item.namespace == namespace for item in records)
     if all_inside and await namespace_is_terminating(component, ports):
-        with unless_refused():
+        with suppress(RequestRefused):
             await release_finalizers(component, ports)
         return DELETED
     return failed(explain(failure.text, _abandon_advice(component)), failure.code)

@@ -8,7 +8,7 @@ from hooks.common.json_depth import KEPT_DEPTH, is_too_deep, truncate_depth
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, RequestRefused
 from hooks.common.kube_types.tool_keys import HELM_RELEASE, MANAGED_BY
 from hooks.component.clusters.lookup_reader import MAX_LIST_ITEMS, Lookup, LookupReader
 from hooks.component.clusters.remotes import catch_malformed, no_slot_failure
@@ -57,9 +57,7 @@ class QueryResolver(NamedTuple):
             value = await self._resolve(query)
         except (BadInput, KubeconfigError) as fault:
             return None, str(fault)
-        except RequestFailed as error:
-            if not error.failure.permanent:
-                raise
+        except RequestRefused as error:
             return None, error.failure.text
         if is_too_deep(value, KEPT_DEPTH):  # the worker could not read the answer
             value = truncate_depth(value)

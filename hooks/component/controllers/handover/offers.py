@@ -1,11 +1,12 @@
 """Reads the Components that offer objects to this one, and wakes them after it has taken the objects."""
 
 from collections.abc import Iterable, Mapping
+from contextlib import suppress
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import unless_refused
+from hooks.common.kube_types.results import RequestRefused
 from hooks.common.text import list_first
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
@@ -105,7 +106,7 @@ class OfferReader:
 async def read_predecessor(component: Component, rendered: Iterable[Key], ports: Ports) -> Component | None:
     """Returns the Component whose new name this one is."""
     dropped = []
-    with unless_refused():
+    with suppress(RequestRefused):
         dropped = await ports.client.list(COMPONENT, namespace=component.namespace, selector=DROPPED)
     return find_predecessor(rendered, (other for other in _readable(dropped) if other.name != component.name))
 

@@ -12,10 +12,11 @@ The status could not decide between two replicas, because Metacontroller overwri
 import asyncio
 from base64 import b64encode
 from collections.abc import Mapping
+from contextlib import suppress
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, unless_refused
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, RequestRefused, Stale
 from hooks.component.controllers.stores.random_key import RandomKey
 from hooks.component.engine.conversion.hooks_secret import HooksSecret, find_hooks_secret
 from hooks.component.engine.decide.release.operation import NO_OPERATION
@@ -64,7 +65,7 @@ class ReleaseStore(NamedTuple):
     async def load(self, component: Component) -> Release:
         """A Secret that the operator may not read counts as missing. The attempt to write it then reports the cause."""
         secret = None
-        with unless_refused():
+        with suppress(RequestRefused):
             secret = await self.get_secret(component)
         if (record := read_record(secret)) is None:
             return Release(secret)

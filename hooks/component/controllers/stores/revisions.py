@@ -17,11 +17,12 @@ import json
 import zlib
 from base64 import b64encode
 from collections.abc import Iterable, Sequence
+from contextlib import suppress
 from hashlib import sha256
 from itertools import count, islice
 
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import RequestFailed, unless_refused
+from hooks.common.kube_types.results import RequestFailed, RequestRefused
 from hooks.component.controllers.stores.random_key import KEY_BYTES, RandomKey
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.model.component import Component
@@ -145,7 +146,7 @@ class HistoryStore:
     async def _seal_index(self, component: Component, entries: Sequence[Revision]) -> bytes | None:
         """Returns None without a usable key. A rollback needs no index, so the revision is stored all the same."""
         key = b""
-        with unless_refused():
+        with suppress(RequestRefused):
             key = await self._key.read_or_create()
         if len(key) < KEY_BYTES:
             return None

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, is_deleting
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, RequestRefused, Stale
 from hooks.common.kube_types.tool_keys import APP_INSTANCE, ARGO_INSTALLATION, MANAGED_BY, TOOL_KEYS
 from hooks.common.text import list_first, one_line
 from hooks.component.controllers.takeover.replaced import Loss
@@ -129,9 +129,7 @@ async def describe_update(dependent: Dependent, live: Raw, existing: NewDependen
     update = update._replace(body=update.body | {"metadata": meta | {"labels": labels}})
     try:
         after = await try_update(update, live, resource, client)
-    except RequestFailed as error:
-        if not error.failure.permanent:
-            raise
+    except RequestRefused as error:
         return f"fail to update {key} ({one_line(error.failure.text, _MAX_ERROR_LENGTH)})"
     if isinstance(after, Stale):
         raise RequestFailed(KubeFailure(f"{key} changed during a dry run of its update"))

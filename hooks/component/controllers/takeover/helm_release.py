@@ -14,12 +14,13 @@ import re
 import zlib
 from base64 import b64decode
 from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
 from datetime import datetime
 from typing import NamedTuple
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, is_deleting
-from hooks.common.kube_types.results import unless_refused
+from hooks.common.kube_types.results import RequestRefused
 from hooks.common.parsing.documents import find_objects
 from hooks.common.times import parse_time
 from hooks.component.controllers.takeover.chart_comparison import is_same_chart, version_with_digest
@@ -114,7 +115,7 @@ async def _read_last_record(name: str, namespaces: Sequence[str], client: Cluste
     for namespace in dict.fromkeys(namespaces):
         selector = f"owner=helm,name={name}"
         records, secret = {}, None
-        with unless_refused():
+        with suppress(RequestRefused):
             records = by_revision(await client.list(SECRET, selector=selector, namespace=namespace, metadata_only=True))
             secret = await client.get(SECRET, namespace, records[max(records)]["name"]) if records else None
         if not records:
@@ -172,7 +173,7 @@ async def is_installed(dependents: Iterable[Dependent], name: str, owner: OwnerI
     running = {obj.key for obj in candidates if obj.key[:2] in workloads and not obj.tracks_result}
     samples = sorted(candidates, key=lambda obj: obj.key not in running)[:SAMPLE_SIZE]
     found = {}
-    with unless_refused():
+    with suppress(RequestRefused):
         found = await _read_live(samples, client)
     present = [live for live in found.values() if not is_deleting(live) and HOOK not in annotations_of(live)]
     own_name = owner.text.partition("/")[2]  # after a restore, the objects have the ID of the old cluster

@@ -8,11 +8,12 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Collection, Iterator, Mapping
+from contextlib import suppress
 from typing import NamedTuple
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import RequestFailed, unless_refused
+from hooks.common.kube_types.results import RequestRefused
 from hooks.common.text import list_first, one_line
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
@@ -47,9 +48,7 @@ class ReplacedReader:
         for key in sorted(set(filter(None, marks))):
             try:
                 found = await self._get(key)
-            except RequestFailed as error:
-                if not error.failure.permanent:
-                    raise
+            except RequestRefused as error:
                 losses.append(Loss(key, f"replace {key} without comparing it ({one_line(error.failure.text)})"))
                 continue
             if found:
@@ -94,7 +93,7 @@ class ReplacedReader:
         resources = await client.resources()
         resource = resources.find(kind.group, kind.kind)
         listed = []
-        with unless_refused():
+        with suppress(RequestRefused):
             listed = await client.list(resource, namespace=self._component.namespace) if resource else []
         found = map(FluxObject, listed)
         return [flux for flux in found if flux.inventory or flux.get("history", "status")]

@@ -5,9 +5,11 @@ expression, with the annotation `drift`, and for a running Helm hook, every chan
 is also checked again later, because a running pass may still store an older result.
 """
 
+from contextlib import suppress
+
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import unless_refused
+from hooks.common.kube_types.results import RequestRefused
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.wakeups.watch_leases import has_both_owners, read_watched
 from hooks.component.engine.decide.wakeups import Reaction, react_to_workload
@@ -44,5 +46,5 @@ async def on_lease(lease: Raw, ports: Ports) -> None:
     component = await ports.search.find_owner(watched.workload, watched.component)
     woken = [component.raw] if component and not component.deleting else []
     await ports.labels.wake(woken, lease["metadata"]["uid"])
-    with unless_refused():
+    with suppress(RequestRefused):
         await ports.client.delete(LEASES, lease)

@@ -1,13 +1,14 @@
 """Reads the objects outside the inventory on which a plan depends. Each is read only when a plan needs it."""
 
 from collections.abc import Collection, Container, Iterable, Mapping
+from contextlib import suppress
 from datetime import timedelta
 
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.confirmed_data import ConfirmedData
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig, is_deleting
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, unless_refused
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, RequestRefused
 from hooks.common.text import MAX_LISTED
 from hooks.component.engine.act.contents import find_cleared
 from hooks.component.engine.act.deletion_preview import PreviewAccess
@@ -139,9 +140,7 @@ class RelatedReader:
         async def read_source(key: Key) -> Raw | None:
             try:
                 return await self._get(key)
-            except RequestFailed as error:
-                if not error.failure.permanent:
-                    raise
+            except RequestRefused as error:
                 text = f"cannot read {key}, which {RESTART_POLICY} needs: {error}"
                 raise RequestFailed(error.failure._replace(text=text)) from None
 
@@ -163,9 +162,7 @@ class RelatedReader:
             try:
                 storage_class = await self._get(Key(*STORAGE_CLASS, "", name))
                 waits = dig(storage_class, "volumeBindingMode") == "WaitForFirstConsumer"
-            except RequestFailed as error:
-                if not error.failure.permanent:
-                    raise
+            except RequestRefused:
                 others = (obj for obj in self._dependents.values() if obj.key.namespace == key.namespace)
                 waits = any(key.name in claim_names(obj.body) for obj in others)
             if waits:
@@ -239,7 +236,7 @@ class RelatedReader:
         query = kind, namespace, selector, metadata_only
         if query not in self._lists and (resource := self._resources.find(*kind)):
             found = None
-            with unless_refused():
+            with suppress(RequestRefused):
                 found = await self._client.list(
                     resource, namespace=namespace, selector=selector, metadata_only=metadata_only
                 )

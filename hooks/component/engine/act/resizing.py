@@ -6,7 +6,7 @@ from typing import Any
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig, is_deleting
-from hooks.common.kube_types.results import KubeFailure, RequestFailed
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, RequestRefused
 from hooks.component.engine.act.deletion_guards import Blocked
 from hooks.component.engine.act.dry_run import try_update
 from hooks.component.engine.decide.fields.ignored_fields import with_live_values
@@ -47,9 +47,7 @@ class VolumeResizer:
         same_sizes = with_live_values(update._replace(ignored=(CLAIM_SIZES,)), live)
         try:
             updated = fail_if_stale(await try_update(same_sizes, live, resource, self._client))
-        except RequestFailed as error:
-            if not error.failure.permanent:
-                raise
+        except RequestRefused:
             return None
         if holds_back_pods(updated, live):
             text = "it must be replaced for that, which would give the Pods below its partition the new revision"
@@ -67,9 +65,7 @@ class VolumeResizer:
         try:
             await self._client.try_create(resource, update.body)
             await self._client.try_delete(resource, live)
-        except RequestFailed as error:
-            if not error.failure.permanent:
-                raise
+        except RequestRefused as error:
             return _refusal(key, f"it cannot be replaced: {error}")
         return VolumeGrowth(carried=carried_fields(manifest.body, updated), claims=tuple(claims))
 
@@ -80,18 +76,14 @@ class VolumeResizer:
         key = update.key
         try:
             pvcs = await self._client.list(PVCS, namespace=key.namespace)
-        except RequestFailed as error:
-            if not error.failure.permanent:
-                raise
+        except RequestRefused as error:
             return _refusal(key, f"its PersistentVolumeClaims cannot be listed: {error}")
         own = [pvc for pvc in pvcs if not (has_manifest(pvc) or is_foreign(pvc, self._owner) or is_deleting(pvc))]
         claims = []
         for pvc, size in claims_to_expand(live, size_changes(update.body, live), own):
             try:
                 await self._client.try_patch(PVCS, pvc, size_patch(size))
-            except RequestFailed as error:
-                if not error.failure.permanent:
-                    raise
+            except RequestRefused as error:
                 return _refusal(key, _describe_claim_error(pvc, error.failure))
             claims.append((Key.of(pvc), size))
         return claims

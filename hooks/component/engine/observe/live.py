@@ -7,12 +7,13 @@ The lists are optional, so that an account that may only get its objects works.
 """
 
 from collections.abc import Container, Iterable, Mapping, Sequence
+from contextlib import suppress
 from typing import NamedTuple
 
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, RequestFailed
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, RequestRefused
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.descriptions import GroupKind
@@ -158,7 +159,7 @@ class _LiveReader(NamedTuple):
         self, resource: ApiResource, namespace: str, keys: Sequence[Key], selector: str = "", name: str = ""
     ) -> Sequence[Raw]:
         kind = resource.group, resource.kind
-        try:
+        with suppress(RequestRefused):
             if kind == CRD and selector and kind not in self.full_kinds:  # a chart's schemas can have many megabytes
                 return await self.client.list_with_status(resource, selector)
             meta_only = kind in _METADATA_ONLY and kind not in self.full_kinds
@@ -166,9 +167,6 @@ class _LiveReader(NamedTuple):
             return await self.client.list(
                 resource, selector=selector, namespace=namespace, fields=by_name, metadata_only=meta_only
             )
-        except RequestFailed as error:
-            if not error.failure.permanent:
-                raise
         return await self._get(resource, keys)
 
     async def _get(self, resource: ApiResource, keys: Sequence[Key]) -> list[Raw]:

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, is_deleting
-from hooks.common.kube_types.results import KubeFailure, RequestFailed
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, RequestRefused
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
 from hooks.component.model.descriptions import Kinds, default_kinds, may_hold_data
@@ -63,9 +63,7 @@ class PvcFinder:
         """Returns None if the kind may not be listed."""
         try:
             return await self.client.list(resource, namespace=namespace, metadata_only=metadata_only)
-        except RequestFailed as error:
-            if not error.failure.permanent:
-                raise
+        except RequestRefused:
             return None
 
     async def _find_owned(self, live: Raw) -> OwnedPvcs:
@@ -83,9 +81,7 @@ class PvcFinder:
             try:
                 if await self._is_owned_by(pvc, live["metadata"]["uid"]):
                     owned.append(pvc)
-            except RequestFailed as error:
-                if not error.failure.permanent:
-                    raise
+            except RequestRefused:
                 unknown = is_usual_owner
         needed = any(Key.of(pvc) in self.wanted or is_foreign(pvc, self.owner) for pvc in owned)
         return OwnedPvcs(tuple(owned), needed, unknown)

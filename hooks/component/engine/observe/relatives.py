@@ -4,12 +4,13 @@ The operator reads them in its own name, because the safety of data must not dep
 """
 
 from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, Sequence
+from contextlib import suppress
 from typing import TypeVar
 
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, unless_refused
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, RequestRefused
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.relations import Relations, Relatives
 from hooks.component.engine.read.described import content_parents
@@ -43,9 +44,7 @@ async def read_relatives(
     async def get_namespace(name: str) -> Raw | None:
         try:
             return await client.as_itself().get(NAMESPACES, "", name)
-        except RequestFailed as error:
-            if not error.failure.permanent:
-                raise
+        except RequestRefused:
             return None
 
     listed = await list_kinds(wanted, namespaces, resources, client)
@@ -95,7 +94,7 @@ async def _try_identities(client: ClusterClient, read: Callable[[ClusterClient],
     """
     own = client.as_itself()
     for reader in (own,) if own.transport is client.transport else (own, client):
-        with unless_refused():
+        with suppress(RequestRefused):
             return await read(reader)
     return None
 
