@@ -15,11 +15,11 @@ from cachetools import LRUCache
 
 from hooks.aruba.cloud import paths
 from hooks.aruba.cloud.exchanges import ExchangeObserver, ignore_exchange
-from hooks.aruba.cloud.item_cache import ItemCache, ItemRead
+from hooks.aruba.cloud.item_cache import ItemCache
 from hooks.aruba.cloud.listing_cache import ListingCache
 from hooks.aruba.cloud.monotonic import monotonic_now, to_datetime, to_monotonic
 from hooks.aruba.cloud.overrides import override_request
-from hooks.aruba.cloud.paging import PAGE_SIZE, CollectionRead, Pager
+from hooks.aruba.cloud.paging import PAGE_SIZE, Pager
 from hooks.aruba.cloud.problem import read_json
 from hooks.aruba.cloud.project_visibility import VisibilityCheck
 from hooks.aruba.cloud.scheduler import PassScheduler, PassTicket
@@ -129,19 +129,16 @@ class CloudClient:
         """Lists a collection with a read that started at or after `since`; with `proof`, one that proves absence."""
         earliest = to_monotonic(self._clock, since)
 
-        account = ""
+        async def get(connection: _Connection) -> Listing | Failure:
+            read = await connection.listings.get(paths.validate(path), earliest, proof=proof)
+            if isinstance(read, Failure):
+                return read
+            age = monotonic_now(self._clock) - read.started
+            self._observe_age(paths.collection_label(path), age.total_seconds())
+            complete = read.proves_absence and (proof or not read.missing)
+            return Listing(read.rows, complete, to_datetime(self._clock, read.started), connection.credential.account)
 
-        async def get(connection: _Connection) -> CollectionRead | Failure:
-            nonlocal account
-            account = connection.credential.account
-            return await connection.listings.get(paths.validate(path), earliest, proof=proof)
-
-        read = await self._with_credential(tenant, get)
-        if isinstance(read, Failure):
-            return read
-        self._observe_age(paths.collection_label(path), (monotonic_now(self._clock) - read.started).total_seconds())
-        complete = read.proves_absence and (proof or not read.missing)
-        return Listing(read.rows, complete, to_datetime(self._clock, read.started), account)
+        return await self._with_credential(tenant, get)
 
     async def get_resource(
         self, tenant: str, path: str, resource_id: str, since: datetime, *, proof: bool
@@ -149,18 +146,15 @@ class CloudClient:
         """Reads one resource of the collection at `path`; with `proof` by its own URL, so that a 404 proves absence."""
         earliest = to_monotonic(self._clock, since)
 
-        account = ""
-
-        async def get(connection: _Connection) -> ItemRead | Failure:
-            nonlocal account
-            account = connection.credential.account
+        async def get(connection: _Connection) -> Reading | Failure:
             read = connection.items.get if proof else connection.items.find
-            return await read(path, resource_id, earliest)
+            item = await read(path, resource_id, earliest)
+            if isinstance(item, Failure):
+                return item
+            started = to_datetime(self._clock, item.started)
+            return Reading(item.live, started, item.name_conflicts, connection.credential.account)
 
-        item = await self._with_credential(tenant, get)
-        if isinstance(item, Failure):
-            return item
-        return Reading(item.live, to_datetime(self._clock, item.started), item.name_conflicts, account)
+        return await self._with_credential(tenant, get)
 
     async def project_visibility(
         self, tenant: str, path: str, resource_id: str, since: datetime

@@ -23,10 +23,9 @@ def related_rules(kind: Kind, catalog: Catalog, parent: Parent) -> list[RelatedR
         return rules + list(_dependent_rules(kind, catalog, parent.metadata.uid))
     referenced: dict[tuple[str, str], list[str]] = {}
     for field, ref in named_references(kind, parent.spec, own_namespace):
-        if field.to is not None:
-            names = referenced.setdefault((catalog[field.to.kind].names.plural, ref.namespace), [])
-            if ref.name not in names:
-                names.append(ref.name)
+        names = referenced.setdefault((catalog[field.target_kind].names.plural, ref.namespace), [])
+        if ref.name not in names:
+            names.append(ref.name)
     return [
         *rules,
         *(

@@ -48,7 +48,7 @@ from hooks.aruba.engine.read.context import Context, build_context
 from hooks.aruba.engine.read.live_state import read_deletion_state, read_live_state
 from hooks.aruba.engine.read.policies import EngineSettings, own_deletion_policy
 from hooks.aruba.engine.report.events import record_events
-from hooks.aruba.engine.report.kept import log_kept_resources
+from hooks.aruba.engine.report.kept import find_kept
 from hooks.aruba.engine.report.progress import retry_cloud
 from hooks.aruba.engine.report.reply import build_reply
 from hooks.aruba.model.catalog import Catalog
@@ -154,7 +154,8 @@ async def _observe_and_act(
 
     reply = build_reply(step, assessment, outcome, ports.clock.now(), connection)
     record_events(step, assessment, outcome, reply, ports.kube)
-    log_kept_resources(step, assessment, reply, ports)
+    for resource in find_kept(step, assessment, reply):
+        ports.log_kept(resource)
     if isinstance(reply, SyncReply) and not is_at_rest(step, assessment):
         cache.replies.record(call.parent, reply)
         cache.durations.record_pass(ctx, observation, done=step in (Step.DONE, Step.UPDATE))

@@ -47,7 +47,7 @@ def _attached_ids(user: FoundResource, field: FieldSpec, resources: Sequence[Fou
     """
     others = [other for other in user.kind.references if other not in user.kind.attachments]
     linked = {item for other in others for item in as_set(other.read(user.live))}  # such as its VPC and boot volume
-    targets = (item for item in resources if field.to is not None and str(item.kind) == field.to.kind)
+    targets = (item for item in resources if str(item.kind) == field.target_kind)
     rows = [item for item in targets if item.key[1] not in linked]
     ids = ids_linked_to(user.live, (row.live for row in rows))
     if ids or field.optional:

@@ -113,7 +113,7 @@ def sort_by_references(catalog: Catalog, resources: Sequence[FoundResource]) -> 
 
 def _reference_depth(catalog: Catalog, kind: Kind, visited: tuple[str, ...] = ()) -> int:
     """Returns the length of the longest chain of references from this kind, without loops."""
-    names = {field.to.kind for field in kind.references if field.to is not None} - {str(kind), *visited}
+    names = {field.target_kind for field in kind.references} - {str(kind), *visited}
     return max((1 + _reference_depth(catalog, catalog[name], (*visited, str(kind))) for name in names), default=0)
 
 

@@ -99,10 +99,9 @@ def _references(catalog: Catalog) -> str:
 
 def _references_of(kind: Kind, catalog: Catalog) -> Iterable[str]:
     for field in kind.references:
-        assert field.to is not None, "a reference has a target"
         value = f"object.?spec.?{field.name.replace('.', '.?')}"
         items = f"{value}.orValue([])" if field.many else f"[?{value}]"
-        yield f"{items}.map(ref, {{'to': dyn('{catalog[field.to.kind].names.plural}'), 'ref': ref}})"
+        yield f"{items}.map(ref, {{'to': dyn('{catalog[field.target_kind].names.plural}'), 'ref': ref}})"
 
 
 def _reference_needs(catalog: Catalog) -> str:

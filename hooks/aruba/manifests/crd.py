@@ -102,7 +102,7 @@ def _crd_names(names: Names) -> dict[str, Any]:
 
 
 def _id_schema(field: FieldSpec) -> Schema:
-    to = field.to.kind if field.to is not None else ""
+    to = field.target_kind
     if field.many:
         text = f"IDs of the cloud resources that spec.{field.name} refers to ({to})."
         return {"description": text, "type": "array", "items": {"type": "string"}}

@@ -102,13 +102,12 @@ def _policy(annotation: str, off: str = "false", on: str = "true") -> ObjectSwit
 
 def _references(kind: Kind, field: FieldSpec, catalog: Catalog) -> Iterator[Reference]:
     """The status has the references that the spec may omit."""
-    assert field.to is not None
-    target = catalog.get(field.to.kind)
+    target = catalog.get(field.target_kind)
     is_content = field is kind.owner and kind.holds_data and target is not None and target.holds_data
     is_content = is_content or (bool(field.source) and target is not None and _may_outlive(kind, target))
     for part in ("spec", "status") if field.inherited else ("spec",):
         path = f"{part}.{field.name}"
-        yield Reference(field=path, kind=field.to.kind, content=is_content, idField=f"status.{field.id_field}")
+        yield Reference(field=path, kind=field.target_kind, content=is_content, idField=f"status.{field.id_field}")
 
 
 def _may_outlive(copy: Kind, source: Kind) -> bool:

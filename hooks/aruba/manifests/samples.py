@@ -34,7 +34,7 @@ def stack_samples(catalog: Catalog, kind: Kind) -> dict[str, dict[str, Any]]:
                 custom[f"shop-{needed.test.__name__.replace('_', '-')}"] = {**kind.sample, **needed.sample}
         need_full_refs = {check.reference for check in user.reference_checks if check.test(kind.sample)}
         for field, ref in named_references(user, user.full_sample or user.sample, "default"):
-            if field.to is None or field.to.kind != str(kind):
+            if field.target_kind != str(kind):
                 continue
             if field.name in user.sample_needs:
                 custom[ref.name] = {**kind.sample, **user.sample_needs[field.name]}

@@ -17,10 +17,10 @@ class Catalog:
         self._kinds = {kind.names.kind: kind for kind in kinds}
         for kind in self._kinds.values():
             for field in kind.references:
-                if field.to is not None and field.to.kind not in self._kinds:
-                    raise ValueError(f"{kind}.{field.name} refers to the unknown kind {field.to.kind}")
-                if field.to is not None and self._kinds[field.to.kind].group not in ("", kind.group):
-                    raise ValueError(f"{kind}.{field.name} refers to {field.to.kind}, whose group may be off")
+                if field.target_kind not in self._kinds:
+                    raise ValueError(f"{kind}.{field.name} refers to the unknown kind {field.target_kind}")
+                if self._kinds[field.target_kind].group not in ("", kind.group):
+                    raise ValueError(f"{kind}.{field.name} refers to {field.target_kind}, whose group may be off")
 
     def __iter__(self) -> Iterator[Kind]:
         return iter(self._kinds.values())
@@ -44,7 +44,7 @@ class Catalog:
 
     @cached_property
     def _children(self) -> dict[str, tuple[Kind, ...]]:
-        return {name: tuple(k for k in self if _owner_kind(k) == name) for name in self._kinds}
+        return {name: tuple(k for k in self if k.owner_kind == name) for name in self._kinds}
 
     @cached_property
     def _users(self) -> dict[str, tuple[Kind, ...]]:
@@ -94,10 +94,6 @@ def _is_on_path(kind: Kind, field: FieldSpec) -> bool:
     return field in map(kind.parent_field, kind.collection.placeholders)
 
 
-def _owner_kind(kind: Kind) -> str | None:
-    return kind.owner.to.kind if kind.owner is not None and kind.owner.to is not None else None
-
-
 def refers(kind: Kind, name: str) -> bool:
     """Whether a kind has a reference to the kind with this name, which lasts as long as the resource."""
-    return any(field.to is not None and field.to.kind == name and not field.seed for field in kind.references)
+    return any(field.target_kind == name and not field.seed for field in kind.references)

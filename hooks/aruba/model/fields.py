@@ -80,6 +80,11 @@ class FieldSpec(NamedTuple):
     compared_by: ComparedBy | None = None
 
     @property
+    def target_kind(self) -> str:
+        """The kind that this reference names; empty if the field is no reference."""
+        return self.to.kind if self.to is not None else ""
+
+    @property
     def attached_later(self) -> bool:
         """Whether this is a reference that is attached only after the resource was created."""
         return self.to is not None and self.read_by is not None and self.at is None

@@ -561,6 +561,11 @@ class Kind:
         return self.parent_field(self.collection.placeholders[-1])
 
     @property
+    def owner_kind(self) -> str:
+        """The name of the owner's kind; empty for Project."""
+        return self.owner.target_kind if self.owner is not None else ""
+
+    @property
     def changes_by_itself(self) -> bool:
         """Whether long jobs of the cloud change the resource, so that a PUT must be built from a fresh read."""
         return bool(self.max_job_duration)
@@ -596,7 +601,7 @@ class Kind:
 
     def uses(self, kind: str) -> list[FieldSpec]:
         """Returns the references to a kind, except for the one to the owner."""
-        return [f for f in self.references if f is not self.owner and f.to is not None and f.to.kind == kind]
+        return [f for f in self.references if f is not self.owner and f.target_kind == kind]
 
     def parent_field(self, placeholder: str) -> FieldSpec:
         """Returns the reference that provides the ID for a placeholder."""

@@ -74,7 +74,7 @@ class Outputs(NamedTuple):
 
 
 ReadUncached = Callable[[str, str, Mapping[str, str]], Awaitable[Raw | Failure]]
-"""Sends a GET. It takes a tenant, a path, a deadline and a query."""
+"""Sends a GET. It takes a tenant, a path and a query."""
 
 
 class KeptResource(NamedTuple):

@@ -18,6 +18,7 @@ from hooks.aruba.model.live import Live, in_use, last_segment, users
 from hooks.aruba.model.states import States
 from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
 from hooks.common.kube_types.objects import Raw
+from hooks.common.reconcile.ports import PassClock
 
 _CollectionKey = tuple[str, str]
 """Tenant and path, because each account has its own list of projects."""
@@ -34,12 +35,6 @@ class CloudReader(Protocol):
     async def list_resources(self, path: str) -> Listing | Failure: ...
 
     async def get_resource(self, path: str, resource_id: str) -> Reading | Failure: ...
-
-
-class TimeSource(Protocol):
-    def now(self) -> datetime: ...
-
-    def monotonic(self) -> float: ...
 
 
 class _IndexedRows(dict[str, Live]):
@@ -65,7 +60,7 @@ class _IndexedRows(dict[str, Live]):
 class ShadowCloud:
     """The `CloudPort` of the simulated engine; `reader` returns the reader of a tenant. `sent` collects the writes."""
 
-    def __init__(self, catalog: Catalog, reader: Callable[[str], CloudReader], clock: TimeSource) -> None:
+    def __init__(self, catalog: Catalog, reader: Callable[[str], CloudReader], clock: PassClock) -> None:
         self._kinds = {kind.collection.name: kind for kind in catalog if not kind.invocation}
         self._catalog = catalog
         self._deleted: set[str] = set()

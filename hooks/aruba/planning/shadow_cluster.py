@@ -19,7 +19,7 @@ from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.model.published import repeats_refused_value
 from hooks.aruba.planning.secret_keys import followed_keys, written_keys
 from hooks.aruba.planning.suspension import infer_defaults, resume
-from hooks.common.kube_types.conditions import condition_of, conditions_by_type
+from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.labels import selector_matches
 from hooks.common.kube_types.merging import merge_applied
@@ -79,7 +79,7 @@ class ShadowObjects(KubePort):
         for item in objects:
             self._put(self.key(item), item)
             status = item.get("status") or {}
-            ready = conditions_by_type(status.get("conditions")).get("Ready", {})
+            ready = condition_of(status, "Ready")
             if ready.get("reason") in _REFUSAL_REASONS and status.get("nextAttemptTime"):
                 self.refused[self.key(item)] = int(ready.get("observedGeneration") or 0)
         self._reported_defaults = infer_defaults(self._items.values())
@@ -294,8 +294,7 @@ class ShadowObjects(KubePort):
         item = self._items[key]
         kind = self._catalog[item["kind"]]
         for field, ref in named_references(kind, item.get("spec") or {}, key.namespace, item.get("status")):
-            if field.to is not None:
-                yield cloud_key(field.to.kind, ref.namespace, ref.name)
+            yield cloud_key(field.target_kind, ref.namespace, ref.name)
 
     def watch_related(self, key: Key, parent: Parent) -> Related:
         """Returns the related objects that Metacontroller would send with this one, and watches them for it."""

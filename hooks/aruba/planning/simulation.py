@@ -250,10 +250,9 @@ class PlanSimulation:
         events = self._objects.events[events_before:]
         status = {} if isinstance(reply, RetryLater) else reply.status
         self._record_calls(key, self._resources.sent[calls_before:], events, status)
-        if not isinstance(reply, RetryLater):
-            self._record_ownership(kind, parent, reply.status, events)
         if isinstance(reply, RetryLater):
             return _PassResult(self._objects.get(key) != item, float(reply.retry_after), is_retried=True)
+        self._record_ownership(kind, parent, status, events)
         if isinstance(reply, FinalizeReply) and reply.finalized:
             self._objects.remove(key)
             return _PassResult(True, MAX_DURATION)
@@ -395,7 +394,7 @@ def _has_moved(item: Raw | None) -> bool:
 
 def _describe_overwrite(kind: Kind, item: Raw) -> str:
     refs = named_references(kind, item.get("spec") or {}, item["metadata"].get("namespace"))
-    targets = (f"{field.to.kind} {ref.namespace}/{ref.name}" for field, ref in refs if field.overwrites and field.to)
+    targets = (f"{field.target_kind} {ref}" for field, ref in refs if field.overwrites)
     return next((f"overwrites all data of {target}" for target in targets), "")
 
 

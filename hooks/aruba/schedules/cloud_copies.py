@@ -8,7 +8,7 @@ from hooks.aruba.engine.observe.observation import MaxAge
 from hooks.aruba.engine.read.context import Context, build_context
 from hooks.aruba.engine.read.failed_reads import not_before_failure
 from hooks.aruba.engine.read.live_state import read_live_state
-from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
+from hooks.aruba.engine.read.other_object import OtherObject, list_kind
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.model.annotations import RESOURCE_PATH, is_owner_tag, owner_tag
 from hooks.aruba.model.asker import Activity, Requester
@@ -115,8 +115,8 @@ class _CloudSearch:
         Each is read again, because a listing may omit the tags, or show a copy that retention has just deleted.
         """
         rows = _unclaimed(rows, self._facts.neighbours, trusted=True)
-        listed = await self._ports.kube.list_objects(kind.names.plural, "") if rows else []
-        rows = _unclaimed(rows, (wrap_object(kind, raw) for raw in listed), trusted=False)
+        listed = await list_kind(kind, self._ports.kube) if rows else []
+        rows = _unclaimed(rows, listed, trusted=False)
         rows.sort(key=lambda row: (bool(self._own_record(row)), creation_time(row) or "", row.id), reverse=True)
         ctx, path, confirmed = self._ctx, kind.collection.at(self._parents), []
         for row in rows[:BATCH_SIZE]:

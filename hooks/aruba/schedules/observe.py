@@ -6,7 +6,7 @@ from enum import Enum, auto
 from typing import NamedTuple
 
 from hooks.aruba.engine.read.moves import follow_rename
-from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
+from hooks.aruba.engine.read.other_object import OtherObject, read_object, wrap_object
 from hooks.aruba.engine.read.policies import EngineSettings, Policies, namespace_annotations, read_policies
 from hooks.aruba.engine.read.relative_search import RelativeSearch
 from hooks.aruba.model.annotations import CREATED_ID, RESOURCE_ID, SCHEDULED_FOR, is_copy
@@ -173,13 +173,11 @@ def awaited_id(copy: OtherObject) -> str:
 
 async def find_user(copy: ScheduledCopy, facts: ScheduleFacts, catalog: Catalog, kube: KubePort) -> OtherObject | None:
     """Returns an object that needs the copy."""
-    user = await _find_reference(copy.object, facts, catalog, kube)
+    user = await _find_reference(copy.object, catalog, kube)
     return user or await _find_increment(copy, facts, kube)
 
 
-async def _find_reference(
-    copy: OtherObject, facts: ScheduleFacts, catalog: Catalog, kube: KubePort
-) -> OtherObject | None:
+async def _find_reference(copy: OtherObject, catalog: Catalog, kube: KubePort) -> OtherObject | None:
     """Returns a restore or a new volume that uses the copy, or that waits for it in the same Namespace."""
     search = RelativeSearch(kube)
     user_kinds, child_kinds = catalog.users(copy.kind), catalog.children(copy.kind)
@@ -211,14 +209,13 @@ async def _find_increment(copy: ScheduledCopy, facts: ScheduleFacts, kube: KubeP
 
 
 def _waits_for(other: OtherObject, copy: OtherObject) -> bool:
-    fields = (field.name for field in other.kind.references if field.to and field.to.kind == str(copy.kind))
+    fields = (field.name for field in other.kind.references if field.target_kind == str(copy.kind))
     return not other.id and any(other.refers_to(field, *copy.key) for field in fields)
 
 
 async def _read_object(kind: Kind, namespace: str, name: str, kube: KubePort) -> OtherObject:
     """Reads the object of this name or, after a rename, its successor in the same Namespace."""
-    raw = await kube.get_object(kind.names.plural, namespace, name)
-    named = OtherObject(kind, namespace, name, raw)
+    named = await read_object(kind, namespace, name, kube)
     found = await follow_rename(named, (), kube)
     return found if found.namespace == namespace else named
 

@@ -6,17 +6,15 @@ therefore sees the other. The younger object withdraws. Nothing is sent to the c
 A fenced PATCH then replaces the annotation `adopting` by `resource-id`, `resource-tenant` and `resource-path`.
 """
 
-from collections.abc import Mapping
-
 from hooks.aruba.engine.act.hand_over import (
     inherited_annotations,
     inherited_replacement,
     inherited_tag,
     mark_predecessor,
 )
-from hooks.aruba.engine.act.outcome import Done, Result, patch_self
+from hooks.aruba.engine.act.outcome import Done, Result, annotate_self, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe.observation import MaxAge
+from hooks.aruba.engine.observe.observation import MaxAge, read_uri
 from hooks.aruba.engine.observe.ownership.owners import (
     creation_tag,
     foreign_tag,
@@ -43,7 +41,7 @@ from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.ports import Ports
-from hooks.common.kube_types.results import Patched, Stale
+from hooks.common.kube_types.results import Patched
 from hooks.common.times import format_time
 
 
@@ -64,13 +62,14 @@ async def adopt(assessment: Assessment, ports: Ports) -> Result:
         result = await _find_rival(assessment, live, ports)
     if result.rival_yields:
         return result
-    withdrawal: Mapping[str, str | None] = {ADOPTING: None} if has_intent or version != meta.resourceVersion else {}
     account = await ports.cloud.account(assessment.tenant)
     if isinstance(account, Failure):
         return account
-    if result.rival:
-        return await _patch_annotations(assessment, withdrawal, version, ports) or result
-    return await _complete_adoption(assessment, live, account, version, ports)
+    if not result.rival:
+        return await _complete_adoption(assessment, live, account, version, ports)
+    if has_intent or version != meta.resourceVersion:
+        return await annotate_self(assessment, ports, {ADOPTING: None}, version) or result
+    return result
 
 
 async def _complete_adoption(assessment: Assessment, live: Live, account: str, version: str, ports: Ports) -> Result:
@@ -85,7 +84,7 @@ async def _complete_adoption(assessment: Assessment, live: Live, account: str, v
         annotations[INSTALLATION] = f"{assessment.installation} {meta.uid}"
     if old is not None and assessment.move.continues_replacement:
         annotations |= inherited_replacement(assessment, old, location)
-        return await _patch_annotations(assessment, annotations, version, ports) or Done()
+        return await annotate_self(assessment, ports, annotations, version) or Done()
     tag = creation_tag(assessment, live) if old is None else inherited_tag(old)
     annotations |= mark_adopted(meta, live.id, location, tag)
     if old is not None:
@@ -94,7 +93,7 @@ async def _complete_adoption(assessment: Assessment, live: Live, account: str, v
         annotations[RESTORED] = f"true {meta.uid}"
     elif isinstance(restored, Failure):
         return restored
-    return await _patch_annotations(assessment, annotations, version, ports) or Done(live, created=bool(tag))
+    return await annotate_self(assessment, ports, annotations, version) or Done(live, created=bool(tag))
 
 
 async def _is_restored_login(assessment: Assessment, ports: Ports) -> bool | Failure:
@@ -107,22 +106,11 @@ async def _is_restored_login(assessment: Assessment, ports: Ports) -> bool | Fai
     if assessment.policies.restoring or assessment.policies.adoption != "always" or assessment.annotated_id:
         return assessment.policies.restoring
     [server] = assessment.references.for_field(assessment.kind.owner.name)
-    path, _, server_id = reference_uri(server).rpartition("/")
-    since = assessment.now - MaxAge.TO_ADOPT
-    reading = await ports.cloud.get_resource(assessment.tenant, path, server_id, since, proof=True)
-    if isinstance(reading, Failure):
-        return reading._replace(sent=False)
-    tags = reading.live.tags if reading.live is not None else ()
+    live = await read_uri(assessment, reference_uri(server), assessment.now - MaxAge.TO_ADOPT, ports.cloud, proof=True)
+    if isinstance(live, Failure):
+        return live._replace(sent=False)
+    tags = live.tags if live is not None else ()
     return server.moved_from is None and any(is_owner_tag(tag) and tag != owner_tag(server.uid) for tag in tags)
-
-
-async def _patch_annotations(
-    assessment: Assessment, annotations: Mapping[str, str | None], version: str, ports: Ports
-) -> Stale | None:
-    if not annotations:
-        return None
-    patched = await patch_self(assessment, ports, annotations, version=version)
-    return None if isinstance(patched, Patched) else patched
 
 
 async def _find_rival(assessment: Assessment, live: Live, ports: Ports) -> Done:

@@ -11,7 +11,7 @@ from hooks.aruba.engine.act.outcome import Done, Result, patch_self, record_outc
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.differences.diff import PendingChange, managed_ids
 from hooks.aruba.engine.observe.differences.values import as_set
-from hooks.aruba.engine.observe.observation import state_of
+from hooks.aruba.engine.observe.observation import read_uri, state_of
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Ids, Live
 from hooks.aruba.model.ports import Ports
@@ -61,11 +61,9 @@ async def _infer_attached_ids(
         return None
     if earlier is None and not failure.unexplained:
         return sent.before
-    path, _, resource_id = assessment.resource_path.rpartition("/")
     since = ports.clock.now() + timedelta(milliseconds=1)  # after the request, also if the clock has not moved
-    reading = await ports.cloud.get_resource(assessment.tenant, path, resource_id, since, proof=True)
-    current = None if isinstance(reading, Failure) else reading.live
-    if current is None or state_of(assessment, current) is not StateClass.READY:
+    current = await read_uri(assessment, assessment.resource_path, since, ports.cloud, proof=True)
+    if not isinstance(current, Live) or state_of(assessment, current) is not StateClass.READY:
         return None  # a gateway may have repeated a request that the cloud had accepted
     if earlier is None:
         return None if sent.stamp and sent.may_have_run(current) else sent.before

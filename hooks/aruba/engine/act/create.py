@@ -21,7 +21,7 @@ from hooks.aruba.engine.observe.preflight.refusals import check_exclusive_use, c
 from hooks.aruba.engine.observe.preflight.tenant_key import check_tenant_key
 from hooks.aruba.engine.observe.replacement.immutable_edits import create_only_digest
 from hooks.aruba.engine.observe.replacement.rebuild import SENT_USER_DATA, BuildValue, format_values, spec_values
-from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.engine.read.other_object import read_object
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model.annotations import (
     CREATED_ID,
@@ -183,9 +183,7 @@ async def _record_overwrite(assessment: Assessment, ports: Ports) -> Stale | Non
     """Records this object on the object whose data it overwrites, fenced by the version that has the consent."""
     if (target := overwrite_consent.overwrite_target(assessment)) is None:
         return None
-    key = target.kind.names.plural, target.namespace, target.name
-    raw = await ports.kube.get_object(*key)
-    live = OtherObject(target.kind, target.namespace, target.name, raw)
+    live = await read_object(target.kind, *target.key, ports.kube)
     if (live.uid, live.id) != (target.uid, target.id) or overwrite_consent.check_consent(assessment, live):
         return Stale(f"{target} has changed since it was read")
     entries = (*overwrite_consent.overwriters(live), overwrite_consent.own_entry(assessment))

@@ -17,7 +17,7 @@ from functools import partial
 
 from hooks.aruba.engine.act import requests
 from hooks.aruba.engine.act.delete_leftovers import delete_innermost
-from hooks.aruba.engine.act.outcome import Done, Result, first_stale, patch_other, patch_self
+from hooks.aruba.engine.act.outcome import Done, Result, annotate_self, first_stale, patch_other
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.deletion_guards import find_objections
 from hooks.aruba.engine.decide.failures import QUICK_RETRY
@@ -25,7 +25,7 @@ from hooks.aruba.engine.decide.objections import strongest
 from hooks.aruba.engine.observe.deletion.leftovers import find_presets
 from hooks.aruba.engine.observe.deletion.unmanaged import find_unmanaged
 from hooks.aruba.engine.observe.lookup.not_found import confirm_not_found
-from hooks.aruba.engine.observe.observation import state_of
+from hooks.aruba.engine.observe.observation import read_uri, state_of
 from hooks.aruba.engine.observe.other_policies import was_recovered
 from hooks.aruba.engine.observe.ownership.owners import check_no_rival
 from hooks.aruba.engine.observe.preflight.name_checks import check_name_not_reused
@@ -40,7 +40,7 @@ from hooks.aruba.model.phases import GROUP
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.common.deadline import time_left
-from hooks.common.kube_types.results import Patched, RequestFailed, Stale
+from hooks.common.kube_types.results import RequestFailed, Stale
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.text import list_first
 from hooks.common.webhook_api.controller import finalizer_name
@@ -109,7 +109,8 @@ async def delete(assessment: Assessment, ports: Ports) -> Result:
     if response.cause is Cause.GONE and assessment.create_mark is CreateMark.RECENT:
         return response._replace(cause=Cause.NOT_READY, sent=False)  # a new resource is not known everywhere yet
     if response.cause is Cause.GONE:
-        return await _check_404(assessment, ports)
+        # Later lookups must confirm the deletion, because a new resource may not be visible everywhere yet.
+        return await _check_404(assessment, ports) or Done()
     if response.cause not in REFUSAL_CAUSES:
         return response
     outcome = await _check_already_gone(assessment, ports)
@@ -138,8 +139,7 @@ async def _recheck_objections(assessment: Assessment, ports: Ports) -> Failure |
 
 async def set_orphan_policy(assessment: Assessment, ports: Ports) -> Result:
     """Copies the owner's `delete-policy: orphan` to the object, so that it still applies when the owner is gone."""
-    patched = await patch_self(assessment, ports, {DELETE_POLICY: "orphan"})
-    return Done() if isinstance(patched, Patched) else patched
+    return await annotate_self(assessment, ports, {DELETE_POLICY: "orphan"}) or Done()
 
 
 def _owner_object(assessment: Assessment) -> OtherObject | None:
@@ -152,7 +152,7 @@ def _defer_to_owner(assessment: Assessment) -> Result:
     owner_object = _owner_object(assessment)
     if owner_object is None or owner_object.deleting:
         return Done(gone=True)
-    owner = assessment.kind.owner.to.kind if assessment.kind.owner and assessment.kind.owner.to else "owner"
+    owner = assessment.kind.owner_kind or "owner"
     text = f"the cloud deletes this preset only together with its {owner}"
     return _or_keep(assessment, Failure(Cause.SEMANTIC, text, title="Preset", detail=text, sent=False))
 
@@ -166,7 +166,6 @@ async def _unset_default(refusal: Failure, assessment: Assessment, ports: Ports)
 
     This happens only if the owner is being deleted too, so that a remaining project does not lose its default.
     """
-    tenant = assessment.tenant
     put = assessment.kind.default_change
     if put is None or assessment.kind.owner is None or "default" not in refusal.text.lower():
         return None
@@ -174,12 +173,11 @@ async def _unset_default(refusal: Failure, assessment: Assessment, ports: Ports)
     owner = _owner_object(assessment)  # without an object, its resource may well stay
     if owner is None or not owner.deleting:
         return with_advice
-    path, _, resource_id = assessment.resource_path.rpartition("/")
-    reading = await ports.cloud.get_resource(tenant, path, resource_id, ports.clock.now(), proof=True)
-    if isinstance(reading, Failure) or reading.live is None or reading.live.get("default") is False:
+    live = await read_uri(assessment, assessment.resource_path, ports.clock.now(), ports.cloud, proof=True)
+    if not isinstance(live, Live) or live.get("default") is False:
         return None
-    call = requests.flag_request(assessment.kind, assessment.resource_path, put, reading.live, "default", value=False)
-    if isinstance(await ports.cloud.write(tenant, call), Failure):
+    call = requests.flag_request(assessment.kind, assessment.resource_path, put, live, "default", value=False)
+    if isinstance(await ports.cloud.write(assessment.tenant, call), Failure):
         return with_advice
     text = f"it is the default {assessment.kind}, so the operator has asked the cloud to remove that flag"
     advice = "If this message persists, make another resource the default in the console"
@@ -199,32 +197,22 @@ async def _delete_presets(refusal: Failure, assessment: Assessment, ports: Ports
     return refusal._replace(cause=Cause.NOT_READY, text=f"{text}: {failure.text}" if failure else text)
 
 
-async def _check_404(assessment: Assessment, ports: Ports) -> Done | Failure:
-    """Treats a 404 as an accepted DELETE if the project is visible.
-
-    Later lookups must confirm the deletion, because a new resource may not be visible everywhere yet.
-    """
+async def _check_404(assessment: Assessment, ports: Ports) -> Failure | None:
+    """Returns a failure unless the project is visible, so that a 404 can be believed."""
     resource_id = assessment.resource_path.rpartition("/")[2]
-    failure = await confirm_not_found(assessment, ports.cloud, resource_id, _after_now(ports), sent=True)
-    return Done() if failure is None else failure._replace(sent=False)
-
-
-def _after_now(ports: Ports) -> datetime:
-    """Returns a time after the DELETE, even if the clock has not advanced."""
-    return ports.clock.now() + timedelta(milliseconds=1)
+    since = ports.clock.now() + timedelta(milliseconds=1)  # after the DELETE, even if the clock has not advanced
+    failure = await confirm_not_found(assessment, ports.cloud, resource_id, since, sent=True)
+    return None if failure is None else failure._replace(sent=False)
 
 
 async def _check_already_gone(assessment: Assessment, ports: Ports) -> Done | Failure | None:
     """Checks with a GET whether the resource is gone anyway: the API also refuses a second DELETE."""
-    path, _, resource_id = assessment.resource_path.rpartition("/")
-    now = ports.clock.now()
-    reading = await ports.cloud.get_resource(assessment.tenant, path, resource_id, now, proof=True)
-    if isinstance(reading, Failure):
+    live = await read_uri(assessment, assessment.resource_path, ports.clock.now(), ports.cloud, proof=True)
+    if isinstance(live, Failure):
         return None
-    if reading.live is None:
-        failure = await confirm_not_found(assessment, ports.cloud, resource_id, _after_now(ports), sent=True)
-        return Done(gone=True) if failure is None else failure._replace(sent=False)
-    return Done() if state_of(assessment, reading.live) in (StateClass.DELETING, StateClass.GONE) else None
+    if live is None:
+        return await _check_404(assessment, ports) or Done(gone=True)
+    return Done() if state_of(assessment, live) in (StateClass.DELETING, StateClass.GONE) else None
 
 
 async def _explain_refusal(refusal: Failure, assessment: Assessment, ports: Ports) -> Failure:

@@ -5,7 +5,7 @@ in the status, or have the object's name and parent. Otherwise the object report
 """
 
 from hooks.aruba.engine.act import requests
-from hooks.aruba.engine.act.outcome import Done, Result, patch_self
+from hooks.aruba.engine.act.outcome import Done, Result, annotate_self
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.lookup.not_found import confirm_not_found
 from hooks.aruba.engine.observe.observation import state_of
@@ -18,7 +18,6 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.replaced import Replaced, mark_replaced
 from hooks.aruba.model.states import StateClass
-from hooks.common.kube_types.results import Patched
 
 
 async def delete_replaced(assessment: Assessment, ports: Ports) -> Result:
@@ -92,5 +91,4 @@ def _unproven_failure(assessment: Assessment, old: Replaced) -> Failure:
 
 async def _record_replaced(assessment: Assessment, changed: Replaced, done: Done, ports: Ports) -> Result:
     annotations = mark_replaced(assessment.parent.metadata, assessment.previous.replaced, changed)
-    patched = await patch_self(assessment, ports, annotations)
-    return done if isinstance(patched, Patched) else patched
+    return await annotate_self(assessment, ports, annotations) or done

@@ -37,10 +37,8 @@ StepHandler = Callable[[Assessment, Ports], Awaitable[Result]]
 
 async def act(step: Step, assessment: Assessment, ports: Ports) -> Result | SchemaChanged:
     """Carries out the step, unless the webhook call is stale."""
-    if step is Step.RELEASE and not has_go_finalizer(assessment):
-        if not only_other_finalizers(assessment):
-            return Done()
-        return await check_before_reply(step, assessment, ports.kube) or Done()
+    if step is Step.RELEASE and not (has_go_finalizer(assessment) or only_other_finalizers(assessment)):
+        return Done()
     if step not in _CLOUD_WRITES and not _writes_to_kubernetes(step, assessment):
         return await check_before_reply(step, assessment, ports.kube) or Done()
     if step in _CLOUD_WRITES and (throttled := await ports.cloud.admit_write(assessment.tenant)):
@@ -54,6 +52,8 @@ async def act(step: Step, assessment: Assessment, ports: Ports) -> Result | Sche
 
 
 def _writes_to_kubernetes(step: Step, assessment: Assessment) -> bool:
+    if step is Step.RELEASE:
+        return has_go_finalizer(assessment)
     deletes_children = step is Step.DELETE_CHILDREN and assessment.goal is Goal.DELETE
     only_waits = deletes_children and not assessment.dependents.need_writes()
     return step in _KUBERNETES_WRITES and not only_waits

@@ -21,7 +21,7 @@ from datetime import timedelta
 from functools import partial
 
 from hooks.aruba.engine.act.delete import BATCH_SIZE, TIME_TO_REPORT, has_go_finalizer, release
-from hooks.aruba.engine.act.outcome import Done, Result, first_stale, patch_other, patch_self
+from hooks.aruba.engine.act.outcome import Done, Result, annotate_self, first_stale, patch_other
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.other_object import OtherObject
@@ -129,8 +129,7 @@ async def hand_over(assessment: Assessment, ports: Ports) -> Result:
     """Carries out the old object's side of a rename. `Done.gone` means that the object may be released."""
     meta, successor = assessment.parent.metadata, assessment.move.successor
     if successor is not None and recorded_value(meta, HANDED_OVER) is None:  # `kubectl replace` has removed it
-        patched = await patch_self(assessment, ports, {HANDED_OVER: f"{successor.key} {meta.uid}"})
-        return Done() if isinstance(patched, Patched) else patched
+        return await annotate_self(assessment, ports, {HANDED_OVER: f"{successor.key} {meta.uid}"}) or Done()
     if not meta.deleting:
         return Done(gone=assessment.goal is Goal.RELEASE)
     if successor is not None and not _is_successor_ready(assessment, successor):

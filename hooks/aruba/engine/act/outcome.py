@@ -53,6 +53,14 @@ async def patch_self(
     return await patch_metadata(ports.kube, plural, assessment.parent, annotations, {}, version)
 
 
+async def annotate_self(
+    assessment: Assessment, ports: Ports, annotations: Changes, version: str | None = None
+) -> Stale | None:
+    """Like `patch_self`, for a step that makes no further write to the object."""
+    patched = await patch_self(assessment, ports, annotations, version)
+    return None if isinstance(patched, Patched) else patched
+
+
 async def record_outcome(assessment: Assessment, ports: Ports, annotations: Changes, fence: Patched) -> Patched | None:
     """Records what became of the request that `fence` has announced. Returns None if that is not possible.
 

@@ -18,7 +18,7 @@ from hooks.aruba.engine.act import requests
 from hooks.aruba.engine.act.delete_replaced import is_ours, temporary_name
 from hooks.aruba.engine.act.outcome import Result, record_outcome
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe.observation import state_of
+from hooks.aruba.engine.observe.observation import read_uri, state_of
 from hooks.aruba.engine.observe.ownership.owners import check_no_rival, foreign_tag
 from hooks.aruba.engine.observe.replacement.immutable_edits import create_only_digest, shown_values_digest
 from hooks.aruba.engine.observe.replacement.obstacle import Obstacle, find_obstacle
@@ -197,12 +197,10 @@ class RefusedReplacement:
 
     async def _are_references_ready(self) -> bool:
         """Whether the cloud shows all referenced resources as ready. A busy one may cause any kind of refusal."""
-        tenant, now = self._assessment.tenant, self._ports.clock.now()
+        now = self._ports.clock.now()
         for reference in self._assessment.references.objects:
-            path, _, resource_id = reference_uri(reference).rpartition("/")
-            reading = await self._ports.cloud.get_resource(tenant, path, resource_id, now, proof=True)
-            live = None if isinstance(reading, Failure) else reading.live
-            if live is None or classify_state(reference.kind.states, live.state) is not StateClass.READY:
+            live = await read_uri(self._assessment, reference_uri(reference), now, self._ports.cloud, proof=True)
+            if not isinstance(live, Live) or classify_state(reference.kind.states, live.state) is not StateClass.READY:
                 return False
         return True
 

@@ -8,7 +8,7 @@ With the setting `confirm-deletion`, that is not needed: the deletion of the vol
 from hooks.aruba.engine.act.outcome import patch_other
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.replacement.rebuild import built_values
-from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.engine.read.other_object import OtherObject, read_object
 from hooks.aruba.model.annotations import PROTECTION
 from hooks.common.kube_types.objects import raw_at
 from hooks.common.kube_types.results import Stale
@@ -24,13 +24,9 @@ async def find_possibly_renamed(assessment: Assessment, kube: KubePort) -> list[
     for new in (other for other in assessment.references.objects if other.field in rebuilt and other.kind.holds_data):
         built = built_values(assessment)[new.field]
         namespace, _, name = built.name.partition("/")
-        raw = await kube.get_object(new.kind.names.plural, namespace, name)
-        old = OtherObject(new.kind, namespace, name, raw)
-        if (
-            raw is not None
-            and old.id.lower() == built.id
-            and not (_is_return(old, new) or _has_other_contents(old, new))
-        ):
+        old = await read_object(new.kind, namespace, name, kube)
+        has_built_resource = old.raw is not None and old.id.lower() == built.id
+        if has_built_resource and not (_is_return(old, new) or _has_other_contents(old, new)):
             found.append(old)
     return found
 

@@ -9,14 +9,14 @@ the record is removed.
 """
 
 from hooks.aruba.engine.act import confidential, rename_guard, requests
-from hooks.aruba.engine.act.outcome import Done, Result, patch_self, record_outcome
+from hooks.aruba.engine.act.outcome import Done, Result, annotate_self, patch_self, record_outcome
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.resize import describe_unnamed
 from hooks.aruba.engine.observe.differences.attachments import collection_of, ids_linked_to
 from hooks.aruba.engine.observe.differences.shared_tags import other_tags
 from hooks.aruba.engine.observe.differences.user_data import has_user_data_changed
 from hooks.aruba.engine.observe.differences.values import as_set
-from hooks.aruba.engine.observe.observation import state_of
+from hooks.aruba.engine.observe.observation import read_uri, state_of
 from hooks.aruba.engine.observe.ownership.owners import Ownership, check_no_rival, ownership_of
 from hooks.aruba.engine.observe.replacement.rebuild import built_values
 from hooks.aruba.engine.observe.replacement.turns import has_rival_claims
@@ -86,10 +86,9 @@ async def end_resize(assessment: Assessment, ports: Ports) -> Result:
     meta, record = assessment.parent.metadata, assessment.previous.resize
     annotated = read_resize(meta, {})
     if record and assessment.deletes_for_resize and (annotated is None or annotated.resourceID != record.resourceID):
-        patched = await patch_self(assessment, ports, record.to_annotation(meta, ports.clock.now()))
-        return Done(resize=record) if isinstance(patched, Patched) else patched
-    patched = await patch_self(assessment, ports, {RESIZING: None})
-    return Done() if isinstance(patched, Patched) else patched
+        restored = record.to_annotation(meta, ports.clock.now())
+        return await annotate_self(assessment, ports, restored) or Done(resize=record)
+    return await annotate_self(assessment, ports, {RESIZING: None}) or Done()
 
 
 def _build_record(assessment: Assessment, live: Live, endangered: list[OtherObject]) -> OpenResize:
@@ -123,7 +122,7 @@ async def _check_cloud(assessment: Assessment, ports: Ports) -> Live | Failure |
         return _blocked(values.text)
     observed = assessment.observation.live
     assert observed is not None, "decide resizes only a resource that was seen"
-    live = await _read(assessment, assessment.resource_path, ports)
+    live = await read_uri(assessment, assessment.resource_path, ports.clock.now(), ports.cloud, proof=True)
     if isinstance(live, Failure):
         return live
     if live is None or _has_changed(assessment, observed, live):
@@ -145,7 +144,7 @@ def _has_changed(assessment: Assessment, observed: Live, live: Live) -> bool:
 async def _check_references(assessment: Assessment, live: Live, ports: Ports) -> Failure | None:
     """Checks that each referenced resource exists, is ready, and serves no other resource if it can serve only one."""
     for reference in assessment.references.objects:
-        found = await _read(assessment, reference_uri(reference), ports)
+        found = await read_uri(assessment, reference_uri(reference), ports.clock.now(), ports.cloud, proof=True)
         if isinstance(found, Failure):
             return found
         if found is None or classify_state(reference.kind.states, found.state) is not StateClass.READY:
@@ -180,13 +179,6 @@ async def _check_attachments(assessment: Assessment, live: Live, ports: Ports) -
         if unnamed := (as_set(field.read(live)) | ids_linked_to(live, listing.rows)) - named:
             return _blocked(describe_unnamed(field.name, unnamed))
     return None
-
-
-async def _read(assessment: Assessment, uri: str, ports: Ports) -> Live | Failure | None:
-    path, _, resource_id = uri.rpartition("/")
-    now = ports.clock.now()
-    reading = await ports.cloud.get_resource(assessment.tenant, path, resource_id, now, proof=True)
-    return reading if isinstance(reading, Failure) else reading.live
 
 
 async def _list(assessment: Assessment, path: str, ports: Ports) -> Listing | Failure:

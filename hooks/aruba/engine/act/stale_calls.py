@@ -14,7 +14,7 @@ from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.failed_reads import has_failed_read
-from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.engine.read.other_object import OtherObject, read_shared
 from hooks.aruba.engine.read.policies import namespace_annotations
 from hooks.aruba.model.phases import GROUP, Phase
 from hooks.common.kube_types.objects import Raw
@@ -82,8 +82,7 @@ async def check_before_secret(assessment: Assessment, kube: KubePort) -> StaleCh
 
 
 async def _check_unchanged(other: OtherObject, kube: KubePort) -> Stale | None:
-    raw = await kube.get_shared(other.kind.names.plural, other.namespace, other.name)
-    live = OtherObject(other.kind, other.namespace, other.name, raw)
+    live = await read_shared(other, kube)
     same = (live.uid, live.spec, live.status) == (other.uid, other.spec, other.status)
     return None if same else Stale(f"{other} has changed since it was read")
 
@@ -105,9 +104,8 @@ def _references_in_use(step: Step, assessment: Assessment) -> list[OtherObject]:
 
 
 async def _check_reference(reference: OtherObject, kube: KubePort) -> Stale | None:
-    raw = await kube.get_shared(reference.kind.names.plural, reference.namespace, reference.name)
-    live = OtherObject(reference.kind, reference.namespace, reference.name, raw)
-    same = raw is not None and _used_values(live) == _used_values(reference)
+    live = await read_shared(reference, kube)
+    same = live.raw is not None and _used_values(live) == _used_values(reference)
     return None if same else Stale(f"{reference} has changed since it was read")
 
 

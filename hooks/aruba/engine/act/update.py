@@ -16,7 +16,7 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.differences.diff import PendingChange, compared_values, compute_diff
 from hooks.aruba.engine.observe.differences.owned_items import added_items_annotation
 from hooks.aruba.engine.observe.differences.rotation import current_fingerprint, sends_secret_in_every_put
-from hooks.aruba.engine.observe.observation import MaxAge, state_of
+from hooks.aruba.engine.observe.observation import MaxAge, read_uri, state_of
 from hooks.aruba.engine.observe.ownership.owners import Ownership, check_no_rival, ownership_of
 from hooks.aruba.engine.observe.preflight.refusals import check_exclusive_use
 from hooks.aruba.model import keyed
@@ -40,17 +40,16 @@ async def update(assessment: Assessment, ports: Ports) -> Result:
     """
     observed, pending = assessment.observation.live, assessment.diff.changes[0]
     assert observed is not None, "decide changes only a resource that is ready"
-    path, _, resource_id = assessment.resource_path.rpartition("/")
     is_action = isinstance(pending.change, Action)
     needs_get = not is_action or not assessment.previous.was_active or pending.fields[0] in observed.assumed
     since = ports.clock.now() - (timedelta() if needs_get else MaxAge.BEFORE_ACTION)
-    reading = await ports.cloud.get_resource(assessment.tenant, path, resource_id, since, proof=needs_get)
-    if isinstance(reading, Failure):
-        return reading
-    if reading.live is None and (assessment.kind.collection.by_name or assessment.kind.keyed):
+    current = await read_uri(assessment, assessment.resource_path, since, ports.cloud, proof=needs_get)
+    if isinstance(current, Failure):
+        return current
+    if current is None and (assessment.kind.collection.by_name or assessment.kind.keyed):
         # The request would reach a successor with the same name, or have the items of an old reading.
         return Stale("the resource has just been deleted")
-    live = reading.live or observed
+    live = current or observed
     if ownership_of(assessment, live) is Ownership.OTHERS:
         return Stale("the resource now has the tag of another object")
     if state_of(assessment, live) is not StateClass.READY:

@@ -10,6 +10,7 @@ from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
+from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.common.kube_types.objects import raw_at
 from hooks.common.times import parse_time
@@ -114,6 +115,13 @@ class Observation(NamedTuple):
     def ready(self) -> Live | None:
         """The resource, if it is this object's and ready, so that it can be compared with the spec."""
         return self.live if self.state is ResourceState.READY else None
+
+
+async def read_uri(ctx: Context, uri: str, since: datetime, cloud: CloudPort, *, proof: bool) -> Live | Failure | None:
+    """Reads the resource at this path, like `CloudPort.get_resource`. Returns None if the reading does not show it."""
+    path, _, resource_id = uri.rpartition("/")
+    reading = await cloud.get_resource(ctx.tenant, path, resource_id, since, proof=proof)
+    return reading if isinstance(reading, Failure) else reading.live
 
 
 def state_of(ctx: Context, live: Live) -> StateClass:

@@ -22,7 +22,7 @@ from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.installation import Installation
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references, omitted
-from hooks.aruba.model.phases import GROUP, VERSION
+from hooks.aruba.model.phases import API_VERSION
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.common.reconcile.ports import KubePort
@@ -100,16 +100,11 @@ async def _read_references(kind: Kind, catalog: Catalog, call: SyncCall, state: 
 
 def _named_objects(kind: Kind, catalog: Catalog, parent: Parent, related: Related) -> list[OtherObject]:
     """Returns the objects that the spec names, also those that are missing."""
-    return [
-        OtherObject(
-            catalog[field.to.kind],
-            *ref,
-            related.get(f"{field.to.kind}.{GROUP}/{VERSION}", {}).get(str(ref)),
-            field.name,
-        )
-        for field, ref in named_references(kind, parent.spec, parent.metadata.namespace)
-        if field.to is not None
-    ]
+    objects = []
+    for field, ref in named_references(kind, parent.spec, parent.metadata.namespace):
+        raw = related.get(f"{field.target_kind}.{API_VERSION}", {}).get(str(ref))
+        objects.append(OtherObject(catalog[field.target_kind], *ref, raw, field.name))
+    return objects
 
 
 async def _read_inherited(
@@ -117,9 +112,9 @@ async def _read_inherited(
 ) -> Related:
     found: Related = {}
     for field, ref in named_references(kind, parent.spec, parent.metadata.namespace):
-        if field in fields and field.to is not None:
-            raw = await kube.get_shared(catalog[field.to.kind].names.plural, ref.namespace, ref.name)
-            found[f"{field.to.kind}.{GROUP}/{VERSION}"] = {str(ref): raw} if raw else {}
+        if field in fields:
+            raw = await kube.get_shared(catalog[field.target_kind].names.plural, ref.namespace, ref.name)
+            found[f"{field.target_kind}.{API_VERSION}"] = {str(ref): raw} if raw else {}
     return found
 
 
@@ -160,11 +155,11 @@ async def _read_locating_references(
     """Reads the referenced objects that determine the collection or the tenant, if the object has no record of them."""
     found: Related = {}
     for field, ref in named_references(kind, parent.spec, parent.metadata.namespace):
-        if field.name in fields and field.to is not None:
-            plural = catalog[field.to.kind].names.plural
+        if field.name in fields:
+            plural = catalog[field.target_kind].names.plural
             with suppress(RequestFailed):  # it then counts as missing, so the resource cannot be located yet
                 if (raw := await kube.get_object(plural, ref.namespace, ref.name)) is not None:
-                    found.setdefault(f"{field.to.kind}.{GROUP}/{VERSION}", {})[f"{ref.namespace}/{ref.name}"] = raw
+                    found.setdefault(f"{field.target_kind}.{API_VERSION}", {})[str(ref)] = raw
     return found
 
 
@@ -175,14 +170,10 @@ def _locating_fields(kind: Kind, catalog: Catalog, parent: Parent, settings: Eng
     if not _has_recorded_location(kind, parent, previous, attempt.at is not None):
         yield from (kind.parent_field(name).name for name in kind.collection.placeholders)
     if settings.vault and not (recorded_value(parent.metadata, RESOURCE_TENANT) or spec_tenant(None, parent.spec)):
-        yield from (field.name for field in kind.references if _is_project(catalog, field))
+        yield from (field.name for field in kind.references if catalog[field.target_kind].owner is None)
 
 
 def _has_recorded_location(kind: Kind, parent: Parent, previous: PreviousStatus, attempted: bool) -> bool:
     """Whether the annotation or the status tells the collection of the resource."""
     recorded = recorded_path(parent.metadata, kind.collection)
     return bool(recorded and (previous.resource_id or attempted)) or recorded_parents(kind, previous) is not None
-
-
-def _is_project(catalog: Catalog, field: FieldSpec) -> bool:
-    return field.to is not None and catalog[field.to.kind].owner is None

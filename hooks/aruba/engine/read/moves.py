@@ -3,7 +3,7 @@
 from collections.abc import Collection, Mapping, Sequence
 from typing import NamedTuple
 
-from hooks.aruba.engine.read.other_object import OtherObject, ids_in, wrap_object
+from hooks.aruba.engine.read.other_object import OtherObject, ids_in, list_kind, read_object, read_shared, wrap_object
 from hooks.aruba.engine.read.policies import EngineSettings, namespace_annotations, read_policies
 from hooks.aruba.engine.read.status import read_status
 from hooks.aruba.model.annotations import HANDED_OVER, MOVED_FROM, MOVED_TO, create_attempt, recorded_value
@@ -73,8 +73,7 @@ async def _read_predecessor(kind: Kind, parent: Parent, settings: EngineSettings
         return Move()  # it has taken the resource, and is replacing it
     if (attempt := create_attempt(meta)).at is not None and not attempt.refused and not previous.replaced:
         return Move()  # it has asked for a resource of its own before it got the annotation
-    raw = await kube.get_object(kind.names.plural, *old_name)
-    predecessor = OtherObject(kind, *old_name, raw)
+    predecessor = await read_object(kind, *old_name, kube)
     if previous.is_replaced(predecessor.id) and predecessor.still_in_effect is None:
         return Move()  # it has taken the resource, and a resize has deleted it
     new_name = ReferencedName(meta.namespace or "", meta.name)
@@ -87,10 +86,7 @@ async def _read_return(kind: Kind, parent: Parent, kube: KubePort) -> Move | Non
     own = wrap_object(kind, {"metadata": meta.model_dump(mode="json"), "status": parent.status})
     if meta.deleting or own.returns_from is None:
         return None
-    raw = await kube.get_object(kind.names.plural, *own.returns_from)
-    if raw is None:
-        return None
-    holder = wrap_object(kind, raw)
+    holder = await read_object(kind, *own.returns_from, kube)
     has_same_resource = bool(own.id) and holder.id == own.id and holder.still_in_effect is None
     has_passed_it_on = holder.recorded_value(HANDED_OVER) not in (None, meta.path)
     return Move(holder, consented=True, takes_back=True) if has_same_resource and not has_passed_it_on else None
@@ -102,8 +98,7 @@ async def _read_renamed(kind: Kind, parent: Parent, kube: KubePort) -> Move:
     if meta.deleting or read_status(parent).resource_id or create_attempt(meta).at is not None:
         return Move()
     name = ReferencedName(meta.namespace or "", meta.name)
-    listed = await kube.list_objects(kind.names.plural, f"{MOVE_LABEL}={move_digest(name)}")
-    for other in (wrap_object(kind, raw) for raw in listed):
+    for other in await list_kind(kind, kube, f"{MOVE_LABEL}={move_digest(name)}"):
         has_resource = bool(other.id) and not (other.handed_over or other.allows_deletion)
         if has_resource and other.namespace == name.namespace and other.moved_from == name:
             return Move(renamed=other)
@@ -126,8 +121,7 @@ async def _has_consented(old: OtherObject, new: ReferencedName, settings: Engine
 async def _read_successor(kind: Kind, parent: Parent, kube: KubePort) -> Move:
     """Finds the object that has the same resource. It counts even if `kubectl replace` has removed the record."""
     meta, resource_id = parent.metadata, read_status(parent).resource_id
-    listed = await kube.list_objects(kind.names.plural, "")
-    others = [wrap_object(kind, raw) for raw in listed if raw["metadata"].get("uid") != meta.uid]
+    others = [other for other in await list_kind(kind, kube) if other.uid != meta.uid]
     record = recorded_value(meta, HANDED_OVER)
     holders = (other for other in others if other.id and other.id == resource_id and not other.handed_over)
     name = meta.annotations.get(HANDED_OVER, "").partition(" ")[0]
@@ -152,9 +146,7 @@ async def follow_rename(current: OtherObject, recorded_ids: Collection[str], kub
     for _ in range(MAX_RENAME_CHAIN):
         if current.raw is not None and not current.handed_over:
             break
-        selector = f"{MOVE_LABEL}={move_digest(current.key)}"
-        listed = await kube.list_objects(current.kind.names.plural, selector)
-        found = (wrap_object(current.kind, raw) for raw in listed)
+        found = await list_kind(current.kind, kube, f"{MOVE_LABEL}={move_digest(current.key)}")
         successor = next((other for other in found if _is_successor(other, current, recorded_ids)), None)
         if successor is None:
             break
@@ -179,10 +171,9 @@ def _is_successor(other: OtherObject, old: OtherObject, recorded_ids: Collection
 async def _read_again(other: OtherObject, kube: KubePort) -> OtherObject | KubeFailure:
     """A failure is a result here, because the successor is not needed if the old name is in use again."""
     try:
-        raw = await kube.get_shared(other.kind.names.plural, other.namespace, other.name)
+        return await read_shared(other, kube)
     except RequestFailed as error:
         return error.failure
-    return OtherObject(other.kind, other.namespace, other.name, raw)
 
 
 async def follow_references(references: Sequence[OtherObject], status: Raw, kube: KubePort) -> Related:
@@ -209,8 +200,7 @@ async def follow_references(references: Sequence[OtherObject], status: Raw, kube
 async def _find_renamed(objects: Sequence[OtherObject], kube: KubePort) -> list[OtherObject]:
     """Returns the objects that some object names in `moved-from`. They must be of one kind, which is listed once."""
     kind, digests = objects[0].kind, ",".join(sorted({move_digest(other.key) for other in objects}))
-    listed = await kube.list_objects(kind.names.plural, f"{MOVE_LABEL} in ({digests})")
-    old_names = {wrap_object(kind, raw).moved_from for raw in listed}
+    old_names = {other.moved_from for other in await list_kind(kind, kube, f"{MOVE_LABEL} in ({digests})")}
     return [other for other in objects if other.key in old_names]
 
 

@@ -16,12 +16,13 @@ from hooks.aruba.model.phases import GROUP, Phase, Reason
 from hooks.aruba.model.replaced import Replaced, read_replaced
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.common.advice import Subject
-from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.conditions import condition_of, conditions_by_type
 from hooks.common.kube_types.confirmed_data import ConfirmedData, Identity
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.kube_types.objects import Raw, raw_at
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
+from hooks.common.reconcile.ports import KubePort
 from hooks.common.times import parse_time
 
 
@@ -69,7 +70,7 @@ class OtherObject:
     @property
     def active_since(self) -> datetime | None:
         """When it became Active; None if it is in another phase."""
-        active = conditions_by_type(self.status.get("conditions")).get(Phase.ACTIVE, {})
+        active = condition_of(self.status, Phase.ACTIVE)
         return parse_time(active.get("lastTransitionTime")) if active.get("status") == "True" else None
 
     @property
@@ -82,12 +83,12 @@ class OtherObject:
     @property
     def reason(self) -> str:
         """The reason of its condition Ready."""
-        return str(conditions_by_type(self.status.get("conditions")).get("Ready", {}).get("reason") or "")
+        return str(condition_of(self.status, "Ready").get("reason") or "")
 
     @property
     def stalled(self) -> bool:
         """Whether it waits for a person."""
-        return conditions_by_type(self.status.get("conditions")).get("Stalled", {}).get("status") == "True"
+        return condition_of(self.status, "Stalled").get("status") == "True"
 
     @property
     def lost(self) -> bool:
@@ -97,7 +98,7 @@ class OtherObject:
     @property
     def is_status_outdated(self) -> bool:
         """Whether the operator is not comparing the status with the cloud, so that the resource may be another one."""
-        is_suspended = conditions_by_type(self.status.get("conditions")).get("Suspended", {}).get("status") == "True"
+        is_suspended = condition_of(self.status, "Suspended").get("status") == "True"
         return is_suspended or bool(self.status.get("readFailure"))
 
     @property
@@ -152,6 +153,12 @@ class OtherObject:
     def recorded_ids(self, field: FieldSpec) -> frozenset[str]:
         """The IDs of the resources that were attached for this field when the cloud was last read."""
         return ids_in(self.status, field.id_field)
+
+    @property
+    def parent_ids(self) -> dict[str, str]:
+        """The IDs for the path of its collection. One that the status lacks is empty."""
+        kind = self.kind
+        return {p: str(self.status.get(kind.parent_field(p).id_field) or "") for p in kind.collection.placeholders}
 
     @property
     def created_in_cloud(self) -> datetime | None:
@@ -293,6 +300,22 @@ def wrap_object(kind: Kind, raw: Raw) -> OtherObject:
     """Wraps an object that Kubernetes returned."""
     meta = raw["metadata"]
     return OtherObject(kind, str(meta.get("namespace")), str(meta.get("name")), raw)
+
+
+async def read_object(kind: Kind, namespace: str, name: str, kube: KubePort) -> OtherObject:
+    """Reads an object live. It may not exist."""
+    return OtherObject(kind, namespace, name, await kube.get_object(kind.names.plural, namespace, name))
+
+
+async def read_shared(other: OtherObject, kube: KubePort) -> OtherObject:
+    """Reads the object that has this name now, with a request that other passes can share."""
+    raw = await kube.get_shared(other.kind.names.plural, other.namespace, other.name)
+    return OtherObject(other.kind, other.namespace, other.name, raw)
+
+
+async def list_kind(kind: Kind, kube: KubePort, selector: str = "") -> list[OtherObject]:
+    """Lists the objects of a kind live, in all Namespaces."""
+    return [wrap_object(kind, raw) for raw in await kube.list_objects(kind.names.plural, selector)]
 
 
 def ids_in(status: Raw, field: str) -> frozenset[str]:

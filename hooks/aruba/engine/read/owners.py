@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from hooks.aruba.engine.read.bindings import recorded_bindings
 from hooks.aruba.engine.read.moves import follow_rename
-from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
+from hooks.aruba.engine.read.other_object import OtherObject, list_kind, read_shared
 from hooks.aruba.engine.read.policies import NO_ANNOTATIONS, Policies, namespace_annotations, read_policies
 from hooks.aruba.engine.read.status import PreviousStatus, read_status, recorded_parents
 from hooks.aruba.model.annotations import recorded_path, user_label
@@ -52,11 +52,10 @@ async def read_ancestors(
     owners: list[Ancestor] = []
     for segment in reversed(kind.collection.placeholders):
         field = kind.parent_field(segment)
-        assert field.to is not None, "a placeholder is filled by a reference"
         inner = owners[-1].object if owners else None
         ref = references.get(field.name) or _bound_reference(previous, field.name)
         ref = ref or _inherited_reference(inner, field.name)
-        other = OtherObject(catalog[field.to.kind], *(ref or ("", "")), None)
+        other = OtherObject(catalog[field.target_kind], *(ref or ("", "")), None)
         owners.append(await _read_ancestor(other, ids.get(segment, ""), meta.namespace or "", own_namespace, kube))
     return tuple(reversed(owners))
 
@@ -65,10 +64,10 @@ async def read_source(copy: OtherObject, catalog: Catalog, kube: KubePort) -> tu
     """Reads the objects of the resources that a copy was made of, outermost first, such as a DBaaS and its database."""
     sources: list[Ancestor] = []
     for field, ref in named_references(copy.kind, copy.spec, copy.namespace):
-        if not (field.source and field.to):
+        if not field.source:
             continue
         for resource_id in copy.recorded_ids(field):
-            named = OtherObject(catalog[field.to.kind], *ref, None)
+            named = OtherObject(catalog[field.target_kind], *ref, None)
             source = await _read_by_id(named, resource_id, copy, kube)
             sources += [source] if source.verified else []
     return tuple(sorted(sources, key=lambda source: len(source.object.kind.collection.placeholders)))
@@ -78,8 +77,8 @@ async def read_named_source(copy: OtherObject, catalog: Catalog, kube: KubePort)
     """Reads the objects that a copy names in its own Namespace, although they may have lost the copied resource."""
     sources: list[Ancestor] = []
     for field, ref in named_references(copy.kind, copy.spec, copy.namespace):
-        if field.source and field.to and ref.namespace == copy.namespace:
-            named = OtherObject(catalog[field.to.kind], *ref, None)
+        if field.source and ref.namespace == copy.namespace:
+            named = OtherObject(catalog[field.target_kind], *ref, None)
             sources.append(await _read_ancestor(named, "", copy.namespace, None, kube))
     return tuple(sources)
 
@@ -89,9 +88,8 @@ async def _read_by_id(named: OtherObject, resource_id: str, copy: OtherObject, k
     source = await _read_ancestor(named, resource_id, "", None, kube)
     if source.verified:
         return source
-    listed = await kube.list_objects(named.kind.names.plural, "")
     labels = copy.metadata.get("labels") or {}
-    for other in (wrap_object(named.kind, raw) for raw in listed):
+    for other in await list_kind(named.kind, kube):
         if copy.is_copy_of(other) and (other.namespace == copy.namespace or user_label(other.uid) in labels):
             return await _read_ancestor(other, other.id, "", None, kube)
     return source
@@ -115,8 +113,7 @@ async def _read_ancestor(
 ) -> Ancestor:
     if not stub.name:
         return Ancestor(stub)
-    raw = await kube.get_shared(stub.kind.names.plural, stub.namespace, stub.name)
-    other = await follow_rename(OtherObject(stub.kind, *stub.key, raw), {resource_id.lower()}, kube)
+    other = await follow_rename(await read_shared(stub, kube), {resource_id.lower()}, kube)
     verified = bool(other.id) and resource_id.lower() in ("", other.id.lower())
     if other.raw is None or not (verified or other.namespace == own_ns_name):
         return Ancestor(stub)

@@ -22,7 +22,7 @@ from hooks.aruba.model.installation import Installation
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import MAX_LIST_LENGTH, ReferencedName, long_form, named_references, omitted, source_of
 from hooks.aruba.model.paths import is_id
-from hooks.aruba.model.phases import GROUP, VERSION, Phase
+from hooks.aruba.model.phases import API_VERSION, Phase
 from hooks.aruba.model.schema import BaseSpec
 from hooks.aruba.needs import needs_of
 from hooks.common.advice import Message
@@ -138,8 +138,8 @@ def in_long_form(kind: Kind, catalog: Catalog, parent: Parent, visible: Related)
     spec = long_form(kind, parent.spec, namespace, status)
     for field in omitted(kind, spec if status.get("resourceID") else parent.spec):
         for source, ref in named_references(kind, parent.spec, namespace):
-            if source.name == source_of(kind, field, parent.spec) and source.to is not None:
-                other = _find_object(catalog[source.to.kind], source, ref, visible, Installation())
+            if source.name == source_of(kind, field, parent.spec):
+                other = _find_object(catalog[source.target_kind], source, ref, visible, Installation())
                 spec[field.name] = other.spec.get(field.name) or spec.get(field.name)
     if kind.source and kind.owner and spec.get(kind.owner.name) is None and (owner := _recorded_owner(parent.metadata)):
         spec[kind.owner.name] = {
@@ -167,9 +167,8 @@ def resolve_references(
 ) -> ResolvedRefs:
     """Reads the spec, and finds the objects that it refers to in the webhook call."""
     objects = tuple(
-        _find_object(catalog[field.to.kind], field, ref, visible, installation)
+        _find_object(catalog[field.target_kind], field, ref, visible, installation)
         for field, ref in named_references(kind, parent.spec, parent.metadata.namespace)
-        if field.to is not None
     )
     values = _with_supplied_values(kind, parent.spec, objects)
     spec, error = _parse_spec(kind, values)
@@ -238,7 +237,7 @@ def _parse_spec(kind: Kind, raw: Raw) -> tuple[BaseSpec | None, str]:
 def _find_object(
     kind: Kind, field: FieldSpec, ref: ReferencedName, visible: Related, installation: Installation
 ) -> OtherObject:
-    raw = visible.get(f"{kind}.{GROUP}/{VERSION}", {}).get(f"{ref.namespace}/{ref.name}")
+    raw = visible.get(f"{kind}.{API_VERSION}", {}).get(str(ref))
     meta = (raw or {}).get("metadata") or {}  # after a rename, the object has another name than the reference
     found = OtherObject(kind, meta.get("namespace") or ref.namespace, meta.get("name") or ref.name, raw, field.name)
     recorded = str(found.status.get("installation") or "")
@@ -257,6 +256,4 @@ def reference_uri(reference: OtherObject) -> str:
 
     It is built from IDs and not copied from a response, where the spelling may differ (api §4.4).
     """
-    kind = reference.kind
-    ids = {p: str(reference.status.get(kind.parent_field(p).id_field) or "") for p in kind.collection.placeholders}
-    return f"{kind.collection.at(ids)}/{reference.id}"
+    return f"{reference.kind.collection.at(reference.parent_ids)}/{reference.id}"

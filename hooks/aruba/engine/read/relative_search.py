@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Sequence
 
-from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
+from hooks.aruba.engine.read.other_object import OtherObject, list_kind
 from hooks.aruba.engine.read.relatives import RelativeFilter
 from hooks.aruba.model.annotations import OWNER_LABEL, user_label
 from hooks.aruba.model.kind import Kind
@@ -40,8 +40,5 @@ class RelativeSearch:
     async def _find(
         self, kinds: Sequence[Kind], selector: str, tests: Sequence[Callable[[OtherObject], bool]]
     ) -> list[OtherObject]:
-        requests = (self._kube.list_objects(kind.names.plural, selector) for kind in kinds)
-        candidates: list[OtherObject] = []
-        for kind, listed in zip(kinds, await self._kube.gather(requests), strict=True):
-            candidates += (wrap_object(kind, raw) for raw in listed)
-        return [other for other in candidates if any(test(other) for test in tests)]
+        lists = await self._kube.gather(list_kind(kind, self._kube, selector) for kind in kinds)
+        return [other for listed in lists for other in listed if any(test(other) for test in tests)]

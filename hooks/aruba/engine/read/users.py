@@ -7,7 +7,7 @@ from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.relatives import RelativeFilter, is_attached
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.phases import GROUP, VERSION
+from hooks.aruba.model.phases import API_VERSION
 from hooks.common.kube_types.objects import Raw
 from hooks.common.webhook_api.requests import Related
 
@@ -59,4 +59,4 @@ def cached_contents(relatives: RelativeFilter, catalog: Catalog, related: Relate
 
 def objects_of(kind: Kind, related: Related) -> list[OtherObject]:
     """Returns the objects of a kind in the webhook call."""
-    return [wrap_object(kind, raw) for raw in related.get(f"{kind.names.kind}.{GROUP}/{VERSION}", {}).values()]
+    return [wrap_object(kind, raw) for raw in related.get(f"{kind}.{API_VERSION}", {}).values()]

@@ -230,9 +230,8 @@ def report_blocked(assessment: Assessment) -> PassReport:
         if obstacle.reason == "ExternallyDeleted":
             report = report._replace(reason=Reason.FAILED, error=text)
         return report._replace(advice=obstacle.advice)
-    if assessment.observation.violation is not None:
-        violation = assessment.observation.violation
-        return _report_invalid(assessment, validation_message((violation,)), violation.reason)
+    if obstacle is not None:
+        return _report_invalid(assessment, validation_message((obstacle,)), obstacle.reason)
     conflict = assessment.situation.resource in (ResourceState.AMBIGUOUS, ResourceState.NOT_OURS)
     if conflict and assessment.observation.live is not None:
         return report_not_ours(assessment, assessment.observation.live)

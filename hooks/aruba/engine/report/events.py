@@ -15,7 +15,7 @@ from hooks.aruba.model.phases import NOT_ATTACHED, Phase
 from hooks.aruba.model.reasons import ROUTINE_REASONS, WAITING_REASONS
 from hooks.aruba.model.volatile_text import without_times
 from hooks.common.advice.responses import without_traces
-from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.objects import Raw
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.text import list_first
@@ -143,7 +143,7 @@ def _deletion_events(step: Step, assessment: Assessment, outcome: Done) -> Itera
 def _status_events(assessment: Assessment, status: Raw) -> Iterator[PassEvent]:
     """Yields Events for a new phase, or for a new reason to wait or fail."""
     before, after = assessment.previous.phase, str(status.get("phase") or "")
-    ready = conditions_by_type(status.get("conditions")).get("Ready", {})
+    ready = condition_of(status, "Ready")
     old_ready = assessment.previous.condition("Ready")
     reason, message = str(ready.get("reason") or ""), without_times(str(ready.get("message") or ""))
     old_message = without_times(str(old_ready.get("message") or ""))

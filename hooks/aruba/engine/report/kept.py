@@ -1,4 +1,4 @@
-"""Logs the resources that a pass leaves in the cloud without an object, because they may still be billed."""
+"""Finds the resources that a pass leaves in the cloud without an object, because they may still be billed."""
 
 from collections.abc import Iterator
 
@@ -6,16 +6,11 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.model.phases import Phase
-from hooks.aruba.model.ports import KeptResource, Ports
+from hooks.aruba.model.ports import KeptResource
 from hooks.common.webhook_api.replies import FinalizeReply, Reply
 
 
-def log_kept_resources(step: Step, assessment: Assessment, reply: Reply, ports: Ports) -> None:
-    for resource in _find_kept(step, assessment, reply):
-        ports.log_kept(resource)
-
-
-def _find_kept(step: Step, assessment: Assessment, reply: Reply) -> Iterator[KeptResource]:
+def find_kept(step: Step, assessment: Assessment, reply: Reply) -> Iterator[KeptResource]:
     """Yields what a deletion leaves behind, and the resources of an object that is released without a deletion."""
     if not isinstance(reply, FinalizeReply):
         return

@@ -45,12 +45,11 @@ def describe_change(assessment: Assessment, change: PendingChange, live: Live) -
 
 
 def _describe_attachments(assessment: Assessment, change: PendingChange) -> Iterator[str]:
-    target = assessment.kind.by_name[change.fields[0]].to
-    kind = f"{target.kind} " if target is not None else ""
+    kind = assessment.kind.by_name[change.fields[0]].target_kind
     names = {obj.id.lower(): str(obj) for obj in (*change.detached, *assessment.references.objects)}
     for verb, ids in (("attach", change.add), ("detach", change.remove)):
         if ids:
-            yield f"{verb} {', '.join(sorted(names.get(item, kind + item) for item in ids))}"
+            yield f"{verb} {', '.join(sorted(names.get(item, f'{kind} {item}') for item in ids))}"
 
 
 def source_noun(assessment: Assessment) -> str:

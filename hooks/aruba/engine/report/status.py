@@ -83,7 +83,7 @@ def compose_status(step: Step, assessment: Assessment, outcome: Outcome, report:
         status["hiddenFields"] = [] if step is Step.RECORD_INTENT else list(assessment.diff.hidden)
     status["refusedSince"] = _refused_since(step, assessment, outcome, report)
     status["replaces"] = _replaced_paths(step, assessment, outcome)
-    status.update(_cloud_fields(step, assessment, outcome, report, live))
+    status.update(_cloud_fields(step, assessment, outcome, live))
     status.update(_health_fields(step, assessment))
     status.update(minimum_fields(assessment, assessment.observation))
     status["lostResourceID"] = None if status.get("resourceID") else _lost_resource_id(assessment)
@@ -198,7 +198,7 @@ def _applied_spec(step: Step, assessment: Assessment) -> str:
     return assessment.diff.digest if differs or not assessment.attach_blockers else ""
 
 
-def _cloud_fields(step: Step, assessment: Assessment, outcome: Outcome, report: PassReport, live: Live | None) -> Raw:
+def _cloud_fields(step: Step, assessment: Assessment, outcome: Outcome, live: Live | None) -> Raw:
     """Returns the ID and what the cloud shows. A failure never removes an ID."""
     account = outcome.account if isinstance(outcome, Done) else ""
     if step is Step.RECORD_INTENT:

@@ -134,12 +134,11 @@ async def _ids_awaiting_users(ctx: Context, lister: ObjectLister) -> list[str]:
 
     An object whose reference to its owner is broken does not count as a child, but its resource is still inside.
     """
-    kinds = ctx.catalog.children(ctx.kind)
     try:
-        await lister.load(kinds)
+        listed = await lister.list_all(ctx.catalog.children(ctx.kind))
     except RequestFailed:
         return []  # they count as somebody else's
-    others = (other for kind in kinds for other in lister[kind] if other.namespace == ctx.parent.metadata.namespace)
+    others = (other for other in listed if other.namespace == ctx.parent.metadata.namespace)
     return [other.id for other in others if other.id and other.deleting and other.reason == "InUse"]
 
 

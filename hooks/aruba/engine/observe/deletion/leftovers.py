@@ -13,10 +13,9 @@ from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from hooks.aruba.engine.read.context import Context
-from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.engine.read.other_object import read_object
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model.annotations import is_owner_tag
-from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Cause, Failure, incomplete_list
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
@@ -113,15 +112,11 @@ def _remote_reference(kind: Kind) -> FieldSpec | None:
     return next((f for f in kind.references if f.remote and kind.owner and f.to == kind.owner.to), None)
 
 
-def _owner_kind(catalog: Catalog, kind: Kind) -> Kind | None:
-    return catalog[kind.owner.to.kind] if kind.owner and kind.owner.to else None
-
-
 class _LeftoverFinder:
     def __init__(self, ctx: Context, since: datetime, cloud: CloudPort) -> None:
         self._ctx, self._since, self._cloud = ctx, since, cloud
         self._path = ctx.path or ""
-        recorded = {f.to.kind.lower(): ctx.previous.text_of(f.id_field) for f in ctx.kind.references if f.to}
+        recorded = {f.target_kind.lower(): ctx.previous.text_of(f.id_field) for f in ctx.kind.references}
         self._ids = recorded | ctx.kind.collection.ids(self._path)
 
     async def find_parts(self) -> list[Leftover]:
@@ -141,7 +136,7 @@ class _LeftoverFinder:
         return await self.search(self._ctx.kind, path, lambda row: last_segment(row.mirror) == own_id) if path else []
 
     async def _mirror_collection(self, kube: KubePort) -> str:
-        ctx, owner = self._ctx, _owner_kind(self._ctx.catalog, self._ctx.kind)
+        ctx, owner = self._ctx, self._ctx.catalog.get(self._ctx.kind.owner_kind)
         if owner is None:
             return ""
         if field := _remote_reference(ctx.kind):
@@ -160,11 +155,8 @@ class _LeftoverFinder:
         """Returns the ID of the project of a referenced resource, if its object still exists."""
         own, ids = self._ctx.as_object, {}
         for ref in (ref for named, ref in named_references(own.kind, own.spec, own.namespace) if named is field):
-            raw = await kube.get_object(kind.names.plural, *ref)
-            status = OtherObject(kind, *ref, raw).status
-            ids = {
-                name: str(status.get(kind.parent_field(name).id_field) or "") for name in kind.collection.placeholders
-            }
+            remote = await read_object(kind, *ref, kube)
+            ids = remote.parent_ids
         return {name: value for name, value in ids.items() if is_id(value)}
 
     async def find_possible(self) -> list[Leftover]:

@@ -16,7 +16,7 @@ from hooks.aruba.engine.observe.observation import Observation
 from hooks.aruba.engine.observe.other_policies import as_parent, is_kept, policies_of, read_namespace_annotations
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.moves import follow_rename
-from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
+from hooks.aruba.engine.read.other_object import OtherObject, list_kind, read_object
 from hooks.aruba.engine.read.owners import read_named_source, read_source
 from hooks.aruba.engine.read.policies import Policies
 from hooks.aruba.engine.read.relative_search import RelativeSearch
@@ -36,22 +36,18 @@ class ObjectLister:
         self._cache, self.kube = cache, kube
         self._objects: dict[str, list[OtherObject]] = {}
 
-    async def load(self, kinds: Sequence[Kind]) -> None:
-        new = list({str(kind): kind for kind in kinds if str(kind) not in self._objects}.values())
-        results = await self.kube.gather(self.kube.list_objects(kind.names.plural, "") for kind in new)
-        for kind, listed in zip(new, results, strict=True):
-            self._objects[str(kind)] = [wrap_object(kind, raw) for raw in listed]
-
-    def __getitem__(self, kind: Kind) -> list[OtherObject]:
-        return self._objects[str(kind)]
+    async def list_all(self, kinds: Sequence[Kind]) -> list[OtherObject]:
+        new = {str(kind): kind for kind in kinds if str(kind) not in self._objects}
+        lists = await self.kube.gather(list_kind(kind, self.kube) for kind in new.values())
+        self._objects.update(zip(new, lists, strict=True))
+        return [other for kind in kinds for other in self._objects[str(kind)]]
 
     async def list_candidates(self, ctx: Context, kind: Kind) -> ClaimCandidates:
         """Returns the possible claimants, from a list that began after the delay of this deletion had ended."""
         cached = self._cache.get(kind, deletion_requested_at(ctx) + ctx.settings.deletion_delay, ctx.now)
         if cached is not None:
             return cached
-        await self.load([kind])
-        listed = ClaimCandidates.from_objects(self[kind], ctx.now)
+        listed = ClaimCandidates.from_objects(await self.list_all([kind]), ctx.now)
         self._cache.put(kind, listed)
         return listed
 
@@ -74,11 +70,8 @@ async def read_tree(
 async def _add_sources(ctx: Context, facts: DeletionFacts, lister: ObjectLister) -> DeletionFacts:
     """Adds what decides whether a copy may be deleted, unless an owner or a person has decided that."""
     own, kube = ctx.as_object, lister.kube
-    if (
-        not (ctx.kind.source and facts.deletes_resource and facts.may_exist)
-        or own.allows_deletion
-        or is_in_cascade(ctx)
-    ):
+    deletes_copy = ctx.kind.source and facts.deletes_resource and facts.may_exist
+    if not deletes_copy or own.allows_deletion or is_in_cascade(ctx):
         return facts
     sources = await read_source(own, ctx.catalog, kube)
     awaited = await _forecast(ctx, lister).find_awaited_source(sources)
@@ -122,17 +115,15 @@ async def _read_endangered(ctx: Context, lister: ObjectLister) -> tuple[Descenda
     """Reads the objects whose resources the cloud may delete with this resource, and their protected copies."""
     found, own, kube = [], ctx.as_object, lister.kube
     for field, ref in named_references(ctx.kind, own.spec, own.namespace):
-        if field.name not in ctx.kind.may_delete or field.to is None:
+        if field.name not in ctx.kind.may_delete:
             continue
-        kind, ids = ctx.catalog[field.to.kind], own.recorded_ids(field)
-        raw = await kube.get_object(kind.names.plural, *ref)
-        other = await follow_rename(OtherObject(kind, *ref, raw), ids, kube)
+        kind, ids = ctx.catalog[field.target_kind], own.recorded_ids(field)
+        other = await follow_rename(await read_object(kind, *ref, kube), ids, kube)
         if other.raw is None or (ids and other.id.lower() not in ids):
             found.append(Descendant(OtherObject(kind, *ref, None), Policies(), True, True, managed_elsewhere=False))
             continue
         copy_kinds = [user for user in ctx.catalog.users(kind) if user.source and user.source.to == field.to]
-        await lister.load(copy_kinds)
-        copies = [copy for copy_kind in copy_kinds for copy in lister[copy_kind] if copy.is_copy_of(other)]
+        copies = [copy for copy in await lister.list_all(copy_kinds) if copy.is_copy_of(other)]
         namespaces = await read_namespace_annotations([other, *copies], kube)
         used, *of_copies = (_build_descendant(ctx, item, namespaces, ()) for item in (other, *copies))
         found += [used, *(copy for copy in of_copies if copy.policies.protected)]
@@ -162,9 +153,8 @@ async def _describe_descendants(
     namespaces = await read_namespace_annotations(subtree, lister.kube)
     kinds = {str(other.kind): other.kind for other in subtree}.values()
     user_kinds = list({str(user): user for kind in kinds for user in ctx.catalog.users(kind)}.values())
-    await lister.load(user_kinds)
     tree_uids = {root.uid, *(other.uid for other in subtree)}
-    users = _index_by_target([user for kind in user_kinds for user in lister[kind] if user.uid not in tree_uids])
+    users = _index_by_target([user for user in await lister.list_all(user_kinds) if user.uid not in tree_uids])
     described = []
     for other in subtree:
         candidates = dict.fromkeys((*users.get(str(other), ()), *users.get(other.id.lower(), ())))
@@ -178,7 +168,7 @@ def _index_by_target(users: Sequence[OtherObject]) -> dict[str, list[OtherObject
     index: dict[str, list[OtherObject]] = {}
     for user in users:
         for field, ref_name in named_references(user.kind, user.spec, user.namespace):
-            for key in (f"{field.to.kind if field.to else ''} {ref_name}", *user.recorded_ids(field)):
+            for key in (f"{field.target_kind} {ref_name}", *user.recorded_ids(field)):
                 index.setdefault(key, []).append(user)
     return index
 

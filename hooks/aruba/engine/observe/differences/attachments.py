@@ -51,14 +51,13 @@ async def observe_attachments(ctx: Context, observed: Observation, cloud: CloudP
 
 def collection_of(ctx: Context, field: FieldSpec) -> str:
     """Returns the path of the collection that has the resources of a field. Raises ValueError for an unknown parent."""
-    assert field.to is not None, "only references are attached"
     parents = {
-        parent.to.kind.lower(): ctx.previous.text_of(parent.id_field)
+        parent.target_kind.lower(): ctx.previous.text_of(parent.id_field)
         or next(iter(as_set(ctx.references.ids(parent))), "")
         for parent in ctx.kind.references
-        if parent.to is not None and not parent.many
+        if not parent.many
     }
-    return ctx.catalog[field.to.kind].collection.at(parents)
+    return ctx.catalog[field.target_kind].collection.at(parents)
 
 
 def _recorded_ids(ctx: Context, field: FieldSpec, live: Live) -> Ids:

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from datetime import datetime
 
 from hooks.aruba.engine.observe.lookup.freshness import SHARE_WINDOW
-from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState
+from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, read_uri
 from hooks.aruba.engine.observe.ownership.predecessor import refuse_empty_move
 from hooks.aruba.engine.observe.preflight.overwrite_consent import (
     check_consent,
@@ -105,7 +105,7 @@ async def _check_source(ctx: Context, cloud: CloudPort) -> Violation | Failure |
             missing = ", ".join(missing_members(copy.kind, live))
             shown = repr(actual[:64]) if actual else f"unknown ({missing} missing)"
             text = (
-                f"{copy} can be restored only into its own {field.to.kind if field.to else ''}, which is {shown} in "
+                f"{copy} can be restored only into its own {field.target_kind}, which is {shown} in "
                 f"the cloud, but spec.{field.name} names {named}"
             )
             correct = advise_step(f"Correct spec.{field.name} or spec.{copy.field}")
@@ -138,11 +138,10 @@ async def check_references_ready(ctx: Context, cloud: CloudPort) -> Failure | No
 
 
 async def _read_reference(ctx: Context, reference: OtherObject, since: datetime, cloud: CloudPort) -> Live | Failure:
-    path, _, resource_id = reference_uri(reference).rpartition("/")
-    reading = await cloud.get_resource(ctx.tenant, path, resource_id, since, proof=False)
-    if isinstance(reading, Failure):
-        return reading._replace(sent=False)
-    return reading.live or Failure(Cause.NOT_READY, f"the cloud does not show the resource of {reference}", sent=False)
+    live = await read_uri(ctx, reference_uri(reference), since, cloud, proof=False)
+    if isinstance(live, Failure):
+        return live._replace(sent=False)
+    return live or Failure(Cause.NOT_READY, f"the cloud does not show the resource of {reference}", sent=False)
 
 
 async def _observe_work(ctx: Context, cloud: CloudPort) -> Observation:
@@ -173,7 +172,7 @@ def _resources_with_state(ctx: Context) -> Iterator[tuple[str, States, str, str]
     """Yields kind, states, collection and ID. The status comes first, because a deletion has no referenced objects."""
     parents = ctx.kind.collection.ids(ctx.path or "")
     for field in ctx.kind.references if parents else ():
-        kind = ctx.catalog[field.to.kind] if field.to else None
+        kind = ctx.catalog[field.target_kind]
         resource_id = ctx.previous.text_of(field.id_field) or ctx.references.ids(field)
-        if kind is not None and kind.states is not States.EXISTS and isinstance(resource_id, str):
+        if kind.states is not States.EXISTS and isinstance(resource_id, str):
             yield str(kind), kind.states, kind.collection.at(parents), resource_id

@@ -12,7 +12,7 @@ from hooks.aruba.engine.observe.differences.values import actual_values
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.observe.replacement.immutable_edits import has_requested_values
 from hooks.aruba.engine.read.context import Context, Goal
-from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
+from hooks.aruba.engine.read.other_object import OtherObject, list_kind, read_object
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import (
@@ -263,7 +263,7 @@ async def read_reported_owner(ctx: Context, live: Live, kube: KubePort) -> Owner
     if not (name := parse_name(path, "")):
         return ""
     try:
-        other = OtherObject(ctx.kind, *name, await kube.get_object(ctx.kind.names.plural, *name))
+        other = await read_object(ctx.kind, *name, kube)
     except RequestFailed:
         return OtherObject(ctx.kind, *name, None).object_key
     return other.object_key if other.raw is not None and owns(other, live) else None
@@ -324,8 +324,7 @@ def _has_proof(ctx: Context, other: OtherObject, live: Live) -> bool:
 
 async def list_others(ctx: Context, kube: KubePort) -> list[OtherObject]:
     """Lists the other objects of this kind live, except those that only observe a resource."""
-    listed = await kube.list_objects(ctx.kind.names.plural, "")
-    others = [wrap_object(ctx.kind, raw) for raw in listed]
+    others = await list_kind(ctx.kind, kube)
     return [other for other in others if other.uid != ctx.parent.metadata.uid and not other.only_observes]
 
 

@@ -8,7 +8,7 @@ The annotation does not prevent detaching a subnet or a security group, because 
 from hooks.aruba.engine.observe.differences.diff import Diff, PendingChange
 from hooks.aruba.engine.observe.other_policies import policies_of, read_namespace_annotations
 from hooks.aruba.engine.read.context import Context
-from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
+from hooks.aruba.engine.read.other_object import OtherObject, list_kind
 from hooks.aruba.engine.read.relative_search import RelativeSearch
 from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import PROTECTION
@@ -41,11 +41,11 @@ async def list_by_ids(ctx: Context, field: FieldSpec, ids: frozenset[str], kube:
     """Returns the objects of these resources."""
     if not ids or field.to is None:
         return []
-    kind = ctx.catalog[field.to.kind]
+    kind = ctx.catalog[field.target_kind]
     if owner := _shared_owner(ctx, kind):
         found = await RelativeSearch(kube).children([owner], [kind])
     else:
-        found = [wrap_object(kind, raw) for raw in await kube.list_objects(kind.names.plural, "")]
+        found = await list_kind(kind, kube)
     return [other for other in found if other.id.lower() in ids]
 
 
@@ -63,8 +63,7 @@ async def _find_protected(ctx: Context, objects: list[OtherObject], kube: KubePo
 
 def _shared_owner(ctx: Context, kind: Kind) -> OtherObject | None:
     """Returns the referenced object that owns the objects of this kind, such as the Project."""
-    owner = kind.owner.to.kind if kind.owner is not None and kind.owner.to is not None else ""
-    return next((other for other in ctx.references.objects if str(other.kind) == owner and other.uid), None)
+    return next((other for other in ctx.references.objects if str(other.kind) == kind.owner_kind and other.uid), None)
 
 
 def _exclude_ids(pending: PendingChange, field: FieldSpec, kept_ids: frozenset[str]) -> list[PendingChange]:

@@ -7,7 +7,7 @@ volume must not prolong an outage.
 
 from hooks.aruba.engine.observe.replacement.group_switch import is_in_effect
 from hooks.aruba.engine.read.context import Context, Goal
-from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
+from hooks.aruba.engine.read.other_object import OtherObject, list_kind
 from hooks.aruba.engine.read.references import ResolvedRefs
 from hooks.aruba.engine.read.relative_search import RelativeSearch
 from hooks.aruba.engine.read.secrets import SecretRead
@@ -66,9 +66,7 @@ async def _list_candidates(kind: Kind, groups: tuple[OtherObject, ...], kube: Ku
     In the other order, a rule that gets its label between the lists would be in none. A rule that is moving into a
     group has only the label of a user.
     """
-    selector = f"!{OWNER_LABEL}{groups[0].kind.names.singular}"
-    unlabeled = await kube.list_objects(kind.names.plural, selector)
-    candidates = [wrap_object(kind, raw) for raw in unlabeled]
+    candidates = await list_kind(kind, kube, f"!{OWNER_LABEL}{groups[0].kind.names.singular}")
     search = RelativeSearch(kube)
     searches = (search.children(groups, [kind]), *(search.users(group, [kind]) for group in groups))
     for labeled in await kube.gather(searches):

@@ -11,7 +11,7 @@ allows another request.
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState
 from hooks.aruba.engine.observe.other_policies import as_parent, is_kept, policies_of, read_namespace_annotations
 from hooks.aruba.engine.read.context import Context, Goal
-from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
+from hooks.aruba.engine.read.other_object import OtherObject, list_kind
 from hooks.aruba.engine.read.owners import read_ancestors
 from hooks.aruba.engine.read.references import reference_uri
 from hooks.aruba.engine.read.validation import Violation
@@ -143,8 +143,7 @@ async def _list_guarded_siblings(
     """
     kind, owner = target.kind, target.kind.owner
     assert owner is not None, "a project cannot be overwritten"
-    listed = await kube.list_objects(kind.names.plural, "")
-    others = (other for raw in listed if (other := wrap_object(kind, raw)).id and other.uid != target.uid)
+    others = [other for other in await list_kind(kind, kube) if other.id and other.uid != target.uid]
     siblings = sorted((other for other in others if other.recorded_ids(owner) == target.recorded_ids(owner)), key=str)
     namespaces = await read_namespace_annotations(siblings, kube)
     owners = await read_ancestors(kind, ctx.catalog, as_parent(target), None, kube)

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Sequence
 from datetime import timedelta
 
 from hooks.aruba.engine.observe.deletion.holders import HoldFinder
-from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
+from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, read_uri, state_of
 from hooks.aruba.engine.observe.preflight.overwrite_consent import NO_CONSENT, check_consent, overwrite_target
 from hooks.aruba.engine.observe.shared_advice import advise_deletion
 from hooks.aruba.engine.read.context import Context, Goal
@@ -117,18 +117,15 @@ async def check_prerequisites(ctx: Context, ports: Ports) -> Failure | None:
 
 
 async def _check_holder(ctx: Context, reference: OtherObject, ports: Ports) -> Failure | None:
-    path, _, resource_id = reference_uri(reference).rpartition("/")
-    age = (
-        MaxAge.OF_HOLDERS if not (ctx.previous.next_attempt or ctx.previous.resize) else MaxAge.OF_HOLDERS_AFTER_REFUSAL
-    )
+    is_retry = ctx.previous.next_attempt or ctx.previous.resize
+    age = MaxAge.OF_HOLDERS_AFTER_REFUSAL if is_retry else MaxAge.OF_HOLDERS
     overwrites = ctx.kind.by_name[reference.field].overwrites  # an unclear refusal would end all attempts
     since = ports.clock.now() - (timedelta() if overwrites else age)
-    reading = await ports.cloud.get_resource(ctx.tenant, path, resource_id, since, proof=overwrites)
-    if overwrites and isinstance(reading, Failure):
-        return reading._replace(sent=False)
-    if isinstance(reading, Failure) or (reading.live is None and not overwrites):
+    live = await read_uri(ctx, reference_uri(reference), since, ports.cloud, proof=overwrites)
+    if not (overwrites or isinstance(live, Live)):
         return None  # the request itself will show what is wrong
-    live = reading.live
+    if isinstance(live, Failure):
+        return live._replace(sent=False)
     if live is None or (overwrites and classify_state(reference.kind.states, live.state) is not StateClass.READY):
         return Failure(Cause.NOT_READY, f"{reference} is not ready in the cloud", sent=False)
     for holder in linked(live):

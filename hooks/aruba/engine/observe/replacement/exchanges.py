@@ -8,6 +8,7 @@ status records.
 """
 
 from collections.abc import Callable, Hashable, Iterable, Mapping
+from contextlib import suppress
 from typing import TypeVar
 
 from hooks.aruba.engine.observe.differences.diff import Diff, PendingChange
@@ -16,7 +17,7 @@ from hooks.aruba.engine.observe.observation import Observation
 from hooks.aruba.engine.observe.other_policies import policies_of, read_namespace_annotations
 from hooks.aruba.engine.observe.ownership.owners import list_others
 from hooks.aruba.engine.read.context import Context, Goal
-from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
+from hooks.aruba.engine.read.other_object import OtherObject, list_kind
 from hooks.aruba.model.digest import digest
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
@@ -69,21 +70,16 @@ async def forget_moved(ctx: Context, observed: Observation, kube: KubePort) -> O
 
 async def _find_held_ids(ctx: Context, field: FieldSpec, kube: KubePort) -> set[str]:
     """Returns the IDs of this field's kind that other objects of any kind occupy. A failed list contributes none."""
-    assert field.to is not None, "only references are attached"
-    kinds = ctx.catalog.linking_users(ctx.catalog[field.to.kind])
-    holding = [(kind, fields) for kind in kinds if (fields := [f for f in kind.uses(field.to.kind) if f.exclusive])]
-
-    async def list_kind(kind: Kind) -> list[OtherObject]:
-        try:
-            return [wrap_object(kind, raw) for raw in await kube.list_objects(kind.names.plural, "")]
-        except RequestFailed:
-            return []
-
-    lists = await kube.gather(list_kind(kind) for kind, _ in holding)
+    kinds = ctx.catalog.linking_users(ctx.catalog[field.target_kind])
+    holding = [(kind, fields) for kind in kinds if (fields := [f for f in kind.uses(field.target_kind) if f.exclusive])]
     held: set[str] = set()
-    for (_, fields), objects in zip(holding, lists, strict=True):
-        others = (other for other in objects if other.uid != ctx.parent.metadata.uid)
-        held.update(*(other.recorded_ids(f) for other in others for f in fields))
+
+    async def add_held(kind: Kind, fields: list[FieldSpec]) -> None:
+        with suppress(RequestFailed):
+            others = [other for other in await list_kind(kind, kube) if other.uid != ctx.parent.metadata.uid]
+            held.update(*(other.recorded_ids(f) for other in others for f in fields))
+
+    await kube.gather(add_held(kind, fields) for kind, fields in holding)
     return held
 
 
@@ -126,11 +122,9 @@ async def _list_movable(
     ctx: Context, field: FieldSpec, holders: list[OtherObject], kube: KubePort
 ) -> Mapping[str, OtherObject]:
     """Returns the objects, by ID, whose resources the operator may detach from these holders or from this object."""
-    assert field.to is not None, "only references are attached"
-    kind = ctx.catalog[field.to.kind]
-    listed = await kube.list_objects(kind.names.plural, "")
+    listed = await list_kind(ctx.catalog[field.target_kind], kube)
     held = {item_id for holder in (ctx.as_object, *holders) for item_id in holder.recorded_ids(field)}
-    items = [item for item in (wrap_object(kind, raw) for raw in listed) if item.ready and item.id.lower() in held]
+    items = [item for item in listed if item.ready and item.id.lower() in held]
     namespaces = await read_namespace_annotations(items, kube)
     return {item.id.lower(): item for item in items if not policies_of(ctx, item, namespaces).protected}
 

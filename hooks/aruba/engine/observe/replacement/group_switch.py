@@ -35,8 +35,7 @@ async def _list_rules(ctx: Context, field: FieldSpec, pending: PendingChange, ku
 
     A rule that was just edited still has the labels of the old group, so those are searched too.
     """
-    assert field.to is not None, "only references are attached"
-    kinds = ctx.catalog.children(ctx.catalog[field.to.kind])
+    kinds = ctx.catalog.children(ctx.catalog[field.target_kind])
     if not kinds:
         return []
     old = await list_by_ids(ctx, field, pending.remove, kube)
@@ -49,7 +48,7 @@ async def _list_rules(ctx: Context, field: FieldSpec, pending: PendingChange, ku
 
 
 def _names(rule: OtherObject, group: OtherObject) -> bool:
-    fields = (field for field in rule.kind.references if field.to is not None and field.to.kind == str(group.kind))
+    fields = (field for field in rule.kind.references if field.target_kind == str(group.kind))
     return any(rule.refers_to(field.name, *group.key) for field in fields)
 
 
