@@ -20,10 +20,9 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.parsing.text import normalize_text
 from hooks.component.archive import CHART_FILE
 from hooks.component.model.resources import COMPONENT
-from hooks.component.render.files import MAX_FOLDER_BYTES, not_ignored, resolve_path, size_of
+from hooks.component.render.files import IGNORE_FILE, MAX_FOLDER_BYTES, apply_ignore_file, resolve_path, size_of
 
 _Node = TypeVar("_Node")
-_IGNORE_FILE = ".component-ignore"
 _FIELD = re.compile(r"""(?im)(?:^|[{,])[ \t]*["']?(apiVersion|kind|metadata)["']?[ \t]*:""")
 _OWN_API = re.compile(rf"\b({re.escape(CLOUD_GROUP)}|{re.escape(COMPONENT.group)})/v\d")
 _REMOTE_BASE = re.compile(r"""(?m)^\s*-\s+["']?(\w+://|git@|github\.com/)""")
@@ -54,10 +53,10 @@ def find_contents(files: Mapping[str, bytes], folder: str) -> FolderContents:
 def visible_paths(paths: Iterable[str], files: Mapping[str, bytes], folder: str) -> list[str]:
     """Returns the paths in a folder that are not hidden, and that `.component-ignore` at the top does not list."""
     prefix = f"{folder}/" if folder else ""
-    rules = {_IGNORE_FILE: files[_IGNORE_FILE]} if _IGNORE_FILE in files else {}
+    rules = {IGNORE_FILE: files[IGNORE_FILE]} if IGNORE_FILE in files else {}
     candidates = set(paths)
     listing = dict.fromkeys(candidates, b"") | rules
-    wanted = sorted(candidates.intersection(not_ignored(listing, _IGNORE_FILE)))
+    wanted = sorted(candidates.intersection(apply_ignore_file(listing, IGNORE_FILE)))
     return [path for path in wanted if path.startswith(prefix) and "/." not in f"/{path.removeprefix(prefix)}"]
 
 

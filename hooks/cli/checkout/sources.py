@@ -51,5 +51,5 @@ def source_of(component: CheckedObject) -> Key | None:
     with suppress(ValueError):  # the schema reports it
         ref = SourceRef.model_validate(dig(component.raw, "spec", "sourceRef"))
         if isinstance(source := find_source(component.key.namespace, ref), flux.FluxSource):
-            return Key(flux.GROUP, source.kind, source.namespace, source.name)
+            return source.object_key
     return None

@@ -32,7 +32,6 @@ from hooks.kube.transport import path_of
 
 MAX_ROWS = 500
 """Maximum number of objects on the page. Users find the others with the filter."""
-COMPONENT_API_VERSION = f"{COMPONENT.group}/{COMPONENT.version}"
 
 
 class _Entry(NamedTuple):
@@ -74,12 +73,12 @@ class Board:
             self._informers[GROUP, kind.names.kind] = self._new_informer(ARUBA_API, kind.names.plural, parse)
         self._informers[GROUP, SCHEDULE.kind] = self._new_informer(ARUBA_API, SCHEDULE.plural, parse_schedule)
         self._informers[COMPONENT.group, COMPONENT.kind] = self._new_informer(
-            f"/apis/{COMPONENT_API_VERSION}", COMPONENT.plural, parse_component
+            f"/apis/{COMPONENT.api_version}", COMPONENT.plural, parse_component
         )
         forget_events = partial(self._cached_views.pop, "events", None)
         self._event_informers = [
             Informer("/api/v1", "events", namespace, parse_event, forget_events, f"involvedObject.apiVersion={version}")
-            for version in (API_VERSION, COMPONENT_API_VERSION)
+            for version in (API_VERSION, COMPONENT.api_version)
         ]
         self.mirror = Mirror(kube, clock, namespace, list(self._informers.values()), self._event_informers, reconnect)
 

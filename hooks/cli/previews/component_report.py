@@ -131,7 +131,7 @@ def _warn_of_renames(plan: ComponentPlan) -> Iterator[Message]:
         new = [change for change in created if MOVED_FROM not in (dig(change.after, "metadata", "annotations") or {})]
         old = [change for change in changes if change.verb is ChangeVerb.DELETE]
         if new and len(old) > len(created) - len(new):
-            names = ([f"{change.key.namespace}/{change.key.name}" for change in group] for group in (old, new))
+            names = ([change.key.path for change in group] for group in (old, new))
             yield rename_warning(kind, next(names), next(names), "this plan deletes")
 
 

@@ -25,7 +25,7 @@ from hooks.cli.previews.deletion import UNDESCRIBED, find_undescribed
 from hooks.cli.previews.manifests import CannotPlan
 from hooks.cli.previews.output import PlanReport
 from hooks.cli.previews.rendered import RenderedObjects
-from hooks.cli.previews.root_pruning import RootPruning, find_root_pruning
+from hooks.cli.previews.root_pruning import PruningFinder, RootPruning
 from hooks.cli.previews.suspended import read_cloud_objects
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient
@@ -117,7 +117,7 @@ async def plan_inputs(
         live = await planner.list_components({namespace, *filter(None, named)})
         inputs = inputs.without_applied(live)
         documents, local = inputs.documents(), inputs.local_files(live)
-        pruning = await find_root_pruning(inputs, live, PreviewAccess(*await planner.open_cluster()))
+        pruning = await PruningFinder(inputs, live, PreviewAccess(*await planner.open_cluster())).find()
     else:
         documents = inputs
         if source_folder:
@@ -190,10 +190,9 @@ def find_rendered(plans: Sequence[ComponentPlan]) -> RenderedObjects:
     deleted = {change.key: change.before for change in changes if change.verb in removals}
     applied = (change.after for change in changes if change.key not in deleted)
     rendered = RenderedObjects.of(filter(None, applied), filter(None, deleted.values()))
-    hidden = {(change.key.kind, f"{change.key.namespace}/{change.key.name}"): change.hidden for change in changes}
-    rendered = rendered._replace(hidden=hidden)
+    hidden = {(change.key.kind, change.key.path): change.hidden for change in changes}
     delayed = (change.key for change in changes if change.after_resume and change.key.group == GROUP)
-    return rendered._replace(delayed=frozenset((key.kind, f"{key.namespace}/{key.name}") for key in delayed))
+    return rendered._replace(hidden=hidden, delayed=frozenset((key.kind, key.path) for key in delayed))
 
 
 async def find_planned_edits(cluster: CommandClient, plans: Sequence[ComponentPlan]) -> dict[Key, LiveEdits]:

@@ -8,7 +8,7 @@ from hooks.common.advice import Message, Subject
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
 from hooks.common.kube_types.objects import dig
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, RequestRefused
 from hooks.common.text import MAX_LISTED, list_first
 from hooks.component.engine.act.deletion_checks import describe_foreign_instance
 from hooks.component.engine.act.deletion_preview import (
@@ -43,10 +43,10 @@ async def preview_deletions(cluster: CommandClient, request: DeletionRequest) ->
         return preview_from_records(request, IN_OTHER_CLUSTER, cluster.now())
     try:
         access = await open_access(cluster)
+    except RequestRefused as error:
+        return preview_from_records(request, str(error), cluster.now())
     except RequestFailed as error:
-        if not error.failure.permanent:
-            raise CommandError(f"cannot read the kinds of the cluster, so nothing was deleted: {error}") from None
-        return preview_from_records(request, error.failure.text, cluster.now())
+        raise CommandError(f"cannot read the kinds of the cluster, so nothing was deleted: {error}") from None
     problem = "cannot check what depends on the objects, so nothing was deleted"
     return await require(preview_request(request, access, cluster.now()), problem)
 

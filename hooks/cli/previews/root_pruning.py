@@ -42,12 +42,9 @@ class RootPruning(NamedTuple):
     notes: list[str]
 
 
-async def find_root_pruning(checkout: CheckoutRoots, components: Sequence[Raw], access: PreviewAccess) -> RootPruning:
+class PruningFinder:
     """`components` are those in the cluster. What cannot be read becomes a note."""
-    return await _PruningFinder(checkout, components, access).find()
 
-
-class _PruningFinder:
     def __init__(self, checkout: CheckoutRoots, components: Sequence[Raw], access: PreviewAccess) -> None:
         self._checkout = checkout
         self._components = components
@@ -81,7 +78,7 @@ class _PruningFinder:
         resource = resources.find(KUSTOMIZATION.group, KUSTOMIZATION.kind)
         listed = await if_readable(client.list(resource)) if resource else []
         found = map(FluxObject, listed or ())
-        return {Applier(Tool.FLUX, f"{obj.key.namespace}/{obj.key.name}"): obj for obj in found}
+        return {Applier(Tool.FLUX, obj.key.path): obj for obj in found}
 
     def _applies_checkout(self, kustomization: FluxObject) -> bool:
         """Says whether all manifests of the Kustomization are in the planned folder, and in this cluster."""

@@ -11,7 +11,7 @@ from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.previews.manifests import CannotPlan
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, RequestRefused
 from hooks.common.text import list_first
 from hooks.component.model.redaction import is_secret
 from hooks.kube.transport import path_of
@@ -40,10 +40,10 @@ async def load_secrets(
     for name, watchers in objects.followed_secrets(keys).items():
         try:
             live, is_refused = await cluster.get_path(path_of("/api/v1", "secrets", *name)), False
-        except RequestFailed as error:
-            if not error.failure.permanent:
-                raise CannotPlan(f"cannot read the Secret {'/'.join(name)}: {error}") from None
+        except RequestRefused:
             live, is_refused = None, True
+        except RequestFailed as error:
+            raise CannotPlan(f"cannot read the Secret {'/'.join(name)}: {error}") from None
         manifest = _merge_string_data(name, from_files[name]) if name in from_files else None
         if not is_refused and live is None and manifest is None and name in written:
             objects.expect_secret(name, written[name])

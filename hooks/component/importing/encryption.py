@@ -3,6 +3,7 @@
 import json
 from base64 import b64decode
 from collections.abc import Iterable, Iterator
+from contextlib import suppress
 
 from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.component.importing.result import ImportNote
@@ -41,8 +42,6 @@ def _blocking_note(cause: str) -> ImportNote:
 def _read_secret_data(secret: Raw) -> dict[str, str]:
     data = {}
     for key, value in dict_at(secret, "data").items():
-        try:
+        with suppress(ValueError):  # the API server reports it
             data[key] = b64decode(str(value)).decode(errors="replace")
-        except ValueError:
-            continue  # the API server reports it
     return data

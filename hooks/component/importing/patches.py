@@ -22,7 +22,6 @@ from hooks.common.parsing.text import normalize_bytes
 from hooks.component.importing.result import ImportNote
 from hooks.component.importing.translation import MALFORMED
 from hooks.component.model.resources import COMPONENT
-from hooks.component.render.fault import BadInput
 
 _PATCH_FIELDS = ("patches", "patchesStrategicMerge", "patchesJson6902", "replacements")
 
@@ -52,7 +51,7 @@ class Patch(NamedTuple):
 def note_patches(patches: list[Patch], raw: Raw) -> Iterator[ImportNote]:
     """Yields a note for each of the patches that selects this object."""
     for patch in patches:
-        with suppress(re.error, BadInput, *MALFORMED):  # the build reports an invalid target
+        with suppress(re.error, *MALFORMED):  # the build reports an invalid target
             if patch.selects(raw):
                 step = "The Component has its result, so remove it when no object of Flux needs it any more"
                 yield ImportNote(f"{patch.place} selects it, but will not select the Component. {step}")
@@ -101,7 +100,4 @@ def _line_suffix(content: bytes, field: str, number: int) -> str:
 
 
 def _matches_selector(selector: str, labels: Mapping[str, str]) -> bool:
-    try:
-        return all(requirement.is_met(labels) for requirement in parse_selector(selector))
-    except ValueError as error:
-        raise BadInput(str(error)) from None
+    return all(requirement.is_met(labels) for requirement in parse_selector(selector))

@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dig, list_at
 from hooks.component.importing.flux_setup import FluxSetup
 from hooks.component.importing.result import ImportedComponent, ImportNote
 from hooks.component.model.flux import APPLIED_KINDS
@@ -40,13 +40,9 @@ def note_resource_set(live: Raw) -> Iterator[ImportNote]:
 
 def _list_templates(resource_set: Raw) -> Iterator[object]:
     spec = resource_set.get("spec")
-    for part in (spec, *_as_list(dig(spec, "steps"))):
-        yield from _as_list(dig(part, "resources"))
+    for part in (spec, *list_at(spec, "steps")):
+        yield from list_at(part, "resources")
         yield from map(_read_head, re.split(r"(?m)^---", str(dig(part, "resourcesTemplate") or "")))
-
-
-def _as_list(value: object) -> list[object]:
-    return value if isinstance(value, list) else []
 
 
 def _read_head(document: str) -> Raw:

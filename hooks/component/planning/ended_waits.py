@@ -41,7 +41,7 @@ class EndedWaits:
         live = self._unready.get(key)
         if live is None or is_deleting(live) or key[:2] == COMPONENT_KIND or key in waiting:
             return False
-        awaited = [Key(name.group, name.kind, name.namespace, name.name) for name in reported_message(live).objects]
+        awaited = reported_message(live).objects
         return bool(awaited) and all(self._arrives(other, (*waiting, key)) for other in awaited)
 
     def _arrives(self, key: Key, waiting: tuple[Key, ...]) -> bool:

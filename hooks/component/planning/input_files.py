@@ -26,7 +26,7 @@ from hooks.component.model.keys import component_key_of
 from hooks.component.model.resources import BLUEPRINT, COMPONENT, NAMESPACES
 from hooks.component.model.spec import ComponentSpec, SourceRef
 from hooks.component.planning.local_files import LocalFiles
-from hooks.component.planning.ports import NoPlanError, OperatorObjects, RefusedError
+from hooks.component.planning.ports import NoPlanError, OperatorObjects, RefusedError, needed_for_plan
 from hooks.component.planning.shadow import PLANNED
 from hooks.component.sources.blueprints import blueprint_of
 from hooks.component.sources.registry import find_source
@@ -50,10 +50,8 @@ async def overlay_manifest(manifest: Manifest, namespace: str, own: OperatorObje
     """Applies an object to the simulated cluster. Returns None if the cluster does not have its kind."""
     resource = SUPPORTED_KINDS.get((manifest.group, manifest.kind))
     if resource is None:
-        try:
+        with needed_for_plan():
             served = await own.resources()
-        except RequestFailed as error:
-            raise NoPlanError(error.failure.text) from None
         resource = served.find(manifest.group, manifest.kind, manifest.version)
     if resource is None:
         return None
@@ -152,10 +150,8 @@ async def _validate_spec(resource: ApiResource, obj: Raw, own: OperatorObjects) 
     live = await own.get(resource, key.namespace, key.name)
     method, path, obj = ("PUT", f"{path}/{key.name}", live | {"spec": obj["spec"]}) if live else ("POST", path, obj)
     strict = {"fieldValidation": "Strict"}
-    try:
+    with needed_for_plan():
         response = await own.transport.request(method, path, resource="", query=strict, content=obj)
-    except RequestFailed as error:
-        raise NoPlanError(error.failure.text) from None
     if response.status_code in (400, 422):
         raise RefusedError(f"{key}: {to_failure(response).text}")
     return dict((json_body(response) if response.is_success else obj)["spec"])

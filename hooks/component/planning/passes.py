@@ -9,7 +9,7 @@ from hooks.common.advice import Message
 from hooks.common.deadline import own_deadline
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, with_annotations
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, RequestRefused
 from hooks.common.times import format_time
 from hooks.component.controllers.deletion.finalize import delete_inventory
 from hooks.component.controllers.dependencies import LiveDependencies
@@ -252,10 +252,10 @@ class ComponentPasses:
                     component = component._replace(default_prune=ports.options().prune)
                     return await delete_inventory(component, Propagation.DELETE, ports)
                 return await self._apply(component, ports)
-        except RequestFailed as error:
-            if not error.failure.permanent:
-                raise NoPlanError(error.failure.text) from None
+        except RequestRefused as error:
             return failed(error.failure.text, error.failure.code)
+        except RequestFailed as error:
+            raise NoPlanError(error.failure.text) from None
 
     async def _apply(self, component: Component, ports: Ports) -> Outcome:
         return await apply_component(component, ports)

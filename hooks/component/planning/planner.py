@@ -51,6 +51,7 @@ from hooks.component.planning.ports import (
     PlannedSteps,
     RefusedError,
     ReleaseSecrets,
+    needed_for_plan,
     skip_storing_revision,
 )
 from hooks.component.planning.remote_charts import DownloadChart
@@ -145,10 +146,8 @@ class ComponentPlanner:
 
     async def open_cluster(self) -> tuple[ApiResources, ClusterClient]:
         """Returns what is needed to read the cluster as it is, without the planned writes. Raises `NoPlanError`."""
-        try:
+        with needed_for_plan():
             return await self._client.real.resources(), self._client.real
-        except RequestFailed as error:
-            raise NoPlanError(error.failure.text) from None
 
     async def plan(
         self,

@@ -2,8 +2,8 @@
 
 from base64 import b64encode
 from collections import defaultdict
-from collections.abc import Callable
-from contextlib import suppress
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
@@ -53,6 +53,15 @@ class NoPlanError(Exception):
 
 class RefusedError(NoPlanError):
     """The API server would reject a manifest of the user's files."""
+
+
+@contextmanager
+def needed_for_plan() -> Iterator[None]:
+    """Raises `NoPlanError` for a request that fails."""
+    try:
+        yield
+    except RequestFailed as error:
+        raise NoPlanError(str(error)) from None
 
 
 @dataclass
@@ -178,7 +187,7 @@ class GraphCache:
 
     async def read(self, scope: str) -> DependencyGraph:
         new, self._seen_writes = self._writes[self._seen_writes :], len(self._writes)
-        if any(write.key[:2] == (COMPONENT.group, COMPONENT.kind) for write in new):
+        if any(write.key[:2] == COMPONENT_KIND for write in new):
             self._graphs.clear()
         if scope not in self._graphs:
             self._graphs[scope] = await self._list_graph(scope)

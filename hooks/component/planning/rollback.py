@@ -1,12 +1,12 @@
 """Runs the passes of a rollback in a plan: those of the Component itself, and of the Components that it reaches."""
 
-from collections.abc import Callable, Container
+from collections.abc import Container
 from contextlib import suppress
 from functools import partial
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, with_annotations
 from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import list_first
 from hooks.component.clusters.target import TargetCluster
@@ -27,6 +27,7 @@ from hooks.component.planning.passes import RunContext, read_no_dependencies
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.planning.ports import NoPlanError
 from hooks.component.planning.run import OWN_LOGIN, ComponentRun
+from hooks.component.planning.suspension import resume_component
 from hooks.component.planning.user_shadow import UserShadow
 from hooks.component.stored.manifests import StoredManifests
 from hooks.component.stored.release import PrivateState
@@ -34,13 +35,6 @@ from hooks.component.stored.release import PrivateState
 _SOURCE_NOT_READ = missing("the plan of a rollback does not read the source")
 _INVALID_CODES = (400, 422, 500)
 """The API server reports an unknown field in a server-side apply with the code 500."""
-
-
-def _with_request(raw: Raw, revision: int) -> Raw:
-    """Returns the Component as the operator sees it after the request, and after a suspension has ended."""
-    annotations = (raw["metadata"].get("annotations") or {}) | {ROLLBACK: f"{revision}@plan"}
-    spec = {name: value for name, value in raw["spec"].items() if name != "suspend"}
-    return raw | {"metadata": raw["metadata"] | {"annotations": annotations}, "spec": spec}
 
 
 class ReachedRun(ComponentRun):
@@ -63,13 +57,12 @@ class ReachedRun(ComponentRun):
         own = self._context.own
         target = await self._find_target_for_own_login(component)
         if target is None:
-            found = await self._context.ports.steps.resolve_cluster(component)
+            self._target = await self._context.ports.steps.resolve_cluster(component)
         else:
             shadow = UserShadow(own.real, own.state, own.redactor, self._unread)
             self._observed.target = shadow
-            found = target._replace(client=shadow, local_client=shadow)
-        self._target = found
-        return found
+            self._target = target._replace(client=shadow, local_client=shadow)
+        return self._target
 
     async def _find_target_for_own_login(self, component: Component) -> TargetCluster | None:
         """Returns None if the Component has a kubeconfig, or a ServiceAccount that the user may impersonate."""
@@ -101,7 +94,8 @@ class RollbackRun(ReachedRun):
     """
 
     def __init__(self, raw: Raw, context: RunContext, revision: int, stored: StoredManifests) -> None:
-        super().__init__(_with_request(raw, revision), context, is_requested=True)
+        requested = with_annotations(resume_component(raw), {ROLLBACK: f"{revision}@plan"})
+        super().__init__(requested, context, is_requested=True)
         self._revision = revision
         self._stored = stored
         self._versions = {(obj["kind"], obj["metadata"].get("name")): obj["apiVersion"] for obj in stored.objects}
@@ -141,9 +135,9 @@ class RollbackRun(ReachedRun):
         return message.with_cause(cause.replace(f". {about_source}", ""))
 
     async def summarize(
-        self, is_explained: Callable[[Key], bool], ended_waits: Container[Key], holding_children: Container[Key]
+        self, explained: Container[Key], ended_waits: Container[Key], holding_children: Container[Key]
     ) -> ComponentPlan:
-        planned = await super().summarize(is_explained, ended_waits, holding_children)
+        planned = await super().summarize(explained, ended_waits, holding_children)
         planned.is_rollback = True
         planned.changes = [self._with_remarks(change) for change in planned.changes]
         planned.refusal = await self._find_refusal()

@@ -1,12 +1,11 @@
 """Turns the passes of one Component into its `ComponentPlan`."""
 
-from collections.abc import Callable, Container, Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 
 from hooks.common.advice import Message
 from hooks.common.deadline import own_deadline
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import list_first
 from hooks.component.controllers.desired.own_objects import lookups_of
 from hooks.component.engine.act.deletion_preview import PreviewAccess, preview_snapshot
@@ -28,7 +27,7 @@ from hooks.component.planning.changes import ChangeVerb, ObjectChange, hold_chan
 from hooks.component.planning.hidden_fields import find_secret_texts, hide_secret_fields, read_versions
 from hooks.component.planning.passes import PASS_TIMEOUT, ComponentPasses, orphan_change
 from hooks.component.planning.plan import ComponentPlan
-from hooks.component.planning.ports import NoPlanError, ReleaseSecrets
+from hooks.component.planning.ports import NoPlanError, ReleaseSecrets, needed_for_plan
 from hooks.component.planning.shadow import ShadowCluster
 from hooks.component.planning.waiting_removals import mark_waiting_removals
 from hooks.component.render.process import RenderResult
@@ -42,9 +41,9 @@ class ComponentRun(ComponentPasses):
     """Describes what the passes have written, what they leave for later, and why they have stopped."""
 
     async def summarize(
-        self, is_explained: Callable[[Key], bool], ended_waits: Container[Key], holding_children: Container[Key]
+        self, explained: Container[Key], ended_waits: Container[Key], holding_children: Container[Key]
     ) -> ComponentPlan:
-        """`is_explained` says whether the plan of a child shows if it becomes ready, so that no wait is reported.
+        """`explained` are the children whose own plans show if they become ready, so that no wait is reported.
 
         `ended_waits` are the unready objects that get what they wait for. Removals wait for `holding_children`.
         """
@@ -80,7 +79,7 @@ class ComponentRun(ComponentPasses):
         if forecast and not self.is_deleted:
             planned.changes = self._mark_waiting(planned.changes, unchanged, holding_children, forecast.snapshot)
         self._report_progress(planned, outcome, deletions)
-        self._report_waits(planned, {key: text for key, text in unchanged.items() if not is_explained(key)})
+        self._report_waits(planned, {key: text for key, text in unchanged.items() if key not in explained})
         planned.acting_as = self._describe_identity()
         planned.notes += self._random_value_notes(planned.changes) if observed.uses_random else ()
         return planned
@@ -184,10 +183,8 @@ class ComponentRun(ComponentPasses):
         written = {write.key: write.after for write in self.writes if write.after}  # a rename is among them
         needed = (item for key, item in self._records.items() if not item.since and key not in live)
         dependents = {item.key: Dependent.of_record(item, written.get(item.key)) for item in needed}
-        try:
+        with needed_for_plan():
             owner = await read_owner(component, self._context.kube)
-        except RequestFailed as error:
-            raise NoPlanError(error.failure.text) from None
         component = component._replace(default_prune=self._context.ports.options().prune)
         snapshot = Snapshot(dependents, written | live, owner, self.is_deleted, (), self._context.kube.now())
         return snapshot._replace(policies=delete_policies(component, kinds), waits=waits_for_readiness(self.raw))
@@ -202,12 +199,10 @@ class ComponentRun(ComponentPasses):
         """Asks the engine about the objects that the plan has deleted, and about the dropped objects that remain."""
         keys = {*remaining, *self._deleted}
         records = [item for key, item in self._items.items() if key in keys]
-        try:
+        with needed_for_plan():
             access = PreviewAccess(await target.resources(), target)
             snapshot = _as_if_confirmed(snapshot, records, remaining)
             preview = await preview_snapshot(records, snapshot, access, kept=self._context.kept)
-        except RequestFailed as error:
-            raise NoPlanError(error.failure.text) from None
         return preview.forecast
 
     def _describe_remaining(

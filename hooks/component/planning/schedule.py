@@ -146,8 +146,8 @@ class Schedule:
         holding = {Key.of(child.raw) for child in children if child.holds_removals_of_parent(ended_waits)}
         above = (self._runs[name] for name in self._ancestors(run.raw) if name in self._runs)
         run.is_below_dropped = any(is_dropped(ancestor.raw) for ancestor in above)
-        plan = await run.summarize(self._is_explained, ended_waits if run.is_local else (), holding)
-        awaited = (self._find_run(key) for key in run.unready)
+        plan = await run.summarize(self._runs, ended_waits if run.is_local else (), holding)
+        awaited = (self._runs.get(key) for key in run.unready)
         if any(child and child.is_resumed for child in awaited):
             plan.waits_for_resume = True
         return plan
@@ -289,9 +289,3 @@ class Schedule:
         if run is None:
             return is_written
         return self._is_unfinished(name) or run.has_failed or run.is_held_by_child
-
-    def _is_explained(self, key: Key) -> bool:
-        return self._find_run(key) is not None
-
-    def _find_run(self, key: Key) -> ComponentRun | None:
-        return self._runs.get(key)

@@ -161,11 +161,11 @@ class ShadowCluster:
             result = merge_applied(planned, {"metadata": metadata})
         else:
             result = await self._send_patch(resource, obj, change)
-        if isinstance(result, dict) and "spec" in change:  # no controller will report on this generation
-            result = result | {"status": {}}
         if not isinstance(result, dict):
             return result
-        if "spec" not in change:  # as in `_simulate_write`
+        if "spec" in change:  # no controller will report on this generation
+            result = result | {"status": {}}
+        else:  # as in `_simulate_write`
             result = _with_metadata(result, generation=obj["metadata"].get("generation"))
         if dig(metadata, "labels", OWNER_ID):
             self._record_write(ShadowWrite(key, await self._before_adoption(resource, obj), result))

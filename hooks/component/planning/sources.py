@@ -16,7 +16,7 @@ from hooks.component.model.spec import ComponentSpec
 from hooks.component.planning.local_files import Files, LocalFiles
 from hooks.component.planning.remote_charts import ChartAddress, DownloadChart, find_chart_address, repository_of
 from hooks.component.planning.shadow import ShadowCluster
-from hooks.component.sources.flux import EXTERNAL_ARTIFACT, GROUP, FluxSource
+from hooks.component.sources.flux import EXTERNAL_ARTIFACT, FluxSource
 from hooks.component.sources.flux_origins import artifacts_of, origins_of
 from hooks.component.sources.interface import Source
 from hooks.component.sources.registry import find_source
@@ -87,7 +87,7 @@ class PlannedSources:
             return None
         if source.kind == EXTERNAL_ARTIFACT and (cause := await self._explain_new_artifact(source)):
             return cause
-        live, planned = await self._read(source)
+        live, planned = await self._read(source.object_key)
         if planned is None:
             return None
         if live is None:
@@ -101,12 +101,12 @@ class PlannedSources:
         source = find_source(namespace, spec.sourceRef)
         if not isinstance(source, FluxSource) or spec.revision or spec.digest:
             return None
-        live, planned = await self._read(source)
+        live, planned = await self._read(source.object_key)
         if planned is None:
             return None
         repository = None
         if key := repository_of(planned):
-            repository = (await self._read(FluxSource(key.namespace, key.name, key.kind))).planned
+            repository = (await self._read(key)).planned
         revision = str(dig(live, "status", "artifact", "revision") or "") if is_fetched else ""
         return find_chart_address(planned, repository, revision)
 
@@ -114,7 +114,7 @@ class PlannedSources:
         """Flux builds a HelmChart from another source, which can be the checkout itself."""
         reference = dig(chart, "spec", "sourceRef") or {}
         origin = FluxSource(source.namespace, str(reference.get("name")), str(reference.get("kind")))
-        live, planned = await self._read(origin)
+        live, planned = await self._read(origin.object_key)
         if live and planned and (fields := _changed_fields(live, planned)):
             return f"{source} comes from {origin}, which changes in {list_first(fields)}"
         if self.local is None or not await self._stands_for(origin):
@@ -127,11 +127,11 @@ class PlannedSources:
 
     async def _explain_new_artifact(self, source: FluxSource) -> str | None:
         """An ExternalArtifact can change with its generator, and with each source that the generator reads."""
-        artifact = _key_of(source)
+        artifact = source.object_key
         written = self._own.state.objects
         chain = [artifact, *(key for key, raw in written.items() if raw and artifact in artifacts_of(key, raw))]
         for key in chain:
-            live, planned = await self._read_key(key)
+            live, planned = await self._read(key)
             if planned is None:
                 continue
             if key != artifact and live is None:
@@ -154,12 +154,9 @@ class PlannedSources:
         return "url" in spec and any(_location(spec) == _location(other) for other in others)
 
     async def _spec(self, source: FluxSource) -> Raw:
-        return dig((await self._read(source)).planned, "spec") or {}
+        return dig((await self._read(source.object_key)).planned, "spec") or {}
 
-    async def _read(self, source: FluxSource) -> _Versions:
-        return await self._read_key(_key_of(source))
-
-    async def _read_key(self, key: Key) -> _Versions:
+    async def _read(self, key: Key) -> _Versions:
         """An object that cannot be read counts as missing. Resolving the source reports the cause."""
         if key not in self._live:
             real = self._own.real
@@ -169,10 +166,6 @@ class PlannedSources:
             except RequestFailed:
                 self._live[key] = None
         return _Versions(self._live[key], self._own.state.objects.get(key, self._live[key]))
-
-
-def _key_of(source: FluxSource) -> Key:
-    return Key(GROUP, source.kind, source.namespace, source.name)
 
 
 def _changed_fields(live: Raw, planned: Raw) -> list[str]:

@@ -2,7 +2,7 @@
 
 from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw, dict_at
+from hooks.common.kube_types.objects import Raw, with_annotations
 from hooks.component.model.descriptions import Kinds
 
 
@@ -17,5 +17,4 @@ def resume_dependent(live: Raw, kinds: Kinds) -> Raw | None:
     if not switches or condition_of(live.get("status"), "Suspended").get("status") != "True":
         return None
     switched_off = {switch.annotation: switch.off for switch in switches if switch.annotation}
-    annotations = dict_at(live, "metadata", "annotations") | switched_off
-    return live | {"metadata": live["metadata"] | {"annotations": annotations}}
+    return with_annotations(live, switched_off)

@@ -122,9 +122,3 @@ def apply_ignore_file(files: Mapping[str, bytes], ignore_file: str, trim: bool =
     except ValueError as error:
         raise BadInput(f"{ignore_file}: {error}") from None
     return {name: content for name, content in files.items() if not ignored.match_file(name)}
-
-
-def not_ignored(files: Mapping[str, bytes], ignore_file: str) -> list[str]:
-    """Returns the paths that `apply_ignore_file` keeps. It reads no other file than the ignore file."""
-    rules = {ignore_file: files[ignore_file]} if ignore_file in files else {}
-    return list(apply_ignore_file(dict.fromkeys(files, b"") | rules, ignore_file))

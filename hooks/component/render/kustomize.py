@@ -13,7 +13,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
-from hooks.common.kube_types.objects import dig
+from hooks.common.kube_types.objects import dict_at, dig
 from hooks.common.kustomize_program import kustomize_command, read_error
 from hooks.component.render.documents import find_objects, read_map, read_objects
 from hooks.component.render.fault import BadInput
@@ -204,7 +204,7 @@ def _object_name(item: dict[str, Any]) -> str:
 
 
 def _identity(item: dict[str, Any]) -> tuple[str, ...]:
-    meta = found if isinstance(found := item.get("metadata"), dict) else {}
+    meta = dict_at(item, "metadata")
     return item["apiVersion"], item["kind"], str(meta.get("namespace") or ""), str(meta.get("name"))
 
 

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from cachetools import TTLCache
 
-from hooks.common.kube_types.results import KubeFailure, RequestFailed
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.render.generated.calls import plain_table
 from hooks.component.render.job import (
     RESOURCES,
@@ -78,7 +78,7 @@ class _AnswerCache:
         self._ask = ask
         self._lookups = self._size = 0
         self._pending: dict[Query, asyncio.Future[Answer]] = {}
-        self.failure: KubeFailure | None = None
+        self.failure: RequestFailed | None = None
         self.by_query: dict[Query, Answer] = {}
         self.digests: dict[Query, bytes] = {}
 
@@ -98,7 +98,7 @@ class _AnswerCache:
             try:
                 self._add(query, await asyncio.shield(self._pending[query]))
             except RequestFailed as error:  # the worker must get a reply, so `Renderer` raises it later
-                self.failure = error.failure
+                self.failure = error
             del self._pending[query]
         return None if self.over_limit else self.by_query.get(query)
 
@@ -173,7 +173,7 @@ class Renderer:
             for query in result.queries:
                 await answers.get(query)
         if answers.failure:
-            raise RequestFailed(answers.failure)
+            raise answers.failure
         text = f"the templates make more than {MAX_LOOKUPS} lookups, or read more than {MAX_ANSWER_BYTES >> 20} MiB"
         return RenderResult([], f"{text}: look up fewer objects", expires=job.now + FAILURE_TTL)
 

@@ -191,43 +191,39 @@ class FolderRenderer(NamedTuple):
         left = config.get("leftTemplateDelimiter", DELIMITERS[0])
         names = [name for name in files if len(files[name]) <= MAX_TEMPLATE_BYTES or left.encode() in files[name]]
         templated = {number: name for number, name in enumerate(names) if left.encode() in files[name]}
-        if templated:
-            right = config.get("rightTemplateDelimiter", DELIMITERS[1])
-            dialect = Dialect(
-                self.job, self.context, readable, (left, right), self.markers.add if self.markers else None
-            )
-            has_config = CONFIG_FILE in readable
-            foreign: dict[str, list[int]] = {}
-            chart = {"Chart.yaml": "{apiVersion: v2, name: folder, version: 1.0.0}", "templates/_names": ""}
-            origins: dict[str, str] = {}
-            for number, name in enumerate(names):
-                partial, quoted = f"templates/_{number}", json.dumps(name, ensure_ascii=False)
-                origins[partial] = posixpath.join(folder, name)
-                path = posixpath.relpath(f"/{origins[partial]}", f"/{self.job.folder}")  # stays if the folder moves
-                text = as_text(files[name])
-                if number in templated and left == DELIMITERS[0]:
-                    decrypted = () if self.job.decrypts_as_flux else self.context.decrypted.get(origins[partial], ())
-                    result_name = name.removesuffix(suffix)
-                    foreign[name] = find_foreign_actions(result_name, text, values, decrypted, has_config=has_config)
-                    text = self.markers.insert(origins[partial], text, foreign[name]) if self.markers else text
-                chart[partial] = _rewrite_within_limit(dialect, path, text, origins[partial])
-                chart["templates/_names"] += f'{{{{define {quoted}}}}}{{{{template "folder/{partial}" .}}}}{{{{end}}}}'
-                if number in templated:
-                    chart[f"templates/{number}"] = f'{{{{template "folder/{partial}" .Values.AsMap}}}}'
-            packed = {path: as_bytes(text) for path, text in chart.items()}
-            packed[FIRST_TEMPLATE_PATH] = build_conversion(self.job, values)
-            texts = self.engine.render(packed, values, {}, dialect, origins.get)
-            for number, name in templated.items():
-                origin, text = posixpath.join(folder, name), as_text(files[name])
-                result_path = posixpath.join(folder, name.removesuffix(suffix))
-                if _can_render_object(name.removesuffix(suffix), text, left):
-                    self.outputs[result_path] = texts[f"templates/{number}"]
-                line = dialect.missing_values.get(origin)
-                self.templates[result_path] = _Template(
-                    origin, text, bool(foreign.get(name)), left == DELIMITERS[0], line
-                )
-            return {name: as_bytes(texts[f"templates/{number}"]) for number, name in templated.items()}
-        return {}
+        if not templated:
+            return {}
+        right = config.get("rightTemplateDelimiter", DELIMITERS[1])
+        dialect = Dialect(self.job, self.context, readable, (left, right), self.markers.add if self.markers else None)
+        has_config = CONFIG_FILE in readable
+        foreign: dict[str, list[int]] = {}
+        chart = {"Chart.yaml": "{apiVersion: v2, name: folder, version: 1.0.0}", "templates/_names": ""}
+        origins: dict[str, str] = {}
+        for number, name in enumerate(names):
+            partial, quoted = f"templates/_{number}", json.dumps(name, ensure_ascii=False)
+            origins[partial] = posixpath.join(folder, name)
+            path = posixpath.relpath(f"/{origins[partial]}", f"/{self.job.folder}")  # stays if the folder moves
+            text = as_text(files[name])
+            if number in templated and left == DELIMITERS[0]:
+                decrypted = () if self.job.decrypts_as_flux else self.context.decrypted.get(origins[partial], ())
+                result_name = name.removesuffix(suffix)
+                foreign[name] = find_foreign_actions(result_name, text, values, decrypted, has_config=has_config)
+                text = self.markers.insert(origins[partial], text, foreign[name]) if self.markers else text
+            chart[partial] = _rewrite_within_limit(dialect, path, text, origins[partial])
+            chart["templates/_names"] += f'{{{{define {quoted}}}}}{{{{template "folder/{partial}" .}}}}{{{{end}}}}'
+            if number in templated:
+                chart[f"templates/{number}"] = f'{{{{template "folder/{partial}" .Values.AsMap}}}}'
+        packed = {path: as_bytes(text) for path, text in chart.items()}
+        packed[FIRST_TEMPLATE_PATH] = build_conversion(self.job, values)
+        texts = self.engine.render(packed, values, {}, dialect, origins.get)
+        for number, name in templated.items():
+            origin, text = posixpath.join(folder, name), as_text(files[name])
+            result_path = posixpath.join(folder, name.removesuffix(suffix))
+            if _can_render_object(name.removesuffix(suffix), text, left):
+                self.outputs[result_path] = texts[f"templates/{number}"]
+            line = dialect.missing_values.get(origin)
+            self.templates[result_path] = _Template(origin, text, bool(foreign.get(name)), left == DELIMITERS[0], line)
+        return {name: as_bytes(texts[f"templates/{number}"]) for number, name in templated.items()}
 
 
 def _rewrite_within_limit(dialect: Dialect, path: str, text: str, origin: str) -> str:

@@ -124,7 +124,7 @@ async def _check_all(args: Namespace) -> tuple[CheckReport, list[Listing]]:
         for top, named in _group_by_repository(files, args.files).items():
             parts.append(_Checked(await _check_folder(top, top, inputs), named))
         listings = [await _list_objects(part, inputs) for part in parts if args.output == "yaml"]
-    reports = [_report_files(part) if part.files else _report_folder(part) for part in parts]
+    reports = list(map(_report_part, parts))
     findings = [finding for report in reports for finding in report.findings]
     report = CheckReport(findings, sum(item.objects for item in reports), sum(item.components for item in reports))
     return report, listings
@@ -211,12 +211,10 @@ def _without_used(files: Sequence[Path], result: _FolderResult) -> list[Path]:
     return [file for file in files if file not in used]
 
 
-def _report_folder(part: _Checked) -> CheckReport:
-    return _report(part, part.result.findings, part.result.reader.objects)
-
-
-def _report_files(part: _Checked) -> CheckReport:
+def _report_part(part: _Checked) -> CheckReport:
     result, files = part.result, part.files
+    if not files:
+        return _report(part, result.findings, result.reader.objects)
     selection = result.select(files)
     findings = [item for item in result.findings if selection.has_finding(item, result.locator.locate(item))]
     explained = {item.subject.path for item in findings if isinstance(item.subject, FileOrigin)}

@@ -17,7 +17,7 @@ from hooks.cli.checkout.discovery import folders_of, included_paths, is_componen
 from hooks.cli.checkout.findings import CheckedObject, CheckFinding, FileOrigin
 from hooks.cli.checkout.inputs import KUSTOMIZATIONS
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import dig
+from hooks.common.kube_types.objects import dig, list_at
 from hooks.common.parsing.splitting import split_documents
 from hooks.common.parsing.text import normalize_text
 from hooks.component.archive import CHART_FILE
@@ -229,8 +229,7 @@ class Locator:
 def paths_read_by(origin: FileOrigin, files: Mapping[str, bytes]) -> set[str]:
     """Returns the files and folders that a render reads, also through the bases of its kustomizations."""
     spec = origin.component.raw["spec"] if origin.component else {}
-    entries = (dig(spec, "valuesFiles"), dig(spec, "postBuild", "components"))
-    names = [str(name) for found in entries if isinstance(found, list) for name in found]
+    names = map(str, (*list_at(spec, "valuesFiles"), *list_at(spec, "postBuild", "components")))
     paths = [posixpath.normpath(posixpath.join(f"/{origin.path}", name))[1:] for name in names]
     return included_paths(files, [origin.path, *paths])
 

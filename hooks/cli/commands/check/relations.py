@@ -12,7 +12,6 @@ from hooks.aruba.model.annotations import ADOPTION_POLICY, MODE, MOVED_FROM, RES
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.likely_mistakes import find_likely_mistakes
 from hooks.aruba.model.paths import is_id
-from hooks.aruba.model.phases import GROUP
 from hooks.aruba.model.published import unpublished
 from hooks.aruba.model.reasons import RESOURCE_MUST_EXIST
 from hooks.aruba.model.wire import Listing
@@ -185,7 +184,7 @@ async def check_cloud(
         return [error(text, FileOrigin(folder)) for text in problem.args]
     refused = {(item.manifest["kind"], path_name(item.manifest)): item.message for item in plan.refusals}
     stuck = {(outcome.kind, outcome.path): outcome for outcome in plan.outcomes if not outcome.done}
-    blocked = {*stuck, *refused, *((key.kind, f"{key.namespace}/{key.name}") for key in invalid)}
+    blocked = {*stuck, *refused, *((key.kind, key.path) for key in invalid)}
     findings = [error(text, objects[name]) for name, text in refused.items()]
     known = [obj.key for obj in objects.values()]
     findings += (found for name, outcome in stuck.items() for found in _report(outcome, objects[name], blocked, known))
@@ -208,13 +207,13 @@ def _check_followed_secrets(
 def _report(
     outcome: FinalStatus, obj: CheckedObject, blocked: Collection[tuple[str, str]], known: Sequence[Key]
 ) -> Iterator[CheckFinding]:
-    named = {(other.kind, f"{other.namespace}/{other.name}"): other for other in outcome.message.objects}
+    named = {(other.kind, other.path): other for other in outcome.message.objects}
     named.pop((outcome.kind, outcome.path), None)
     missing = [other for name, other in named.items() if name not in blocked]
     if named and not missing and not outcome.is_invalid:
         return
     if missing and not outcome.is_invalid and all(_is_copy_kind(other.kind) for other in missing):
-        yield _report_absent_copy(Key(GROUP, missing[0].kind, missing[0].namespace, missing[0].name), known, obj)
+        yield _report_absent_copy(missing[0], known, obj)
         return
     resource_id = annotations_of(obj.raw).get(RESOURCE_ID)
     may_exist = f"[{RESOURCE_MUST_EXIST}]" in outcome.message.cause and (resource_id is None or is_id(resource_id))

@@ -14,11 +14,11 @@ from hooks.cli.commands.check.encrypted import PLACEHOLDER
 from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.common.parsing.documents import read_values
 from hooks.common.parsing.errors import InvalidFileError
+from hooks.component.model.diff import LAST_APPLIED
 from hooks.component.model.redaction import is_secret
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.sources.secrets import VALUES_KEYS
 
-_LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 _SWITCHES = (b"", b"true", b"false")
 """These values are kept, because they decide which objects are rendered."""
 _ENCRYPTED = (PLACEHOLDER.encode(), b64decode(PLACEHOLDER))
@@ -73,8 +73,8 @@ def _decode(text: object) -> bytes:
 def _with_data(secret: Raw, data: dict[str, str]) -> Raw:
     """Keeps only the fields that cannot contain a value. A misspelt `stringData` can, and so can kubectl's copy."""
     metadata = dict(secret["metadata"])
-    if _LAST_APPLIED in dict_at(metadata, "annotations"):
-        metadata["annotations"] = metadata["annotations"] | {_LAST_APPLIED: PLACEHOLDER}
+    if LAST_APPLIED in dict_at(metadata, "annotations"):
+        metadata["annotations"] = metadata["annotations"] | {LAST_APPLIED: PLACEHOLDER}
     head = {name: secret[name] for name in ("apiVersion", "kind", "metadata", "type", "immutable") if name in secret}
     return head | {"metadata": metadata, "data": data}
 

@@ -61,6 +61,10 @@ def write_shuffled(folder: Path, seed: int) -> Path:
     return file
 
 
+def cloud_objects(objects: list[Raw]) -> list[Raw]:
+    return [item for item in objects if item["apiVersion"].startswith("arubacloud.com/")]
+
+
 def to_rows(objects: list[Raw]) -> list[DemoRow]:
     """Returns what the view shows of each object."""
     statuses = ((_display_name(item), item.get("status", {})) for item in objects)

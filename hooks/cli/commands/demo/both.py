@@ -3,7 +3,7 @@
 from pathlib import Path
 
 from hooks.cli.commands.demo import aruba, component
-from hooks.cli.commands.demo.harness import DemoFailed, Kubectl, fetch_statistics, run_stack
+from hooks.cli.commands.demo.harness import DemoFailed, Kubectl, fetch_statistics, of_kind, run_stack
 from hooks.cli.commands.demo.view import DemoRow, DemoView
 from hooks.cli.machine.package import DEMO_FILES
 from hooks.cli.usage.options import BOTH
@@ -17,7 +17,7 @@ RESOURCE_COUNT = 9
 
 async def run_demo(folder: Path, timings: str, seed: int, clock: Clock) -> int:
     """Returns 0. Raises `DemoFailed` at the first unexpected result."""
-    view = DemoView(clock, _to_rows, lambda objects: component.status_message(_of_kind("Component", objects)))
+    view = DemoView(clock, _to_rows, component.status_message)
     view.announce("Starting a small Kubernetes API, both operators and a simulated Aruba Cloud")
     async with run_stack(folder, clock, "--operator", BOTH, "--timings", timings, "--seed", str(seed)) as endpoints:
         # kubectl reads in this order, so the other objects are at least as new as the status of the Component.
@@ -26,7 +26,7 @@ async def run_demo(folder: Path, timings: str, seed: int, clock: Clock) -> int:
             "kubectl apply -f environment.yaml (one Component; its chart has cloud resources and an application)"
         )
         objects, create_time = await view.run_step(
-            kubectl, ("apply", "-f", str(MANIFESTS)), _is_ready, "the Component did not become Ready"
+            kubectl, ("apply", "-f", str(MANIFESTS)), component.is_ready, "the Component did not become Ready"
         )
         view.print_output(await _check_ready(objects))
 
@@ -40,37 +40,21 @@ async def run_demo(folder: Path, timings: str, seed: int, clock: Clock) -> int:
     return 0
 
 
-def _of_kind(kind: str, objects: list[Raw]) -> list[Raw]:
-    return [item for item in objects if item["kind"] == kind]
-
-
-def _cloud_objects(objects: list[Raw]) -> list[Raw]:
-    return [item for item in objects if item["apiVersion"].startswith("arubacloud.com/")]
-
-
 def _to_rows(objects: list[Raw]) -> list[DemoRow]:
-    ready_counts = [item.get("status", {}).get("readyReplicas") for item in _of_kind("Deployment", objects)]
+    ready_counts = [item.get("status", {}).get("readyReplicas") for item in of_kind("Deployment", objects)]
     return [
-        *component.to_rows(_of_kind("Component", objects))[:1],
-        *(row._replace(name=f"  cloud: {row.name}") for row in aruba.to_rows(_cloud_objects(objects))),
+        *component.to_rows(of_kind("Component", objects))[:1],
+        *(row._replace(name=f"  cloud: {row.name}") for row in aruba.to_rows(aruba.cloud_objects(objects))),
         *(DemoRow("  application: Deployment shop", "Ready" if replicas else "Creating") for replicas in ready_counts),
     ]
 
 
-async def _is_ready(objects: list[Raw]) -> bool:
-    components = _of_kind("Component", objects)
-    state = components[0].get("status", {}).get("state")
-    if state == "Error":
-        raise DemoFailed(component.status_message(components))
-    return bool(state == "Ready")
-
-
 async def _check_ready(objects: list[Raw]) -> str:
     """Checks that the cloud is ready and that the application knows the server. Returns a line about it."""
-    if not await aruba.all_active(RESOURCE_COUNT)(_cloud_objects(objects)):
+    if not await aruba.all_active(RESOURCE_COUNT)(aruba.cloud_objects(objects)):
         raise DemoFailed("the Component is Ready, but not all cloud resources are Active")
-    address = _of_kind("ElasticIP", objects)[0]["status"]["address"]
-    host = _of_kind("Deployment", objects)[0]["spec"]["template"]["spec"]["containers"][0]["env"][0].get("value")
+    address = of_kind("ElasticIP", objects)[0]["status"]["address"]
+    host = of_kind("Deployment", objects)[0]["spec"]["template"]["spec"]["containers"][0]["env"][0].get("value")
     if host != address:
         raise DemoFailed(f"the Deployment has DATABASE_HOST={host} instead of {address}")
     return f"checked: {RESOURCE_COUNT} cloud resources are Active; the application has the server's address, {address}"

@@ -6,7 +6,7 @@ import json
 from collections.abc import Iterable
 from pathlib import Path
 
-from hooks.cli.commands.demo.harness import DemoFailed, Kubectl, run_stack, sum_metrics
+from hooks.cli.commands.demo.harness import DemoFailed, Kubectl, of_kind, run_stack, sum_metrics
 from hooks.cli.commands.demo.view import DemoRow, DemoView, Predicate
 from hooks.cli.machine.package import DEMO_FILES
 from hooks.common.clock import Clock
@@ -89,7 +89,7 @@ def to_rows(components: list[Raw]) -> list[DemoRow]:
     found = []
     for component in components:
         status = component.get("status", {})
-        found.append(DemoRow("Component shop", status.get("state") or "Pending"))
+        found.append(DemoRow("Component shop", state_of(component)))
         for item in sorted(status.get("inventory", ()), key=lambda item: item["applyOrder"]):
             phase = PHASE_LABELS.get(item["phase"], item["phase"])
             kind = SHORT_KINDS.get(item["kind"], item["kind"])
@@ -97,8 +97,21 @@ def to_rows(components: list[Raw]) -> list[DemoRow]:
     return found
 
 
-def status_message(components: list[Raw]) -> str:
-    """Returns the message of the Component's first condition."""
+def state_of(component: Raw) -> str:
+    return component.get("status", {}).get("state") or "Pending"
+
+
+async def is_ready(objects: list[Raw]) -> bool:
+    """Says whether the first Component is Ready. Raises `DemoFailed` if any Component has failed."""
+    components = of_kind("Component", objects)
+    if failed := [item for item in components if state_of(item) == "Error"]:
+        raise DemoFailed(status_message(failed))
+    return state_of(components[0]) == "Ready"
+
+
+def status_message(objects: list[Raw]) -> str:
+    """Returns the message of the first condition of a Component."""
+    components = of_kind("Component", objects)
     conditions = (condition for obj in components for condition in obj.get("status", {}).get("conditions", ()))
     return next((str(condition["message"]) for condition in conditions), "")
 

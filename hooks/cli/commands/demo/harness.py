@@ -132,6 +132,10 @@ class Kubectl:
         return await self("get", self._resources, "--all-namespaces")
 
 
+def of_kind(kind: str, objects: list[Raw]) -> list[Raw]:
+    return [item for item in objects if item["kind"] == kind]
+
+
 class RunStatistics(NamedTuple):
     """Statistics of the whole run, as the simulated cloud recorded them."""
 

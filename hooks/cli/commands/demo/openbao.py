@@ -6,7 +6,7 @@ docs/operate/vault.md has the same steps as commands.
 import asyncio
 import socket
 from collections.abc import AsyncIterator, Mapping
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from pathlib import Path
 from typing import Any
 
@@ -53,11 +53,9 @@ def _find_free_port() -> int:
 async def _wait_until_ready(http: AsyncClient, process: asyncio.subprocess.Process, clock: Clock) -> None:
     deadline = clock.monotonic() + START_TIMEOUT
     while True:
-        try:
+        with suppress(HTTPError):  # it does not listen yet
             if (await http.get("sys/health")).status_code == 200:
                 return
-        except HTTPError:
-            pass  # not yet
         if process.returncode is not None or clock.monotonic() > deadline:
             raise DemoFailed("OpenBao did not start")
         await clock.sleep(0.1)

@@ -6,7 +6,8 @@ from base64 import b64decode
 from pathlib import Path
 
 from hooks.cli.commands.demo import aruba, component
-from hooks.cli.commands.demo.harness import DemoFailed, Kubectl, StackEndpoints, fetch_statistics, run_stack
+from hooks.cli.commands.demo.component import state_of
+from hooks.cli.commands.demo.harness import DemoFailed, Kubectl, StackEndpoints, fetch_statistics, of_kind, run_stack
 from hooks.cli.commands.demo.view import WAIT_TIMEOUT, DemoRow, DemoView
 from hooks.cli.machine.package import DEMO_FILES
 from hooks.cli.usage.options import BOTH
@@ -35,7 +36,7 @@ async def run_demo(folder: Path, timings: str, seed: int, clock: Clock) -> int:
 
 
 def new_view(clock: Clock, timeout: float = WAIT_TIMEOUT) -> DemoView:
-    return DemoView(clock, _to_rows, lambda objects: component.status_message(_components(objects)), timeout)
+    return DemoView(clock, _to_rows, component.status_message, timeout)
 
 
 async def run_scenario(
@@ -48,7 +49,7 @@ async def run_scenario(
         "kubectl apply -f platform.yaml (one Component: network, cluster, database, and then the application)"
     )
     objects, create_time = await view.run_step(
-        kubectl, ("apply", "-f", str(MANIFESTS)), _is_ready, "the Component did not become Ready"
+        kubectl, ("apply", "-f", str(MANIFESTS)), component.is_ready, "the Component did not become Ready"
     )
     remote = await _connect_to_new_cluster(kubectl, folder)
     view.print_output(await _check_ready(objects, kubectl, remote, endpoints))
@@ -71,32 +72,13 @@ async def run_scenario(
     aruba.check_statistics(stats, OBJECT_COUNT)
 
 
-def _components(objects: list[Raw]) -> list[Raw]:
-    return [item for item in objects if item["kind"] == "Component"]
-
-
-def _cloud_objects(objects: list[Raw]) -> list[Raw]:
-    return [item for item in objects if item["kind"] != "Component"]
-
-
-def _state(item: Raw) -> str:
-    return item.get("status", {}).get("state") or "Pending"
-
-
 def _to_rows(objects: list[Raw]) -> list[DemoRow]:
-    components = _components(objects)
+    components = of_kind("Component", objects)
     return [
-        *(DemoRow(f"Component {item['metadata']['name']}", _state(item)) for item in components[:1]),
-        *(row._replace(name=f"  cloud: {row.name}") for row in aruba.to_rows(_cloud_objects(objects))),
-        *(DemoRow(f"  new cluster: Component {item['metadata']['name']}", _state(item)) for item in components[1:]),
+        *(DemoRow(f"Component {item['metadata']['name']}", state_of(item)) for item in components[:1]),
+        *(row._replace(name=f"  cloud: {row.name}") for row in aruba.to_rows(aruba.cloud_objects(objects))),
+        *(DemoRow(f"  new cluster: Component {item['metadata']['name']}", state_of(item)) for item in components[1:]),
     ]
-
-
-async def _is_ready(objects: list[Raw]) -> bool:
-    components = _components(objects)
-    if failed := [item for item in components if _state(item) == "Error"]:
-        raise DemoFailed(component.status_message(failed))
-    return _state(components[0]) == "Ready"
 
 
 async def _read_secret(kubectl: Kubectl, name: str) -> dict[str, str]:
@@ -113,7 +95,7 @@ async def _connect_to_new_cluster(kubectl: Kubectl, folder: Path) -> Kubectl:
 
 async def _check_ready(objects: list[Raw], kubectl: Kubectl, remote: Kubectl, endpoints: StackEndpoints) -> str:
     """Checks that the application runs in the new cluster, and only there, with the login. Returns a line about it."""
-    if not await aruba.all_active(OBJECT_COUNT)(_cloud_objects(objects)):
+    if not await aruba.all_active(OBJECT_COUNT)(aruba.cloud_objects(objects)):
         raise DemoFailed("the Component is Ready, but not all cloud resources are Active")
     if await kubectl("get", *APP_OBJECTS, "--ignore-not-found", "-o", "name"):
         raise DemoFailed("the application was deployed to the operators' cluster")

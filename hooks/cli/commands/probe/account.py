@@ -12,7 +12,7 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.aruba.model.wire import Listing, Reading
-from hooks.cli.commands.probe.errors import ProbeError as ProbeError  # noqa: PLC0414 - exported with `or_raise`
+from hooks.cli.commands.probe.errors import ProbeError
 from hooks.cli.commands.probe.steps import ProbeSteps, describe
 from hooks.cli.commands.probe.waiting import POLL_INTERVAL
 from hooks.cli.connection.cloud import RetryingCloud

@@ -14,8 +14,8 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.fields import set_at
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.wire import Call
-from hooks.cli.commands.probe.account import ProbeError
 from hooks.cli.commands.probe.data_loss import check_kept
+from hooks.cli.commands.probe.errors import ProbeError
 from hooks.cli.commands.probe.session import (
     MAX_ATTEMPTS,
     CreatedResource,

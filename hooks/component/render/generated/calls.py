@@ -130,12 +130,8 @@ def read_table(plain: Any) -> dict[str, Call]:
 
 def _read_call(function: Any, seed: Any, arguments: Any, result: Any, places: Any, value: Any, is_retired: Any) -> Call:
     checked_seed = bytes.fromhex(seed).hex()
-    found = tuple(map(_read_place, places))
+    found = tuple(Place(*map(str, fields)) for fields in places)
     return Call(str(function), checked_seed, str(arguments), str(result), found, str(value), bool(is_retired))
-
-
-def _read_place(fields: Any) -> Place:
-    return Place(*map(str, fields))
 
 
 def plain_table(table: CallTable) -> dict[str, Any]:

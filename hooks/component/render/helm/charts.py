@@ -10,7 +10,7 @@ from functools import partial
 from string import whitespace
 from typing import Any
 
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dig, list_at
 from hooks.common.parsing.text import as_utf8, decode_text, normalize_bytes, normalize_text
 from hooks.component.archive import CHART_FILE
 from hooks.component.chart_archives import MAX_SUBCHART_DEPTH, unpack_subcharts
@@ -122,8 +122,7 @@ def find_pending_apis(
     without_templates = {path: text for path, text in files.items() if not _TEMPLATES.match(path)}
     declared: set[str] = set()
     for crd in render_chart(job, without_templates, values, context, engine):
-        versions = dig(crd, "spec", "versions")
-        for version in versions if isinstance(versions, list) else ():
+        for version in list_at(crd, "spec", "versions"):
             if dig(version, "served"):
                 api_version = f"{dig(crd, 'spec', 'group')}/{dig(version, 'name')}"
                 declared |= {api_version, f"{api_version}/{dig(crd, 'spec', 'names', 'kind')}"}
@@ -223,8 +222,7 @@ def _find_subcharts(files: Mapping[str, bytes], folder: str) -> dict[str, dict[s
 def _check_installable(meta: dict[str, Any], subcharts: set[str], file: str) -> None:
     if meta.get("type") == "library":
         raise BadInput(f"{file}: a library chart cannot be installed; set spec.path to a chart that uses it")
-    declared = meta.get("dependencies")
-    for entry in declared if isinstance(declared, list) else ():
+    for entry in list_at(meta, "dependencies"):
         if isinstance(entry, dict) and str(entry.get("name")) not in subcharts:
             text = f'{file}: the dependency "{entry.get("name")}" is not in the folder charts'
             raise BadInput(text, remedy=remedies.BUILD_DEPENDENCIES)

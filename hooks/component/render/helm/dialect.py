@@ -152,14 +152,13 @@ class Dialect:
         parts = {"LEFT": _quote(left), "WORDS": _quote(self._call_pattern), "CALL": CALL, "CUSTOM": custom}
         return re.sub("|".join(parts), lambda found: parts[found[0]], _HELPERS)
 
-    def rewrite(self, path: str, text: str, origin: str = "", *, check_values: bool = False) -> str:
+    def rewrite(
+        self, path: str, text: str, origin: str = "", *, check_values: bool = False, is_file: bool = True
+    ) -> str:
         """Returns a template as Helm's engine needs it.
 
         `path` is for random functions, and `origin` for the trace and for `missing_values`.
         """
-        return self._rewrite(path, text, origin, check_values, is_file=True)
-
-    def _rewrite(self, path: str, text: str, origin: str, check_values: bool, is_file: bool) -> str:
         counts: Counter[str] = Counter()
         if self._is_chart and _WHOLE_API_LIST.search(text):
             functions.read_all_apis(self._context)
@@ -214,7 +213,7 @@ class Dialect:
             raise BadInput(f"{name}: {fault}") from None
 
     def _rewrite_text(self, text: str, origin: str) -> str:
-        return self._rewrite(sha256(as_bytes(text)).hexdigest(), text, origin, bool(origin), is_file=False)
+        return self.rewrite(sha256(as_bytes(text)).hexdigest(), text, origin, check_values=bool(origin), is_file=False)
 
     def _report_missing(self, origin: str, line: int) -> str:
         """Returns the pipeline that runs when a template prints a missing value."""

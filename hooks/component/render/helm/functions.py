@@ -8,7 +8,7 @@ import posixpath
 import re
 from base64 import b64encode
 from collections.abc import Callable, Mapping
-from functools import partial
+from functools import partial, reduce
 from ipaddress import IPv4Address
 from textwrap import indent
 from typing import Any, NoReturn
@@ -145,13 +145,9 @@ def _helm_lookup(context: RenderContext, api_version: str, kind: str, namespace:
 
 def api_versions(context: RenderContext) -> list[str]:
     """Returns what the cluster serves, in the forms `apps/v1` and `apps/v1/Deployment`."""
-    groups = _served_groups(context)
+    groups = [group for group in context.ask(*RESOURCES) if UNAVAILABLE not in group]
     kinds = [f"{group['GroupVersion']}/{kind['Kind']}" for group in groups for kind in group["APIResources"]]
     return [*(group["GroupVersion"] for group in groups), *kinds]
-
-
-def _served_groups(context: RenderContext) -> list[Any]:
-    return [group for group in context.ask(*RESOURCES) if UNAVAILABLE not in group]
 
 
 def unavailable_groups(context: RenderContext) -> list[str]:
@@ -251,9 +247,7 @@ def _parse_array(read: Callable[[str], Any], text: str) -> Any:
 
 def _bitwise(combine: Callable[[int, int], int], *numbers: Any) -> int:
     first, *rest = map(_unsigned, numbers)
-    for number in rest:
-        first = combine(first, number)
-    return _int64(first)
+    return _int64(reduce(combine, rest, first))
 
 
 def _unsigned(value: Any) -> int:

@@ -13,6 +13,7 @@ from cryptography.exceptions import InvalidTag
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
 from hooks.component.render.fault import BadInput
+from hooks.component.render.files import as_bytes
 from hooks.component.render.sops import Keyring
 from hooks.component.render.sops.keys import decrypt_data_key
 
@@ -38,11 +39,6 @@ class Comment(str):
 
 def is_metadata(value: Any) -> bool:
     return isinstance(value, dict) and ("mac" in value or "lastmodified" in value)
-
-
-def to_bytes(text: str) -> bytes:
-    """Returns the bytes of a decrypted text, which need not be UTF-8."""
-    return text.encode(errors="surrogateescape")
 
 
 class DocumentCipher:
@@ -90,7 +86,7 @@ class DocumentCipher:
             return None
         try:
             data, nonce, tag = map(b64decode, match.group(1, 2, 3))
-            plain = self._aes.decrypt(nonce, data + tag, to_bytes(context))
+            plain = self._aes.decrypt(nonce, data + tag, as_bytes(context))
             return _convert(plain.decode(errors="surrogateescape"), match[4])
         except (InvalidTag, ValueError):
             return None

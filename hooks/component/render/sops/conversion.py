@@ -10,8 +10,8 @@ from typing import Any
 import yaml
 
 from hooks.component.render.fault import BadInput
+from hooks.component.render.files import as_bytes
 from hooks.component.render.sops import Keyring, formats
-from hooks.component.render.sops.cipher import to_bytes
 from hooks.component.render.sops.yaml_files import read_scalar
 from hooks.component.render.sops.yaml_output import rewrite_yaml
 
@@ -22,15 +22,15 @@ def decrypt_and_convert(content: bytes, source_format: str, target_format: str, 
         source_format = "json"
     plain = formats.decrypt_format(content, source_format, keyring)
     if source_format == target_format and source_format in ("dotenv", "ini"):
-        return to_bytes(plain)
+        return as_bytes(plain)
     if source_format != "ini":
         as_yaml = _dotenv_as_yaml(plain) if source_format == "dotenv" else plain
         if target_format == "yaml":
-            return to_bytes(rewrite_yaml(as_yaml))
+            return as_bytes(rewrite_yaml(as_yaml))
         is_json = source_format == "json"
         tree = json.loads(plain) if is_json else _read_node(next(yaml.compose_all(as_yaml, yaml.BaseLoader), None))
         if (text := _write_tree(tree, target_format)) is not None:
-            return to_bytes(text)
+            return as_bytes(text)
     suffix = ".env" if source_format == "dotenv" else f".{source_format}"
     raise BadInput(
         f"the file is encrypted as {source_format}, and cannot be converted to the format {target_format} that its "

@@ -13,8 +13,9 @@ from typing import Any
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.text import decode_text
 from hooks.component.render.fault import BadInput
+from hooks.component.render.files import as_bytes
 from hooks.component.render.sops import Keyring, stays_encrypted, yaml_files
-from hooks.component.render.sops.cipher import Comment, DocumentCipher, KeyPath, is_metadata, to_bytes
+from hooks.component.render.sops.cipher import Comment, DocumentCipher, KeyPath, is_metadata
 
 _MALFORMED = "the SOPS document is malformed; restore it, and edit it only with sops"
 _INI_ENTRY = re.compile(
@@ -36,7 +37,7 @@ def decrypt_document(name: str, content: bytes, keys: Keyring) -> bytes:
     ):
         try:
             if re.search(marker, text) and (plain := read(text, keys)) is not None:
-                return to_bytes(plain)
+                return as_bytes(plain)
         except (ValueError, RecursionError):
             if name.endswith(suffixes):  # any other file may be a page that shows an example
                 raise BadInput(_MALFORMED) from None

@@ -14,8 +14,9 @@ from collections.abc import Iterator
 import yaml
 from yaml import CollectionNode, MappingNode, Node, ScalarNode
 
+from hooks.component.render.files import as_bytes
 from hooks.component.render.sops import Keyring, stays_encrypted
-from hooks.component.render.sops.cipher import Comment, DocumentCipher, KeyPath, Scalar, is_metadata, to_bytes
+from hooks.component.render.sops.cipher import Comment, DocumentCipher, KeyPath, Scalar, is_metadata
 
 Edit = tuple[int, int, str]
 """Start and end of a part of the text, and what replaces it."""
@@ -114,7 +115,7 @@ def _write_scalar(value: Scalar, indent: str | None) -> str:
     if not isinstance(value, str):
         return yaml.safe_dump(value).partition("\n")[0]
     if re.search("[\udc80-\udcff]", value):
-        return f"!!binary {b64encode(to_bytes(value)).decode()}"
+        return f"!!binary {b64encode(as_bytes(value)).decode()}"
     if value.isprintable():
         return value if indent and _NEEDS_NO_QUOTES.fullmatch(value) else "'" + value.replace("'", "''") + "'"
     lines = value.removesuffix("\n").split("\n")
