@@ -137,7 +137,7 @@ def test_links_are_named_and_not_followed(run_check):
 @pytest.mark.parametrize(
     ("old", "new", "line", "text"),
     [
-        ("branch:", "brnach:", 7, "did you mean branch? If your Flux is newer than 2.8, pass its CRDs with -f"),
+        ("branch:", "brnach:", 7, "did you mean branch? If your Flux is newer than 2.10, pass its CRDs with -f"),
         ("1m", "60", 5, "must be of type string"),
         ("1m", "1d", 5, "should match"),
         ("https://git.example/", "git@git.example:", 6, "should match"),
