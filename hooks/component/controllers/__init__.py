@@ -11,14 +11,12 @@ from functools import partial
 from types import MappingProxyType
 
 from hooks.common.webhook_api.controller import Controller
-from hooks.common.webhook_api.replies import Reply
-from hooks.common.webhook_api.requests import SyncCall
 from hooks.component.controllers.backoff import BackoffTracker
 from hooks.component.controllers.blueprint import BlueprintController
 from hooks.component.controllers.customize import customize
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.sap_takeover import SapTakeover
-from hooks.component.controllers.wakeups.webhook import WakeWebhook
+from hooks.component.controllers.wakeups.webhook import wake
 from hooks.component.controllers.webhook import handle_call
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
 from hooks.component.monitoring.recorder import Recorder
@@ -31,10 +29,7 @@ def build_controllers(ports: Ports, recorder: Recorder) -> Mapping[str, Controll
     from the inventory, and this pass would create their objects again.
     """
     backoff = BackoffTracker(ports.clock)
-
-    async def webhook(call: SyncCall) -> Reply:
-        return await handle_call(call, ports, recorder, backoff)
-
+    webhook = partial(handle_call, ports=ports, recorder=recorder, backoff=backoff)
     component = Controller(
         COMPONENT.plural,
         COMPONENT.kind,
@@ -42,7 +37,7 @@ def build_controllers(ports: Ports, recorder: Recorder) -> Mapping[str, Controll
         sync=webhook,
         finalize=webhook,
         customize=partial(customize, ports),
-        wake=WakeWebhook(ports).handle,
+        wake=partial(wake, ports),
         stops_on_disconnect=True,
         allows_deep_json=True,
     )

@@ -4,9 +4,10 @@ A Component uses the version in its `status.sourceRef` and the Blueprint in its 
 being deleted uses neither: its deletion reads only the inventory.
 """
 
-from collections.abc import Awaitable, Iterable
+from collections.abc import Awaitable, Callable, Iterable
 from dataclasses import dataclass
 from datetime import timedelta
+from functools import partial
 from itertools import chain
 from math import inf
 
@@ -51,23 +52,17 @@ class BlueprintController:
             BLUEPRINT.plural,
             BLUEPRINT.kind,
             API_VERSION,
-            sync=self.sync,
-            finalize=self.finalize,
+            sync=partial(self._retry_on_failure, self._sync),
+            finalize=partial(self._retry_on_failure, self._finalize),
             customize=_no_rules,
             spec=BlueprintSpec,
         )
 
-    async def sync(self, call: SyncCall) -> Reply:
-        return await self._retry_on_failure(call.parent, self._sync(call))
-
-    async def finalize(self, call: SyncCall) -> Reply:
-        return await self._retry_on_failure(call.parent, self._finalize(call))
-
-    async def _retry_on_failure(self, parent: Parent, work: Awaitable[Reply]) -> Reply:
+    async def _retry_on_failure(self, webhook: Callable[[SyncCall], Awaitable[Reply]], call: SyncCall) -> Reply:
         try:
-            return await work
+            return await webhook(call)
         except RequestFailed as error:
-            return retry_kubernetes(parent, error.failure, self.kube.now())
+            return retry_kubernetes(call.parent, error.failure, self.kube.now())
 
     async def _sync(self, call: SyncCall) -> Reply:
         """Wakes the outdated users, and deletes unused versions, except for the current version and new ones.
@@ -102,9 +97,7 @@ class BlueprintController:
         versions = await self._list_versions(parent)
         components = await self._find_all_users(parent, versions)
         if users := sorted({component_key_of(raw).path for raw in components}):
-            # A deletion increments the generation.
-            is_new = (parent.status or {}).get("observedGeneration") != parent.metadata.generation
-            if is_new:
+            if _is_edited(parent):  # a deletion increments the generation
                 await self.labels.wake_if_possible(components, (parent.metadata.uid, "deleting"))
             advice = f"Delete them, or give them another source; the next check is in {BLOCKED_INTERVAL:.0f} s"
             message = f"Deletion blocked: this Blueprint is the source of the Components {list_first(users)}. {advice}"

@@ -20,7 +20,7 @@ from hooks.component.engine.report.outcome import Outcome
 from hooks.component.model.component import Component, read_component
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.owners import owner_id
-from hooks.component.model.resources import WORKLOADS
+from hooks.component.model.resources import WORKLOAD_KINDS
 from hooks.component.model.status import Item
 from hooks.component.sources.registry import plural_of
 from hooks.component.sources.resolve import DISCOVERY_TIMEOUT, SOURCE_POLL, is_polled
@@ -79,8 +79,7 @@ def is_wait_watched(component: Component, outcome: Outcome, call: SyncCall) -> b
 
 
 def _is_decorated(item: Item, component: Component) -> bool:
-    is_workload = any((kind.group, kind.kind) == item.key[:2] for kind in WORKLOADS)
-    return is_workload and component.spec is not None and not component.spec.kubeConfig
+    return item.key[:2] in WORKLOAD_KINDS and component.spec is not None and not component.spec.kubeConfig
 
 
 def poll_delays(component: Component, outcome: Outcome, call: SyncCall, now: datetime) -> Iterator[float]:

@@ -116,7 +116,7 @@ class DependencyChecker:
         )
         if cycle := find_cycle(name, graph.dependencies):
             text += f". {_describe_cycle(cycle)}: delete all Components in the cycle to remove them"
-        message = Message(text, objects=tuple(blocker for blocker in blockers[:MAX_LISTED]))
+        message = Message(text, objects=tuple(blockers[:MAX_LISTED]))
         return deletion_pending(message, component.retry_after).merge(NextPass(blockers=tuple(paths)))
 
     async def _update_last_graph(self, component: Component) -> DependencyGraph | None:

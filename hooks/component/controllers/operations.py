@@ -4,13 +4,11 @@ An operation that does not apply returns None, and the pass continues with the n
 """
 
 from collections.abc import Coroutine
-from contextlib import closing
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any, NamedTuple
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import RequestFailed
-from hooks.component.clusters.remotes import no_slot_failure
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.dependencies import LiveDependencies, check_dependencies
 from hooks.component.controllers.desired.inputs import Inputs
@@ -28,21 +26,13 @@ from hooks.component.controllers.repair import repair_running_version
 from hooks.component.controllers.restore import restore_status
 from hooks.component.controllers.rollback.history import record_revision
 from hooks.component.controllers.rollback.remediation import remediate
-from hooks.component.controllers.rollback.roll_back import FetchResult, continue_rollback
+from hooks.component.controllers.rollback.roll_back import FetchResult, RollbackRunner
 from hooks.component.controllers.rollback.summary import describe_origin
+from hooks.component.controllers.slots import WorkResult, run_in_cluster
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.handover.offers import find_pending_change, without_offers
 from hooks.component.engine.decide.rollback.history import pending_rollback
-from hooks.component.engine.report.outcome import (
-    RESTARTING,
-    Attempt,
-    NextPass,
-    Outcome,
-    StatusChanges,
-    check_cluster_change,
-    fault_result,
-    not_started,
-)
+from hooks.component.engine.report.outcome import RESTARTING, Attempt, NextPass, Outcome, StatusChanges, not_started
 from hooks.component.model.component import Component
 from hooks.component.model.dependencies import is_held_by_dependency
 from hooks.component.model.digest import component_digest
@@ -54,14 +44,12 @@ from hooks.component.render.job import RenderJob
 from hooks.component.render.process import RenderResult
 from hooks.component.render.renderer import ResolveQuery
 
-_WorkResult = TypeVar("_WorkResult", bound=Outcome | None)
-
 
 async def hand_over(component: Component, target: TargetCluster, ports: Ports) -> Outcome | None:
     """Ends the work of a Component whose objects another Component has taken over."""
     check = check_handed_over(component, target, ports)
     try:
-        handed_over = await _run_in_cluster(check, component, target, ports)
+        handed_over = await run_in_cluster(check, component, target, ports)
     except RequestFailed:
         await wake_parent_after_handover(component, ports)  # the stored status may already show the hand-over
         raise
@@ -70,184 +58,138 @@ async def hand_over(component: Component, target: TargetCluster, ports: Ports) -
     return handed_over
 
 
-async def restore(component: Component, stored: Release, target: TargetCluster, ports: Ports) -> Outcome:
-    """Rebuilds the status from the release that an earlier Component of this name has stored."""
-    return await _run_in_cluster(restore_status(component, stored, target, ports), component, target, ports)
+class Operations(NamedTuple):
+    """The operations that need the stored release."""
 
+    component: Component
+    stored: Release
+    target: TargetCluster
+    ports: Ports
 
-async def roll_back(
-    component: Component, inputs: FetchResult, stored: Release, target: TargetCluster, ports: Ports
-) -> Outcome | None:
-    """Applies a revision of the history. Returns None if a newer change supersedes the rollback."""
-    status = component.status
-    if isinstance(inputs, Inputs):
-        if inputs.digest != status.processingDigest:
+    async def restore(self) -> Outcome:
+        """Rebuilds the status from the release that an earlier Component of this name has stored."""
+        return await self._run(restore_status(self.component, self.stored, self.target, self.ports))
+
+    async def roll_back(self, inputs: FetchResult) -> Outcome | None:
+        """Applies a revision of the history. Returns None if a newer change supersedes the rollback."""
+        component, status = self.component, self.component.status
+        if isinstance(inputs, Inputs):
+            if inputs.digest != status.processingDigest:
+                return RESTARTING
+        elif pending_rollback(component) and (digest := component_digest(component.raw, {})) != status.processingDigest:
+            return RESTARTING.merge(StatusChanges(attempt=Attempt(digest, status.sourceRef or SourceStatus())))
+        return await self._run(RollbackRunner(component, self.stored, self.target, self.ports).run(inputs))
+
+    async def wait(self, inputs: Inputs, dependencies: LiveDependencies) -> Outcome | Key | None:
+        """Waits until the status has noted changed inputs, and then for the dependencies and for the parent.
+
+        If one of them holds the same commit back at its gate, the result is its name. The running release continues.
+        """
+        component, ports = self.component, self.ports
+        if component.status.processingDigest not in (None, inputs.digest):
             return RESTARTING
-    elif pending_rollback(component) and (digest := component_digest(component.raw, {})) != status.processingDigest:
-        return RESTARTING.merge(StatusChanges(attempt=Attempt(digest, status.sourceRef or SourceStatus())))
-    work = continue_rollback(component, inputs, stored, target, ports)
-    return await _run_in_cluster(work, component, target, ports)
-
-
-async def wait(
-    component: Component,
-    inputs: Inputs,
-    dependencies: LiveDependencies,
-    stored: Release,
-    target: TargetCluster,
-    ports: Ports,
-) -> Outcome | Key | None:
-    """Waits until the status has noted changed inputs, and then for the dependencies and for the parent.
-
-    If one of them holds the same commit back at its gate, the result is its name. The running release then continues.
-    """
-    if component.status.processingDigest not in (None, inputs.digest):
-        return RESTARTING
-    source = inputs.source.status
-    # A sticky Component finishes its version, also if a dependency already has the next one.
-    synced_with = None if source == component.sticky_source(ports.clock.now()) else source.artifact
-    waiting = check_dependencies(component, dependencies, synced_with)
-    if waiting is None:
-        awaited = await wait_for_parent(component, ports)
-        if not isinstance(awaited, Outcome):
-            holders = (
-                name for name, raw in dependencies.items() if is_held_by_dependency(component.raw, raw, synced_with)
-            )
-            return awaited or next(holders, None)
-        waiting = awaited
-        if not has_waited_long(component, ports):
+        source = inputs.source.status
+        # A sticky Component finishes its version, also if a dependency already has the next one.
+        synced_with = None if source == component.sticky_source(ports.clock.now()) else source.artifact
+        waiting = check_dependencies(component, dependencies, synced_with)
+        if waiting is None:
+            awaited = await wait_for_parent(component, ports)
+            if not isinstance(awaited, Outcome):
+                holders = (
+                    name for name, raw in dependencies.items() if is_held_by_dependency(component.raw, raw, synced_with)
+                )
+                return awaited or next(holders, None)
+            waiting = awaited
+            if not has_waited_long(component, ports):
+                return waiting
+        known = (component.status.operation, component.status.pendingChange)
+        if any(record and record.processingDigest == inputs.digest for record in known):
             return waiting
-    known = (component.status.operation, component.status.pendingChange)
-    if any(record and record.processingDigest == inputs.digest for record in known):
-        return waiting
-    announcement = _announce_change(component, waiting, inputs, stored, target, ports)
-    try:
-        announced = await _run_in_cluster(announcement, component, target, ports)
-    except RequestFailed:
-        return waiting
-    return announced if announced.changes.pending_change else waiting
-
-
-async def release(
-    component: Component,
-    inputs: Inputs,
-    holder: Key | None,
-    stored: Release,
-    target: TargetCluster,
-    ports: Ports,
-) -> Outcome:
-    """Installs or upgrades: renders the manifests, rolls them out, records the revision, and remediates a failure.
-
-    `holder` is the Component whose waiting release must begin first.
-    Lookups are polled also if the manifests are refused, because the cause may be an object that does not exist yet.
-    """
-    polls_lookups = False
-
-    async def render(cache_key: str, job: RenderJob, ask: ResolveQuery) -> RenderResult:
-        nonlocal polls_lookups
-        result = await ports.steps.render(cache_key, job, ask)
-        polls_lookups |= needs_polling(result, component)
-        return result
-
-    noting_ports = ports._replace(steps=ports.steps._replace(render=render))
-    work = _render_and_apply(component, inputs, holder, stored, target, noting_ports)
-    outcome = await _run_in_cluster(work, component, target, ports)
-    return outcome.merge(NextPass(follows_config=polls_lookups))
-
-
-async def repair(
-    component: Component, blocked: Outcome, stored: Release, target: TargetCluster, ports: Ports
-) -> Outcome:
-    """Creates the missing objects of the running version. If that fails, the outcome of the blocked release remains."""
-    work = repair_running_version(component, blocked, stored, target, ports)
-    try:
-        repaired = await _run_in_cluster(work, component, target, ports)
-    except RequestFailed:
-        return blocked
-    return repaired if repaired.progress.cannot_start else blocked
-
-
-async def _run_in_cluster(
-    work: Coroutine[Any, Any, _WorkResult], component: Component, target: TargetCluster, ports: Ports
-) -> _WorkResult | Outcome:
-    """Runs `work` in a slot of the target cluster, unless the target has changed or no slot is free."""
-    with closing(work):
-        if outcome := check_cluster_change(component, target.location):
-            return outcome
-        async with ports.clusters.slot(component, target) as has_slot:
-            if not has_slot:
-                raise RequestFailed(no_slot_failure(target.location.server))
-            try:
-                return await target.run(work)
-            except FaultError as error:
-                return fault_result(error.fault)
-
-
-async def _render_and_apply(
-    component: Component,
-    inputs: Inputs,
-    holder: Key | None,
-    stored: Release,
-    target: TargetCluster,
-    ports: Ports,
-) -> Outcome:
-    rendered: Desired | Question | Fault
-    if component.fault:
-        rendered = refused(component.fault)
-    else:
         try:
-            rendered = await render_or_ask(component, inputs, stored, target, ports)
-        except FaultError as error:
-            rendered = error.fault
-    apply = partial(_apply_render, component, rendered, inputs, stored, target, ports)
-    if not (component.has_gate or component.status.gate or holder):
-        return await apply()
-    return await Gatekeeper(component, inputs, holder, stored, target, ports).run(rendered, apply)
+            announced = await self._run(self._announce_change(waiting, inputs))
+        except RequestFailed:
+            return waiting
+        return announced if announced.changes.pending_change else waiting
 
+    async def release(self, inputs: Inputs, holder: Key | None) -> Outcome:
+        """Installs or upgrades: renders the manifests, rolls them out, records the revision, and remediates a failure.
 
-async def _apply_render(
-    component: Component,
-    desired: Desired | Question | Fault,
-    inputs: Inputs,
-    stored: Release,
-    target: TargetCluster,
-    ports: Ports,
-) -> Outcome:
-    assert component.spec is not None, "the pass has checked the spec"
-    # Marks the rollback annotation as handled. With a pending request, this pass would have rolled back instead.
-    handled = StatusChanges(handled_rollback=component.annotations.get(ROLLBACK, ""))
-    if isinstance(desired, Fault):
-        return await remediate(component, not_started(desired).merge(handled), ports)
-    if isinstance(desired, Question):
-        result = await ask_about_values(component, desired, target, ports)
-    else:
-        takers = TakerReader(component, inputs.source, ports)
-        result = await roll_out(component, desired, stored, target, ports, takers.read)
-        await takers.wake_claimants()
-        result = await record_revision(
-            component, desired, partial(describe_origin, component.spec, inputs), result, ports
-        )
-        if desired.operation.parentRollback and component.parent_is_rolled_back:
-            result = result.without_advice(*MANIFEST_EDITS)
-    change = find_pending_change(desired.objects, result.inventory_of(component), inputs.digest)
-    result = result.merge(StatusChanges(pending_change=change), handled)
-    has_received = any(item.received and item.is_unwritten for item in component.status.inventory)
-    if isinstance(desired, Question) and has_received:  # a rollback would prune what the question is about
-        return result
-    return await remediate(component, result, ports)
+        `holder` is the Component whose waiting release must begin first.
+        Lookups are polled also if the manifests are refused, because the cause may be an object that is still missing.
+        """
+        polls_lookups = False
 
+        async def render(cache_key: str, job: RenderJob, ask: ResolveQuery) -> RenderResult:
+            nonlocal polls_lookups
+            result = await self.ports.steps.render(cache_key, job, ask)
+            polls_lookups |= needs_polling(result, self.component)
+            return result
 
-async def _announce_change(
-    component: Component, waiting: Outcome, inputs: Inputs, stored: Release, target: TargetCluster, ports: Ports
-) -> Outcome:
-    """Says what the manifests add and drop, because a hand-over must not wait for a dependency or for the parent.
+        noting_ports = self.ports._replace(steps=self.ports.steps._replace(render=render))
+        outcome = await self._run(self._render_and_apply(inputs, holder, noting_ports))
+        return outcome.merge(NextPass(follows_config=polls_lookups))
 
-    The dependency may be its giver, and the parent may hold the giver's new spec back until the taker is ready.
-    It is tried once for each version, because the templates may need what the dependency creates.
-    """
-    try:
-        desired = await render_or_ask(component, inputs, stored, target, ports)
-    except (FaultError, RequestFailed):
-        return waiting.merge(StatusChanges(pending_change=PendingChange(processingDigest=inputs.digest)))
-    change = find_pending_change(desired.objects, component.status.inventory, inputs.digest)
-    return waiting.merge(StatusChanges(pending_change=without_offers(change) if component.has_gate else change))
+    async def repair(self, blocked: Outcome) -> Outcome:
+        """Creates the missing objects of the running version. If that fails, the `blocked` outcome remains."""
+        work = repair_running_version(self.component, blocked, self.stored, self.target, self.ports)
+        try:
+            repaired = await self._run(work)
+        except RequestFailed:
+            return blocked
+        return repaired if repaired.progress.cannot_start else blocked
+
+    async def _run(self, work: Coroutine[Any, Any, WorkResult]) -> WorkResult | Outcome:
+        return await run_in_cluster(work, self.component, self.target, self.ports)
+
+    async def _render_and_apply(self, inputs: Inputs, holder: Key | None, ports: Ports) -> Outcome:
+        component = self.component
+        rendered: Desired | Question | Fault
+        if component.fault:
+            rendered = refused(component.fault)
+        else:
+            try:
+                rendered = await render_or_ask(component, inputs, self.stored, self.target, ports)
+            except FaultError as error:
+                rendered = error.fault
+        apply = partial(self._apply_render, rendered, inputs, ports)
+        if not (component.has_gate or component.status.gate or holder):
+            return await apply()
+        return await Gatekeeper(component, inputs, holder, self.stored, self.target, ports).run(rendered, apply)
+
+    async def _apply_render(self, desired: Desired | Question | Fault, inputs: Inputs, ports: Ports) -> Outcome:
+        component = self.component
+        assert component.spec is not None, "the pass has checked the spec"
+        # Marks the rollback annotation as handled. With a pending request, this pass would have rolled back instead.
+        handled = StatusChanges(handled_rollback=component.annotations.get(ROLLBACK, ""))
+        if isinstance(desired, Fault):
+            return await remediate(component, not_started(desired).merge(handled), ports)
+        if isinstance(desired, Question):
+            result = await ask_about_values(component, desired, self.target, ports)
+        else:
+            takers = TakerReader(component, inputs.source, ports)
+            result = await roll_out(component, desired, self.stored, self.target, ports, takers.read)
+            await takers.wake_claimants()
+            find_origin = partial(describe_origin, component.spec, inputs)
+            result = await record_revision(component, desired, find_origin, result, ports)
+            if desired.operation.parentRollback and component.parent_is_rolled_back:
+                result = result.without_advice(*MANIFEST_EDITS)
+        change = find_pending_change(desired.objects, result.inventory_of(component), inputs.digest)
+        result = result.merge(StatusChanges(pending_change=change), handled)
+        has_received = any(item.received and item.is_unwritten for item in component.status.inventory)
+        if isinstance(desired, Question) and has_received:  # a rollback would prune what the question is about
+            return result
+        return await remediate(component, result, ports)
+
+    async def _announce_change(self, waiting: Outcome, inputs: Inputs) -> Outcome:
+        """Says what the manifests add and drop, because a hand-over must not wait for a dependency or for the parent.
+
+        The dependency may be its giver, and the parent may hold the giver's new spec back until the taker is ready.
+        It is tried once for each version, because the templates may need what the dependency creates.
+        """
+        component = self.component
+        try:
+            desired = await render_or_ask(component, inputs, self.stored, self.target, self.ports)
+        except (FaultError, RequestFailed):
+            return waiting.merge(StatusChanges(pending_change=PendingChange(processingDigest=inputs.digest)))
+        change = find_pending_change(desired.objects, component.status.inventory, inputs.digest)
+        return waiting.merge(StatusChanges(pending_change=without_offers(change) if component.has_gate else change))

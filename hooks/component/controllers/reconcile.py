@@ -19,19 +19,17 @@ failed request is a `RequestFailed`: `backoff` retries a temporary failure, and 
 """
 
 from hooks.common.advice import Message
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, RequestRefused
-from hooks.component.clusters.target import TargetCluster
-from hooks.component.controllers import operations
+from hooks.common.kube_types.results import RequestFailed, RequestRefused
 from hooks.component.controllers.consents import withdraw_consents
 from hooks.component.controllers.deletion.finalize import delete_component
 from hooks.component.controllers.dependencies import LiveDependencies, Subscribe, check_dependencies
 from hooks.component.controllers.desired.inputs import Inputs, fetch_inputs
+from hooks.component.controllers.operations import Operations, hand_over
 from hooks.component.controllers.parents import explain_dropped
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.restore import needs_restore, with_former_cluster
 from hooks.component.controllers.rollback.history import trim_history
 from hooks.component.controllers.rollback.roll_back import FetchResult, wants_rollback
-from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.handover.progress import is_dropped
 from hooks.component.engine.report.outcome import (
     SUSPENDED,
@@ -87,51 +85,49 @@ async def _run_operations(component: Component, ports: Ports, subscribe: Subscri
         if waiting := check_dependencies(component, dependencies, None):
             return waiting
         raise
-    if is_dropped(component.raw) and (handed_over := await operations.hand_over(component, target, ports)):
+    if is_dropped(component.raw) and (handed_over := await hand_over(component, target, ports)):
         return handed_over
 
     stored = await ports.releases.load(component)
     component = with_former_cluster(component, stored, target)
+    operations = Operations(component, stored, target, ports)
     if needs_restore(component, stored):
-        return explain_dropped(component, await operations.restore(component, stored, target, ports))
+        return explain_dropped(component, await operations.restore())
 
     try:
-        outcome = await _roll_back_or_release(component, dependencies, stored, target, ports)
+        outcome = await _roll_back_or_release(operations, dependencies)
     except RequestRefused as error:
         outcome = request_refused(error.failure, component.namespace).merge(Progress(cannot_start=True))
     if outcome.progress.cannot_start and outcome.state is not State.PROCESSING:  # such a pass is repeated in a moment
-        outcome = await operations.repair(component, outcome, stored, target, ports)
+        outcome = await operations.repair(outcome)
     return explain_dropped(component, outcome)
 
 
-async def _roll_back_or_release(
-    component: Component, dependencies: LiveDependencies, stored: Release, target: TargetCluster, ports: Ports
-) -> Outcome:
+async def _roll_back_or_release(operations: Operations, dependencies: LiveDependencies) -> Outcome:
     """Fetches the source, and runs the operations that depend on what it contains."""
+    component = operations.component
     inputs: FetchResult
     try:
         # While the source fails, these are the files of the last version, as long as they are available.
-        inputs = await fetch_inputs(component, target, ports)
-    except FaultError as error:
-        inputs = error.fault
-    except RequestFailed as error:
-        inputs = error.failure
+        inputs = await fetch_inputs(component, operations.target, operations.ports)
+    except (FaultError, RequestFailed) as error:
+        inputs = error
 
     # A rollback continues while the source is unavailable. An edit of the spec or of the annotation ends it, and so do
     # new inputs that render something other than the rejected manifests (`is_superseded`).
     if wants_rollback(component):
-        rolled_back = await operations.roll_back(component, inputs, stored, target, ports)
+        rolled_back = await operations.roll_back(inputs)
         if rolled_back is not None:
             return _with_source(rolled_back, component, inputs) if isinstance(inputs, Inputs) else rolled_back
-    if isinstance(inputs, KubeFailure):
-        raise RequestFailed(inputs)
-    if not isinstance(inputs, Inputs):
-        return not_started(inputs)
+    if isinstance(inputs, RequestFailed):
+        raise inputs
+    if isinstance(inputs, FaultError):
+        return not_started(inputs.fault)
 
-    awaited = await operations.wait(component, inputs, dependencies, stored, target, ports)
+    awaited = await operations.wait(inputs, dependencies)
     if isinstance(awaited, Outcome):
         return _with_source(awaited, component, inputs)
-    outcome = await operations.release(component, inputs, awaited, stored, target, ports)
+    outcome = await operations.release(inputs, awaited)
     return _with_source(outcome, component, inputs)
 
 

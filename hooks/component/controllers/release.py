@@ -68,8 +68,18 @@ async def roll_out(
         return not_started(error.fault)
     ports.note_manifests(desired.prepare_stored)
     offers = OfferReader(component, ports)
-    rollout = _new_rollout(component, desired, target, ports)
-    rollout = rollout._replace(read_offers=offers.read, read_takers=read_takers)
+    rollout = Rollout(
+        target.client,
+        ports.kube,
+        desired.operation.version,
+        listener=ports.steps.new_listener(component, target),
+        readiness=ports.wrap_readiness(assess_readiness),
+        build_readiness=partial(_build_readiness, component, ports),
+        absent_cache=ports.absent_cache.setdefault(component.uid, set()),
+        sees_other_namespaces=ports.options().cross_namespace_dependencies,
+        read_offers=offers.read,
+        read_takers=read_takers,
+    )
 
     admitted = await _admit_new_objects(component, desired, rollout, ReplacedReader(component, target, ports))
     if isinstance(admitted, Outcome):
@@ -105,19 +115,6 @@ async def ask_about_values(component: Component, question: Question, target: Tar
         if not plan.done:
             return rollout_outcome(plan).merge(StatusChanges(location=target.location))
     return not_started(question.fault)
-
-
-def _new_rollout(component: Component, desired: Desired, target: TargetCluster, ports: Ports) -> Rollout:
-    return Rollout(
-        target.client,
-        ports.kube,
-        desired.operation.version,
-        listener=ports.steps.new_listener(component, target),
-        readiness=ports.wrap_readiness(assess_readiness),
-        build_readiness=partial(_build_readiness, component, ports),
-        absent_cache=ports.absent_cache.setdefault(component.uid, set()),
-        sees_other_namespaces=ports.options().cross_namespace_dependencies,
-    )
 
 
 async def _build_readiness(component: Component, ports: Ports, live: Mapping[Key, Raw]) -> ReadinessCheck:

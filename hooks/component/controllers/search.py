@@ -49,13 +49,14 @@ class ComponentSearch(NamedTuple):
         """Returns the Namespace with the possible dependencies and dependers of the Components in this one."""
         return ALL_NAMESPACES if self.options().cross_namespace_dependencies else namespace
 
-    async def read_graph(self, scope: str) -> DependencyGraph:
-        """Returns the dependencies in a `dependency_scope`. It relies on no label and no cache."""
+    async def list_scope(self, scope: str) -> list[Raw]:
+        """Returns the Components in a `dependency_scope`. It relies on no label and no cache."""
         if scope == ALL_NAMESPACES:
-            found = await self.kube.list_objects(COMPONENT.plural, "")
-        else:
-            found = await self.kube.list_in_namespace(COMPONENT.plural, scope, "")
-        return DependencyGraph(found, scope == ALL_NAMESPACES)
+            return await self.kube.list_objects(COMPONENT.plural, "")
+        return await self.kube.list_in_namespace(COMPONENT.plural, scope, "")
+
+    async def read_graph(self, scope: str) -> DependencyGraph:
+        return DependencyGraph(await self.list_scope(scope), scope == ALL_NAMESPACES)
 
     async def find_dependers(self, dependency: Raw, unseen: str = "") -> list[Raw]:
         """Returns the labelled Components that depend on this one; with `unseen`, those without that label value."""

@@ -8,7 +8,7 @@ import asyncio
 from collections.abc import Iterable
 from contextlib import suppress
 
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, RequestRefused
 from hooks.component.controllers.desired.notes import may_store_notes
 from hooks.component.controllers.desired.own_objects import looks_up_own_secret
 from hooks.component.controllers.desired.rendering import Desired
@@ -65,10 +65,8 @@ class ReleaseWriter:
             return
         try:
             await self._store(operation)
-        except RequestFailed as error:
+        except RequestRefused as error:
             name, failure = release_secret_name(self._component.name), error.failure
-            if not failure.permanent:
-                raise
             if hooks:
                 text = f"cannot store the hooks in the Secret {name}: {failure.text}"
                 raise RequestFailed(failure._replace(text=text)) from None

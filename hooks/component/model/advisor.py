@@ -67,8 +67,7 @@ class Advisor(NamedTuple):
 
     def delete_copies(self, keys: Sequence[Key]) -> Message:
         """Returns advice to delete backups and snapshots in the target cluster."""
-        names = tuple(key for key in keys)
-        return Message(advice=(advise_deleting_copies(names, self._target_cluster),), objects=names[:MAX_LISTED])
+        return Message(advice=(advise_deleting_copies(keys, self._target_cluster),), objects=tuple(keys[:MAX_LISTED]))
 
     def review(self) -> Message:
         """Returns the advice to run the command `confirm`, which offers the consents of the same message."""
@@ -104,7 +103,7 @@ class Advisor(NamedTuple):
         advice = self.for_component(remedy, patch, **values).advice
         if goal:
             advice = (remedies.ANNOTATE_MANIFEST.advise(goal=goal, place=self._annotation_place, **values), *advice)
-        return Message(advice=advice, objects=tuple(key for key in keys))
+        return Message(advice=advice, objects=tuple(keys))
 
     def annotate_in_files(self, keys: Sequence[Key], annotation: str, value: str, goal: str) -> Message:
         """Returns advice to annotate manifests, without a command. The manifests of a rollback cannot be changed."""

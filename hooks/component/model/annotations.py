@@ -81,6 +81,11 @@ def own_delete_policy(obj: Raw) -> DeletePolicy | None:
     return DeletePolicy.ORPHAN_ON_DELETE if on_delete else own
 
 
+def has_keep_policy(obj: Raw) -> bool:
+    """Says whether the object's own delete policy keeps it in some case."""
+    return own_delete_policy(obj) not in (None, DeletePolicy.DELETE)
+
+
 def applied_digest(live: Raw) -> object:
     """Returns the digest of the manifest that was last applied to a live object."""
     return annotations_of(live).get(DIGEST)

@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, raw_at
 from hooks.common.kube_types.tool_keys import FLUX_KUSTOMIZATION, FLUX_RELEASE
+from hooks.component.model.keys import record_key
 
 MAX_RELEASE_NAME = 53
 
@@ -88,7 +89,7 @@ class FluxObject(NamedTuple):
     def shares_objects_with(self, component: Raw) -> bool:
         """Says whether a live Component has one of its objects, or has taken over its release."""
         items = (component.get("status") or {}).get("inventory") or ()
-        keys = {Key(*(item.get(name) or "" for name in Key._fields)) for item in items}
+        keys = set(map(record_key, items))
         if self.kind is KUSTOMIZATION:
             return not keys.isdisjoint(self.inventory or ())
         names = (component["spec"].get(name) or component["metadata"][name] for name in ("namespace", "name"))

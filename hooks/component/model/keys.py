@@ -16,6 +16,11 @@ def component_key_of(component: Raw) -> Key:
     return component_key(component["metadata"]["namespace"], component["metadata"]["name"])
 
 
+def record_key(record: Raw) -> Key:
+    """Returns the key of an entry of `status.inventory` that is not parsed."""
+    return Key(*(record.get(part) or "" for part in Key._fields))
+
+
 def has_valid_name(key: Key) -> bool:
     """Says whether a Component can have this Namespace and this name."""
     return all(map(OBJECT_NAME.fullmatch, (key.namespace, key.name)))

@@ -4,7 +4,7 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig, is_deleting
 from hooks.component.model.component import ready_reason
 from hooks.component.model.dependencies import qualified_source
-from hooks.component.model.keys import component_key, component_key_of, has_valid_name
+from hooks.component.model.keys import component_key, component_key_of, has_valid_name, record_key
 from hooks.component.model.owners import is_root, owner_of
 from hooks.component.model.status import Phase, Reason
 
@@ -45,6 +45,6 @@ def has_written(parent: Raw, child: Key) -> bool:
 def record_of(child: Key, parent: Raw) -> Raw:
     """Returns the child's entry in the inventory, or an empty one."""
     for item in dig(parent, "status", "inventory") or ():
-        if tuple(item.get(part) for part in ("group", "kind", "namespace", "name")) == child:
+        if record_key(item) == child:
             return dict(item)
     return {}

@@ -1,10 +1,10 @@
 """Reads from a Pod why it does not run, and what it needs. No I/O."""
 
 from collections.abc import Iterator
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from hooks.common.kube_types.conditions import conditions_by_type
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dig, list_at
 from hooks.common.text import one_line
 
 PULL_ERRORS = ("ImagePullBackOff", "ErrImagePull", "InvalidImageName", "ErrImageNeverPull")
@@ -66,7 +66,7 @@ def find_problem(pod: Raw) -> PodProblem:
 def without_output(pod: Raw) -> Raw:
     """Removes the termination messages, which can be the end of a log, and so must not reach a status or a chat."""
     for field in ("initContainerStatuses", "containerStatuses"):
-        for container in _list_at(pod, "status", field):
+        for container in list_at(pod, "status", field):
             for state in ("state", "lastState"):
                 (dig(container, state, "terminated") or {}).pop("message", None)
     return pod
@@ -80,12 +80,12 @@ def event_time(event: Raw) -> str:
 
 def _container_statuses(pod: Raw) -> Iterator[tuple[str, Raw]]:
     """Yields the states in the order of the start. A sidecar is killed when the Pod ends, which is no failure."""
-    init_containers = _list_at(pod, "spec", "initContainers")
+    init_containers = list_at(pod, "spec", "initContainers")
     sidecars = {item.get("name") for item in init_containers if item.get("restartPolicy") == "Always"}
-    for item in _list_at(pod, "status", "initContainerStatuses"):
+    for item in list_at(pod, "status", "initContainerStatuses"):
         if not (item.get("name") in sidecars and dig(pod, "status", "phase") in ("Failed", "Succeeded")):
             yield f"The {'sidecar' if item.get('name') in sidecars else 'init container'} {item.get('name')}", item
-    for item in _list_at(pod, "status", "containerStatuses"):
+    for item in list_at(pod, "status", "containerStatuses"):
         yield f"The container {item.get('name')}", item
 
 
@@ -138,21 +138,21 @@ def pvcs(pod: Raw) -> list[tuple[str, str]]:
         f"{dig(pod, 'metadata', 'name')}-{item.get('name')}"
         if item.get("ephemeral")
         else dig(item, "persistentVolumeClaim", "claimName")
-        for item in _list_at(pod, "spec", "volumes")
+        for item in list_at(pod, "spec", "volumes")
     )
     return [("PersistentVolumeClaim", name) for name in names if name]
 
 
 def pull_secrets(pod: Raw) -> list[tuple[str, str]]:
-    return [("Secret", item["name"]) for item in _list_at(pod, "spec", "imagePullSecrets") if item.get("name")]
+    return [("Secret", item["name"]) for item in list_at(pod, "spec", "imagePullSecrets") if item.get("name")]
 
 
 def required_config(pod: Raw) -> list[tuple[str, str]]:
     """Returns the Secrets and ConfigMaps without which its containers cannot start."""
-    volumes = _list_at(pod, "spec", "volumes")
-    refs = [*volumes, *(item for volume in volumes for item in _list_at(volume, "projected", "sources"))]
-    for container in (*_list_at(pod, "spec", "initContainers"), *_list_at(pod, "spec", "containers")):
-        refs += [*_list_at(container, "envFrom"), *(var.get("valueFrom") or {} for var in _list_at(container, "env"))]
+    volumes = list_at(pod, "spec", "volumes")
+    refs = [*volumes, *(item for volume in volumes for item in list_at(volume, "projected", "sources"))]
+    for container in (*list_at(pod, "spec", "initContainers"), *list_at(pod, "spec", "containers")):
+        refs += [*list_at(container, "envFrom"), *(var.get("valueFrom") or {} for var in list_at(container, "env"))]
     return [
         (kind, name)
         for source in refs
@@ -163,7 +163,3 @@ def required_config(pod: Raw) -> list[tuple[str, str]]:
 
 def _condition(pod: Raw, name: str) -> Raw:
     return dict(conditions_by_type(dig(pod, "status", "conditions")).get(name, {}))
-
-
-def _list_at(item: Any, *steps: str) -> list[Raw]:
-    return dig(item, *steps) or []

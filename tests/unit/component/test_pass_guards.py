@@ -9,7 +9,6 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import RequestFailed
 from hooks.component.controllers import operations
 from hooks.component.controllers.desired.rendering import validate_stored
-from hooks.component.controllers.operations import _announce_change
 from hooks.component.controllers.reconcile import apply_component
 from hooks.component.controllers.release import roll_out
 from hooks.component.controllers.stores.releases import Release
@@ -135,6 +134,7 @@ async def test_a_waiting_component_offers_only_what_a_successful_render_lacks(mo
     monkeypatch.setattr(operations, "render_or_ask", returning(rendered))
     owner = component(record(TAKEN, since=None), record(live(PVC, "dropped"), since=None))
     inputs = SimpleNamespace(digest="version")
-    outcome = await _announce_change(owner, failed("waiting"), inputs, Release(), ports.target, ports)
+    runner = operations.Operations(owner, Release(), ports.target, ports)
+    outcome = await runner._announce_change(failed("waiting"), inputs)
     change = outcome.changes.pending_change
     assert (change.dropped, change.added is not None) == (offered, can_render)

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from contextlib import suppress
 
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import RequestFailed, RequestRefused
+from hooks.common.kube_types.results import RequestRefused
 from hooks.component.controllers.deletion.terminating_namespace import namespace_is_terminating
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import Release
@@ -30,8 +30,8 @@ async def run_delete_hooks(component: Component, operation: Operation, rollout: 
     event = HookEvent(event_name, operation.revision, hooks, component.uid, component.timeout)
     try:
         return await rollout.run_hooks(component, event)
-    except RequestFailed as error:
-        if not (error.failure.permanent and hooks):
+    except RequestRefused as error:
+        if not hooks:
             raise
         raise FaultError(refused(error.failure.text)) from None
 
@@ -43,7 +43,8 @@ async def _load_hooks(
     if terminating:
         return _skip_hooks(component, event, terminating, ports)
     try:
-        stored = await _read_stored_hooks(component, operation, ports)
+        release = Release(await ports.releases.get_secret(component))
+        stored = await ports.releases.read_hooks(component, release, operation.storedHooks)
     except RequestRefused as error:
         raise FaultError(refused(f"cannot read the {event} hooks: {error.failure.text}")) from None
     if stored is None and await namespace_is_terminating(component, ports):
@@ -52,11 +53,6 @@ async def _load_hooks(
         secret = find_hooks_secret(component) or release_secret_name(component.name)
         raise FaultError(refused(f"the Secret {secret} with the {event} hooks is missing or changed: restore it"))
     return await _validate_hooks(component, stored, event, rollout)
-
-
-async def _read_stored_hooks(component: Component, operation: Operation, ports: Ports) -> list[Raw] | None:
-    release = Release(await ports.releases.get_secret(component))
-    return await ports.releases.read_hooks(component, release, operation.storedHooks)
 
 
 async def _validate_hooks(

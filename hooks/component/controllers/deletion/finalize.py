@@ -6,9 +6,8 @@ from dataclasses import replace
 from http import HTTPStatus
 
 from hooks.common.advice import Message
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, RequestRefused
+from hooks.common.kube_types.results import KubeFailure, RequestRefused
 from hooks.common.text import list_first
-from hooks.component.clusters.remotes import no_slot_failure
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.deletion.confirmation import await_confirmation
 from hooks.component.controllers.deletion.delete_hooks import run_delete_hooks
@@ -16,6 +15,7 @@ from hooks.component.controllers.deletion.remaining_volumes import leaves_volume
 from hooks.component.controllers.deletion.terminating_namespace import namespace_is_terminating, release_finalizers
 from hooks.component.controllers.handover.offers import check_handed_over
 from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.slots import run_in_cluster
 from hooks.component.controllers.stores.cascade import Propagation
 from hooks.component.engine.act.deletion_checks import find_foreign_instance
 from hooks.component.engine.act.rollout import Rollout
@@ -32,13 +32,11 @@ from hooks.component.engine.report.outcome import (
     RETRY_DELAY,
     Outcome,
     StatusChanges,
-    check_cluster_change,
     delete_hook_outcome,
     deletion_blocked,
     deletion_outcome,
     deletion_pending,
     failed,
-    fault_result,
 )
 from hooks.component.model import remedies
 from hooks.component.model.component import Component
@@ -58,8 +56,8 @@ async def delete_component(component: Component, ports: Ports) -> Outcome:
     if reads_lease := has_delete_hooks or any(item.deletePolicy is not DeletePolicy.ORPHAN for item in records):
         try:
             propagation = await ports.cascade.read_propagation(component)
-        except RequestFailed as error:
-            return await _handle_failure(error.failure, component, ports)
+        except RequestRefused as error:
+            return await _handle_refusal(error.failure, component, ports)
         if propagation is Propagation.ORPHAN:  # stored first: the Lease can vanish with its Namespace
             changes = StatusChanges(
                 inventory=_with_orphan_policy(inventory),
@@ -136,34 +134,18 @@ async def delete_inventory(component: Component, propagation: Propagation, ports
         if await ports.clusters.is_gone(component):
             return DELETED
         return deletion_pending(sentences(error.fault.message, _abandon_advice(component)), RETRY_DELAY)
-    unless_started = None if started else propagation
-    return check_cluster_change(component, target.location) or await _delete_in_cluster(
-        target, component, unless_started, ports
-    )
+    stages = _run_stages(component, None if started else propagation, target, ports)
+    try:
+        return await run_in_cluster(stages, component, target, ports)
+    except RequestRefused as error:
+        return await _handle_refusal(error.failure, component, ports)
 
 
-async def _delete_in_cluster(
-    target: TargetCluster, component: Component, propagation: Propagation | None, ports: Ports
-) -> Outcome:
-    async with ports.clusters.slot(component, target) as has_slot:
-        if not has_slot:
-            raise RequestFailed(no_slot_failure(target.location.server))
-        try:
-            return await target.run(_run_stages(component, propagation, target, ports))
-        except FaultError as error:
-            return fault_result(error.fault)
-        except RequestFailed as error:
-            failure = error.failure
-    return await _handle_failure(failure, component, ports)
-
-
-async def _handle_failure(failure: KubeFailure, component: Component, ports: Ports) -> Outcome:
+async def _handle_refusal(failure: KubeFailure, component: Component, ports: Ports) -> Outcome:
     """Ends the deletion despite a refusal if all dependents are in the Component's own terminating Namespace.
 
     Kubernetes deletes them anyway, and has already deleted the permissions that this pass lacks.
     """
-    if not failure.permanent:
-        raise RequestFailed(failure)
     namespace, remote = component.namespace, (component.raw.get("spec") or {}).get("kubeConfig")
     records = (*component.status.inventory, *component.hooks)
     all_inside = not remote and all(item.namespace == namespace for item in records)

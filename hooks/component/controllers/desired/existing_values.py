@@ -13,8 +13,8 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.fields.ignored_fields import with_live_values
 from hooks.component.engine.decide.fields.managed_fields import HELM_MANAGERS
-from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.kinds import read_owner
+from hooks.component.engine.observe.live import get_objects
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.annotations import applied_digest
 from hooks.component.model.component import Component
@@ -91,8 +91,7 @@ async def read_existing_values(
         if not dependents:
             return None
     live = await _read_live(component, desired, dependents.values(), client, ports)
-    digest = component.status.release.target if component.status.release else None
-    manifests = await ports.releases.read_manifests(component, release, digest)
+    manifests = await ports.releases.read_target(component, release)
     spelling = NamespaceSpelling(desired.rendered.objects, desired.namespace)
     calls = spelling.of_calls(release.private.calls)
     names |= _holders_of(calls)
@@ -137,10 +136,7 @@ async def _read_live(
 ) -> dict[Key, Raw]:
     """Objects of other owners are no concern until they are recorded, because nothing is written before that."""
     owner = await read_owner(component, ports.kube)
-    resources = await client.resources()
-    served = ((obj.key, resources.find_any_version(*obj.key[:2], obj.version)) for obj in dependents)
-    reads = (client.get(kind, key.namespace, key.name) for key, kind in served if kind)
-    found = {Key.of(obj): obj for obj in await run_concurrently(reads) if obj}
+    found = await get_objects(dependents, client)
     recorded = {item.key for item in component.status.inventory}
 
     def is_own(key: Key, obj: Raw) -> bool:

@@ -50,20 +50,22 @@ async def render_desired(
 
     With `compared_as`, the templates see that operation. Such a result is only for a comparison, and is never applied.
     """
-    result = await _render_checked(_Renders(component, inputs, release, target, ports, compared_as), component)
+    result = await render_or_ask(component, inputs, release, target, ports, compared_as)
     if isinstance(result, Question):
         raise FaultError(result.fault)
     return result
 
 
 async def render_or_ask(
-    component: Component, inputs: Inputs, release: Release, target: TargetCluster, ports: Ports
+    component: Component,
+    inputs: Inputs,
+    release: Release,
+    target: TargetCluster,
+    ports: Ports,
+    compared_as: Operation | None = None,
 ) -> Desired | Question:
     """Works like `render_desired`, but returns a question about passwords instead of raising it."""
-    return await _render_checked(_Renders(component, inputs, release, target, ports), component)
-
-
-async def _render_checked(renders: _Renders, component: Component) -> Desired | Question:
+    renders = _Renders(component, inputs, release, target, ports, compared_as)
     try:
         desired = await keep_earlier_decryption(component, renders.render_operation)
         desired = await renders.render_as_successor(desired)
@@ -78,7 +80,7 @@ async def _render_checked(renders: _Renders, component: Component) -> Desired | 
         await renders.check_text(desired._replace(objects=dict(result.objects)))  # no answer would help
         return result
     await renders.check_text(result)  # the kept values decide whether an object changes
-    await renders.check_ciphertext(result)
+    await check_ciphertext(component, result, target.client)
     return renders.with_result(result)._replace(seed_fingerprint=renders.seed.fingerprint)
 
 
@@ -92,7 +94,7 @@ class _Renders:
         release: Release,
         target: TargetCluster,
         ports: Ports,
-        compared_as: Operation | None = None,
+        compared_as: Operation | None,
     ) -> None:
         self._component = component
         self._inputs = inputs
@@ -267,9 +269,6 @@ class _Renders:
 
     async def check_text(self, desired: Desired) -> None:
         await check_text(self._component, desired, self._release, self._target.client, self._ports)
-
-    async def check_ciphertext(self, desired: Desired) -> None:
-        await check_ciphertext(self._component, desired, self._target.client)
 
     def _find_waiver(self) -> Reason | None:
         status = self._component.status

@@ -10,7 +10,7 @@ from typing import NamedTuple, Self
 from hooks.common.advice import Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestRefused
 from hooks.common.text import MAX_LISTED, one_line
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.inputs import Inputs
@@ -265,9 +265,7 @@ class Gatekeeper:
         manifests = await desired.prepare_stored()
         try:
             secret, digest = await self._ports.history.write_gated(self._component, manifests, origin.values)
-        except (FaultError, RequestFailed) as error:
-            if isinstance(error, RequestFailed) and not error.failure.permanent:
-                raise
+        except (FaultError, RequestRefused) as error:
             return release.model_copy(update={"message": one_line(str(error), MAX_TEXT_LENGTH)})
         return release.model_copy(update={"secret": secret, "digest": digest, "chart": origin.chart})
 

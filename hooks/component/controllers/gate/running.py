@@ -7,7 +7,7 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.release import roll_out
 from hooks.component.controllers.rollback.history import record_revision
 from hooks.component.controllers.rollback.remediation import remediate
-from hooks.component.controllers.rollback.roll_back import apply_rollback
+from hooks.component.controllers.rollback.roll_back import RollbackRunner
 from hooks.component.controllers.rollback.summary import Origin
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.gate.passing import running_operation
@@ -73,9 +73,7 @@ class RunningRelease:
         return found[0] if found else None
 
     async def _read_applied(self) -> StoredManifests | None:
-        stored = self._component.status.release
-        digest = stored.target if stored else None
-        return await self._ports.releases.read_manifests(self._component, self._release, digest)
+        return await self._ports.releases.read_target(self._component, self._release)
 
     async def _read_complete(self, operation: Operation) -> StoredManifests | None:
         """The release Secret has no Helm hooks, so it can only finish an operation that has none."""
@@ -109,7 +107,7 @@ class RunningRelease:
     async def _continue_rollback(self, operation: Operation) -> Outcome:
         """The rollback has been undone or superseded, and lasts only until the waiting release begins."""
         component = self._component
-        outcome = await apply_rollback(component, operation, None, self._release, self._target, self._ports)
+        outcome = await RollbackRunner(component, self._release, self._target, self._ports).apply(operation, None)
         handled = StatusChanges(handled_rollback=component.annotations.get(ROLLBACK, ""))
         return outcome.without_advice(remedies.UNDO_ROLLBACK, remedies.RETRY_UPGRADE).merge(handled)
 

@@ -37,9 +37,11 @@ from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Phase, Reason, State
 
 
-def allows_other_namespaces(ports: Ports) -> bool:
-    """Says whether objects may pass between Namespaces. Each Component then learns of the other, and can delay it."""
-    return ports.options().cross_namespace_dependencies
+async def read_peer(component: Component, name: Key, ports: Ports) -> Raw | None:
+    """Reads another Component if objects may pass between them. Each then learns of the other, and can delay it."""
+    if name.namespace != component.namespace and not ports.options().cross_namespace_dependencies:
+        return None
+    return await ports.kube.get_shared(COMPONENT.plural, name.namespace, name.name)
 
 
 class OfferReader:
@@ -89,9 +91,7 @@ class OfferReader:
         return Giver(giver, ancestors)
 
     async def _read_component(self, name: Key) -> Component | None:
-        if name.namespace != self._taker.namespace and not allows_other_namespaces(self._ports):
-            return None
-        found = await self._ports.kube.get_shared(COMPONENT.plural, name.namespace, name.name)
+        found = await read_peer(self._taker, name, self._ports)
         return next(iter(_readable([found])), None)
 
     async def wake_givers(self) -> None:

@@ -5,7 +5,7 @@ from itertools import starmap
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.controllers.handover.offers import allows_other_namespaces
+from hooks.component.controllers.handover.offers import read_peer
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.handover.progress import needed_objects, recorded_objects, unwritten_entries
 from hooks.component.engine.decide.handover.takers import Takers, find_claims, find_peers, has_unwritten_child
@@ -14,7 +14,6 @@ from hooks.component.model.dependencies import qualified_source
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.keys import component_key_of
 from hooks.component.model.kinds import COMPONENT_KIND, SECRET
-from hooks.component.model.resources import COMPONENT
 from hooks.component.render.manifest_search import find_manifests, normal_folder, read_documents
 from hooks.component.sources.source import FetchedSource
 
@@ -43,7 +42,8 @@ class TakerReader:
 
     async def _read(self, dropped: Mapping[Key, Raw]) -> Takers:
         artifact = self._source.status.artifact
-        components = await self._list_components()
+        search = self._ports.search
+        components = await search.list_scope(search.dependency_scope(self._giver.namespace))
         peers = find_peers(self._giver.raw, components, artifact.digest if artifact else None)
         passwords = frozenset(key for key in dropped if _may_be_password(key, self._giver.raw))
         takers = Takers({}, tuple(map(component_key_of, peers.reading)), peers.has_other_sources, passwords=passwords)
@@ -68,12 +68,6 @@ class TakerReader:
             claims[key] = f"until {component_key_of(peer)} has taken {'it' if part == key else part} over"
         return takers._replace(claims=claims, possible=possible, passwords=passwords)
 
-    async def _list_components(self) -> list[Raw]:
-        kube, plural = self._ports.kube, COMPONENT.plural
-        if allows_other_namespaces(self._ports):
-            return await kube.list_objects(plural, "")
-        return await kube.list_in_namespace(plural, self._giver.namespace, "")
-
     async def _read_contents(self, key: Key, live: Raw) -> dict[Key, Raw]:
         """Returns the key, and for a child Component those of all objects below it, each with its Component."""
         contents, pending = {key: self._giver.raw}, [live] if key[:2] == COMPONENT_KIND else []
@@ -81,7 +75,7 @@ class TakerReader:
             holder = pending.pop()
             for part in recorded_objects(holder) - contents.keys():
                 contents[part] = holder
-                if part[:2] == COMPONENT_KIND and (child := await self._get(part)):
+                if part[:2] == COMPONENT_KIND and (child := await read_peer(self._giver, part, self._ports)):
                     pending.append(child)
         return contents
 
@@ -96,14 +90,10 @@ class TakerReader:
         documents = read_documents(files, folder, used_folders, adds_unused=has_unwritten_child(peer))
         found = find_manifests((part for parts in contents.values() for part in parts), documents)
         if found:
-            own = {(key.kind, key.name) for key in needed_objects(await self._get(component_key_of(peer)) or {})}
+            live = await read_peer(self._giver, component_key_of(peer), self._ports)
+            own = {(key.kind, key.name) for key in needed_objects(live or {})}
             found = {key for key in found if (key.kind, key.name) not in own}
         return [key for key, parts in contents.items() if not found.isdisjoint(parts)]
-
-    async def _get(self, name: Key) -> Raw | None:
-        if name.namespace != self._giver.namespace and not allows_other_namespaces(self._ports):
-            return None
-        return await self._ports.kube.get_shared(COMPONENT.plural, name.namespace, name.name)
 
 
 def _describe_wait(peer: Raw) -> str:

@@ -32,8 +32,7 @@ async def with_older_keys(
     rollback = operation.rollback
     if rollback is None or rollback.olderKeys is not None or operation.stage is not OperationStage.PRE_HOOKS:
         return operation
-    target = component.status.release.target if component.status.release else None
-    applied = await ports.releases.read_manifests(component, release, target)
+    applied = await ports.releases.read_target(component, release)
     if applied is None:
         return operation
     newer = await keep_passwords(component, applied, release, ports)

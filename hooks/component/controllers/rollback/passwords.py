@@ -25,8 +25,7 @@ async def keep_passwords(
         values = None
     if values == {}:
         return stored
-    target = component.status.release.target if component.status.release else None
-    applied = await ports.releases.read_manifests(component, release, target) or stored
+    applied = await ports.releases.read_target(component, release) or stored
 
     def update() -> StoredManifests:
         current = dict(applied.passwords or {}) if values is None else select_passwords(values, applied.objects)

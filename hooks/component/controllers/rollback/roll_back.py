@@ -5,9 +5,10 @@ The current source is rendered only to see whether a change ends the rollback.
 """
 
 from contextlib import suppress
+from typing import NamedTuple
 
 from hooks.common.advice import Message
-from hooks.common.kube_types.results import KubeFailure, RequestFailed
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.ciphertext import check_ciphertext
 from hooks.component.controllers.desired.inputs import Inputs
@@ -41,13 +42,13 @@ from hooks.component.engine.decide.rollback.history import (
 from hooks.component.engine.report.outcome import AT_ONCE, Outcome, StatusChanges, failed, fault_result, retry_soon
 from hooks.component.model import remedies
 from hooks.component.model.component import Component, ready_reason
-from hooks.component.model.faults import Fault, FaultError, refused
+from hooks.component.model.faults import FaultError, refused
 from hooks.component.model.messages import describe_rolling_back, explain, sentences
 from hooks.component.model.revisions import find_revision
 from hooks.component.model.status import Operation, OperationStage, Reason, State
 from hooks.component.stored.manifests import StoredManifests
 
-FetchResult = Inputs | Fault | KubeFailure
+FetchResult = Inputs | FaultError | RequestFailed
 """A rollback continues if the source fails, and only reports that failure."""
 
 
@@ -56,118 +57,164 @@ def wants_rollback(component: Component) -> bool:
     return bool((operation and operation.rollback) or pending_rollback(component))
 
 
-async def continue_rollback(
-    component: Component, inputs: FetchResult, release: Release, target: TargetCluster, ports: Ports
-) -> Outcome | None:
-    """Begins or continues a rollback. Returns None if a change that can be rendered has ended it."""
-    operation, request = component.status.operation, pending_rollback(component)
-    assert operation is not None, "`wants_rollback` has checked that"
-    source = await _render_source(component, operation, inputs, release, target, ports)
-    rendered = source if isinstance(source, Desired) else None
-    if request:
-        rejected = None if _has_waiting_release(component) else rendered  # a waiting release may be the fix
-        started = await _start_rollback(component, operation, request, rejected, release, ports)
-        rollback = started.changes.operation
-        rejects_nothing = rollback is not None and not _compares_manifests(rollback)
-        if rejects_nothing and isinstance(inputs, Inputs) and isinstance(source, KubeFailure):
-            raise RequestFailed(source)  # the next render would end this rollback and apply the source
-        return started
-    operation = with_recovery_noted(with_skipped_hooks(operation, component), component)
-    if rendered:
-        digests = _digest_render(rendered)
-        is_changed = is_superseded(operation, component, rendered.rendered.inputs, digests)
-        if is_changed and not await _is_only_rotated(component, operation, inputs, release, target, ports):
+class RollbackRunner(NamedTuple):
+    component: Component
+    release: Release
+    target: TargetCluster
+    ports: Ports
+
+    async def run(self, inputs: FetchResult) -> Outcome | None:
+        """Begins or continues a rollback. Returns None if a change that can be rendered has ended it."""
+        component = self.component
+        operation, request = component.status.operation, pending_rollback(component)
+        assert operation is not None, "`wants_rollback` has checked that"
+        source = await self._render_source(operation, inputs)
+        rendered = source if isinstance(source, Desired) else None
+        if request:
+            rejected = None if _has_waiting_release(component) else rendered  # a waiting release may be the fix
+            started = await self._start(operation, request, rejected)
+            rollback = started.changes.operation
+            rejects_nothing = rollback is not None and not _compares_manifests(rollback)
+            if rejects_nothing and isinstance(inputs, Inputs) and isinstance(source, RequestFailed):
+                raise source  # the next render would end this rollback and apply the source
+            return started
+        operation = with_recovery_noted(with_skipped_hooks(operation, component), component)
+        if rendered:
+            digests = _digest_render(rendered)
+            is_changed = is_superseded(operation, component, rendered.rendered.inputs, digests)
+            if is_changed and not await self._is_only_rotated(operation, inputs):
+                return None
+            operation = with_rejected(_with_inputs(operation, rendered, component), digests)
+        outcome = await self.apply(operation, rendered)
+        if component.status.gate and _has_waiting_release(component):
+            outcome = outcome.merge(StatusChanges(gate=without_waiting(component.status.gate)))
+        is_finished = outcome.reason is Reason.ROLLED_BACK
+        if isinstance(source, FaultError | RequestFailed):
+            problem = source.fault.message if isinstance(source, FaultError) else Message(str(source))
+            note = describe_unusable_source(problem)
+            return (retry_soon(outcome) if is_finished else outcome).with_sentences(after=note)
+        was_finished = ready_reason(component.raw) in (Reason.ROLLED_BACK, Reason.TIMEOUT)
+        if is_finished and not was_finished and _compares_manifests(operation):
+            return outcome.merge(AT_ONCE)  # the rollback may have changed what the templates look up
+        return outcome
+
+    async def apply(self, operation: Operation, rendered: Desired | None) -> Outcome:
+        """Applies the revision of a rollback. `rendered` is the source, if this pass has rendered it."""
+        try:
+            outcome = await self._apply_revision(operation, rendered)
+        except FaultError as error:
+            outcome = fault_result(error.fault)
+        return with_rollback_status(outcome, outcome.changes.operation or operation, self.component)
+
+    async def _is_only_rotated(self, operation: Operation, inputs: FetchResult) -> bool:
+        """Says whether a requested rollback would hold without the new passwords, which a tool may have rotated.
+
+        After a failed upgrade, a new password may be the fix, so it ends an automatic rollback.
+        """
+        if operation.rollback is None or operation.rollback.is_automatic or not isinstance(inputs, Inputs):
+            return False
+        earlier = await with_applied_passwords(self.component, inputs, self.release, self.ports)
+        if earlier is None:
+            return False
+        compared_as = comparison_operation(operation) if _compares_manifests(operation) else None
+        try:
+            result = await render_desired(self.component, earlier, self.release, self.target, self.ports, compared_as)
+        except FaultError:
+            return False
+        return not is_superseded(operation, self.component, result.rendered.inputs, _digest_render(result))
+
+    async def _render_source(
+        self, operation: Operation, inputs: FetchResult
+    ) -> Desired | FaultError | RequestFailed | None:
+        """Renders the source to see whether the rollback still holds. Returns None if there is nothing new to know.
+
+        A finished rollback also renders an unchanged source, so that its digest of the rejected manifests follows the
+        results of lookups. Otherwise any commit after a changed lookup would look like a fix.
+        """
+        if not isinstance(inputs, Inputs):
+            return inputs
+        compares = _compares_manifests(operation) or bool(pending_rollback(self.component))
+        has_changed = operation.processingDigest != inputs.digest
+        if not (has_changed or (compares and operation.stage is OperationStage.DONE)):
             return None
-        operation = with_rejected(_with_inputs(operation, rendered, component), digests)
-    outcome = await apply_rollback(component, operation, rendered, release, target, ports)
-    if component.status.gate and _has_waiting_release(component):
-        outcome = outcome.merge(StatusChanges(gate=without_waiting(component.status.gate)))
-    is_finished = outcome.reason is Reason.ROLLED_BACK
-    if isinstance(source, Fault | KubeFailure):
-        problem = source.message if isinstance(source, Fault) else Message(source.text)
-        note = describe_unusable_source(problem)
-        return (retry_soon(outcome) if is_finished else outcome).with_sentences(after=note)
-    was_finished = ready_reason(component.raw) in (Reason.ROLLED_BACK, Reason.TIMEOUT)
-    if is_finished and not was_finished and _compares_manifests(operation):
-        return outcome.merge(AT_ONCE)  # the rollback may have changed what the templates look up
-    return outcome
+        compared_as = comparison_operation(operation) if compares else None
+        try:
+            return await render_desired(self.component, inputs, self.release, self.target, self.ports, compared_as)
+        except (FaultError, RequestFailed) as error:
+            return error if has_changed else None
 
+    async def _start(self, last: Operation, request: str, rendered: Desired | None) -> Outcome:
+        """Starts a requested rollback. It rejects what the source renders, or else what was applied last."""
+        history = self.component.status.history
+        entry = requested_revision(request, history)
+        cancel = self.component.advisor.for_component(remedies.CANCEL_ROLLBACK)
+        if isinstance(entry, str):
+            return failed(explain(entry, cancel))
+        try:
+            stored = await self.ports.history.read(self.component, entry)
+        except FaultError as error:
+            return failed(explain(error.fault.text, cancel))
+        operation = rollback_operation(entry, last, self.component)
+        rejected: ManifestDigests | None
+        if rendered:
+            operation = _with_inputs(operation, rendered, self.component)
+            rejected = _digest_render(rendered)
+        else:
+            rejected = await self._digest_last_operation(last)
+        if rejected == _digest_stored(stored):  # the source is already reverted, so there is nothing to keep away
+            operation = without_rejected(operation)
+            if not rendered:  # the last inputs that worked will be a change when they return
+                operation = operation.model_copy(update={"digest": None, "processingDigest": None})
+        changes = StatusChanges(
+            operation=with_rejected(operation, rejected),
+            history=(*(other for other in history if other is not entry), entry),  # where a failed upgrade goes back to
+            handled_rollback=request,
+        )
+        message = Message(describe_rolling_back(entry.revision, is_requested=True))
+        return Outcome(State.PROCESSING, Reason.ROLLING_BACK, message, AT_ONCE, changes)
 
-async def apply_rollback(
-    component: Component,
-    operation: Operation,
-    rendered: Desired | None,
-    release: Release,
-    target: TargetCluster,
-    ports: Ports,
-) -> Outcome:
-    """Applies the revision of a rollback. `rendered` is the source, if this pass has rendered it."""
-    try:
-        outcome = await _apply_revision(component, operation, rendered, release, target, ports)
-    except FaultError as error:
-        outcome = fault_result(error.fault)
-    return with_rollback_status(outcome, outcome.changes.operation or operation, component)
+    async def _digest_last_operation(self, last: Operation) -> ManifestDigests | None:
+        """Identifies the rejected manifests without the source. Only the history has the Helm hooks of a revision."""
+        if last.rollback:
+            return (
+                ManifestDigests(last.rollback.rejected, last.rollback.rejectedHooks) if last.rollback.rejected else None
+            )
+        if entry := find_revision(self.component.status.history, last.revision):
+            with suppress(FaultError):
+                return _digest_stored(await self.ports.history.read(self.component, entry))
+        applied = await self.ports.releases.read_target(self.component, self.release)
+        return _digest_stored(applied)._replace(hooks=None) if applied else None
+
+    async def _apply_revision(self, operation: Operation, rendered: Desired | None) -> Outcome:
+        component, release, target, ports = self
+        rollback = operation.rollback
+        assert rollback is not None, "without a request, `wants_rollback` has checked that"
+        entry = find_revision(component.status.history, rollback.to)
+        if entry is None:
+            text = (
+                f"revision {rollback.to} is no longer in status.history, as after a restore without its Secret. "
+                "The source is not applied, because it was rolled back: revert or correct it"
+            )
+            raise FaultError(refused(text))
+        stored = await ports.history.read(component, entry)
+        updated = await keep_passwords(component, stored, release, ports)
+        desired = await validate_stored(component, operation, updated, release.private, target)
+        await check_ciphertext(component, desired, target.client)
+        in_source = rendered.objects if rendered else None
+        operation = with_removed(operation, desired.objects.values(), in_source, component.status.inventory)
+        operation = await with_older_keys(operation, component, updated, release, ports)
+        outcome = await roll_out(component, desired._replace(operation=operation), release, target, ports)
+        older = await describe_older_keys(operation, updated, target)
+        kept = sentences(describe_kept_passwords(stored, updated), older)
+        return outcome._replace(kept_data=sentences(kept, outcome.kept_data)).with_sentences(after=kept)
 
 
 def _has_waiting_release(component: Component) -> bool:
     return component.status.gate is not None and component.status.gate.waiting is not None
 
 
-async def _is_only_rotated(
-    component: Component,
-    operation: Operation,
-    inputs: FetchResult,
-    release: Release,
-    target: TargetCluster,
-    ports: Ports,
-) -> bool:
-    """Says whether a requested rollback would hold without the new passwords, which a tool may have rotated.
-
-    After a failed upgrade, a new password may be the fix, so it ends an automatic rollback.
-    """
-    if operation.rollback is None or operation.rollback.is_automatic or not isinstance(inputs, Inputs):
-        return False
-    earlier = await with_applied_passwords(component, inputs, release, ports)
-    if earlier is None:
-        return False
-    compared_as = comparison_operation(operation) if _compares_manifests(operation) else None
-    try:
-        result = await render_desired(component, earlier, release, target, ports, compared_as)
-    except FaultError:
-        return False
-    return not is_superseded(operation, component, result.rendered.inputs, _digest_render(result))
-
-
 def _compares_manifests(operation: Operation) -> bool:
     return operation.rollback is not None and operation.rollback.rejectedRevision is not None
-
-
-async def _render_source(
-    component: Component,
-    operation: Operation,
-    inputs: FetchResult,
-    release: Release,
-    target: TargetCluster,
-    ports: Ports,
-) -> Desired | Fault | KubeFailure | None:
-    """Renders the source to see whether the rollback still holds. Returns None if there is nothing new to know.
-
-    A finished rollback also renders an unchanged source, so that its digest of the rejected manifests follows the
-    results of lookups. Otherwise any commit after a changed lookup would look like a fix.
-    """
-    if not isinstance(inputs, Inputs):
-        return inputs
-    compares = _compares_manifests(operation) or bool(pending_rollback(component))
-    has_changed = operation.processingDigest != inputs.digest
-    if not (has_changed or (compares and operation.stage is OperationStage.DONE)):
-        return None
-    compared_as = comparison_operation(operation) if compares else None
-    try:
-        return await render_desired(component, inputs, release, target, ports, compared_as)
-    except FaultError as error:
-        return error.fault if has_changed else None
-    except RequestFailed as error:
-        return error.failure if has_changed else None
 
 
 def _digest_render(desired: Desired) -> ManifestDigests:
@@ -182,80 +229,3 @@ def _with_inputs(operation: Operation, rendered: Desired, component: Component) 
     """Records the digest of the values and files, to notice their next change."""
     digests = {"digest": rendered.rendered.inputs, "processingDigest": component.status.processingDigest}
     return operation.model_copy(update=digests)
-
-
-async def _start_rollback(
-    component: Component, last: Operation, request: str, rendered: Desired | None, release: Release, ports: Ports
-) -> Outcome:
-    """Starts a requested rollback. It rejects what the source renders, or else what the last operation has applied."""
-    history = component.status.history
-    entry = requested_revision(request, history)
-    cancel = component.advisor.for_component(remedies.CANCEL_ROLLBACK)
-    if isinstance(entry, str):
-        return failed(explain(entry, cancel))
-    try:
-        stored = await ports.history.read(component, entry)
-    except FaultError as error:
-        return failed(explain(error.fault.text, cancel))
-    operation = rollback_operation(entry, last, component)
-    rejected: ManifestDigests | None
-    if rendered:
-        operation = _with_inputs(operation, rendered, component)
-        rejected = _digest_render(rendered)
-    else:
-        rejected = await _digest_last_operation(component, last, release, ports)
-    if rejected == _digest_stored(stored):  # the source is already reverted, so there is nothing to keep away
-        operation = without_rejected(operation)
-        if not rendered:  # the last inputs that worked will be a change when they return
-            operation = operation.model_copy(update={"digest": None, "processingDigest": None})
-    changes = StatusChanges(
-        operation=with_rejected(operation, rejected),
-        history=(*(other for other in history if other is not entry), entry),  # where a failed upgrade goes back to
-        handled_rollback=request,
-    )
-    message = Message(describe_rolling_back(entry.revision, is_requested=True))
-    return Outcome(State.PROCESSING, Reason.ROLLING_BACK, message, AT_ONCE, changes)
-
-
-async def _digest_last_operation(
-    component: Component, last: Operation, release: Release, ports: Ports
-) -> ManifestDigests | None:
-    """Identifies the rejected manifests without the source. Only the history has the Helm hooks of a revision."""
-    if last.rollback:
-        return ManifestDigests(last.rollback.rejected, last.rollback.rejectedHooks) if last.rollback.rejected else None
-    if entry := find_revision(component.status.history, last.revision):
-        with suppress(FaultError):
-            return _digest_stored(await ports.history.read(component, entry))
-    target_digest = component.status.release.target if component.status.release else None
-    applied = await ports.releases.read_manifests(component, release, target_digest)
-    return _digest_stored(applied)._replace(hooks=None) if applied else None
-
-
-async def _apply_revision(
-    component: Component,
-    operation: Operation,
-    rendered: Desired | None,
-    release: Release,
-    target: TargetCluster,
-    ports: Ports,
-) -> Outcome:
-    rollback = operation.rollback
-    assert rollback is not None, "without a request, `wants_rollback` has checked that"
-    entry = find_revision(component.status.history, rollback.to)
-    if entry is None:
-        text = (
-            f"revision {rollback.to} is no longer in status.history, as after a restore without its Secret. The source "
-            "is not applied, because it was rolled back: revert or correct it"
-        )
-        raise FaultError(refused(text))
-    stored = await ports.history.read(component, entry)
-    updated = await keep_passwords(component, stored, release, ports)
-    desired = await validate_stored(component, operation, updated, release.private, target)
-    await check_ciphertext(component, desired, target.client)
-    in_source = rendered.objects if rendered else None
-    operation = with_removed(operation, desired.objects.values(), in_source, component.status.inventory)
-    operation = await with_older_keys(operation, component, updated, release, ports)
-    outcome = await roll_out(component, desired._replace(operation=operation), release, target, ports)
-    older = await describe_older_keys(operation, updated, target)
-    kept = sentences(describe_kept_passwords(stored, updated), older)
-    return outcome._replace(kept_data=sentences(kept, outcome.kept_data)).with_sentences(after=kept)

@@ -97,6 +97,11 @@ class ReleaseStore(NamedTuple):
             packed = await self._unseal(component, packed.removeprefix(SEALED_PREFIX))
         return await asyncio.to_thread(unpack_manifests, packed, component.redactor) if packed else None
 
+    async def read_target(self, component: Component, release: Release) -> StoredManifests | None:
+        """Returns the manifests that were applied last, also if their operation has not finished."""
+        stored = component.status.release
+        return await self.read_manifests(component, release, stored.target if stored else None)
+
     async def read_hooks(self, component: Component, release: Release, digest: str | None) -> list[Raw] | None:
         """Returns the Helm hooks with a digest from the status, or None if they are missing or were changed."""
         packed = read_by_digest(release.secret, digest)

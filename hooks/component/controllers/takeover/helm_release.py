@@ -25,7 +25,7 @@ from hooks.common.parsing.documents import find_objects
 from hooks.common.times import parse_time
 from hooks.component.controllers.takeover.chart_comparison import is_same_chart, version_with_digest
 from hooks.component.engine.decide.fields.managed_fields import RELEASE_NAME
-from hooks.component.engine.observe.concurrency import run_concurrently
+from hooks.component.engine.observe.live import get_objects
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.model.annotations import own_delete_policy
@@ -34,7 +34,7 @@ from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.names import HOOK
 from hooks.component.model.owners import OwnerId, owner_of
-from hooks.component.model.resources import WORKLOADS
+from hooks.component.model.resources import WORKLOAD_KINDS
 from hooks.component.model.status import Operation, OperationStage, OperationType, Takeover
 from hooks.component.render.job import values_digest
 from hooks.component.sources.secrets import SECRET
@@ -167,24 +167,16 @@ async def is_installed(dependents: Iterable[Dependent], name: str, owner: OwnerI
 
     A restore may bring back only Secrets and cloud objects. So it counts only with a workload, if the chart has one.
     """
-    workloads = {(kind.group, kind.kind) for kind in WORKLOADS}
     applied = (obj for obj in dependents if not obj.unmanaged and not default_kinds()[obj.key[:2]].data)
     candidates = [obj for obj in applied if own_delete_policy(obj.body) is None]
-    running = {obj.key for obj in candidates if obj.key[:2] in workloads and not obj.tracks_result}
+    running = {obj.key for obj in candidates if obj.key[:2] in WORKLOAD_KINDS and not obj.tracks_result}
     samples = sorted(candidates, key=lambda obj: obj.key not in running)[:SAMPLE_SIZE]
     found = {}
     with suppress(RequestRefused):
-        found = await _read_live(samples, client)
+        found = await get_objects(samples, client)
     present = [live for live in found.values() if not is_deleting(live) and HOOK not in annotations_of(live)]
     own_name = owner.text.partition("/")[2]  # after a restore, the objects have the ID of the old cluster
     own = {Key.of(obj) for obj in present if owner_of(obj).partition("/")[2] == own_name}
     return bool(own & running if running else own) or any(
         annotations_of(obj).get(RELEASE_NAME) == name for obj in present
     )
-
-
-async def _read_live(dependents: Iterable[Dependent], client: ClusterClient) -> dict[Key, Raw]:
-    resources = await client.resources()
-    served = ((resources.find_any_version(*obj.key[:2], obj.version), obj.key) for obj in dependents)
-    found = await run_concurrently(client.get(kind, key.namespace, key.name) for kind, key in served if kind)
-    return {Key.of(live): live for live in found if live}

@@ -19,28 +19,25 @@ from hooks.component.sources import flux
 _FLUX_KINDS = {(flux.GROUP, kind.name): kind for kind in flux.KINDS}
 
 
-class WakeWebhook:
-    def __init__(self, ports: Ports) -> None:
-        self._ports = ports
+async def wake(ports: Ports, call: DecoratorCall) -> DecoratorReply | RetryLater:
+    """Returns a 429 after any failure. After other errors, Metacontroller writes an Event on the user's object."""
+    if ports.options().mode == "observe":
+        return DecoratorReply(resyncAfterSeconds=MAX_RETRY_AFTER)
+    try:
+        delay = await _dispatch(call.object, ports)
+    except RequestFailed as error:
+        return RetryLater(ceil(retry_delay(error.failure)), error.failure.text)
+    return DecoratorReply(resyncAfterSeconds=delay or 0)
 
-    async def handle(self, call: DecoratorCall) -> DecoratorReply | RetryLater:
-        """Returns a 429 after any failure. After other errors, Metacontroller writes an Event on the user's object."""
-        if self._ports.options().mode == "observe":
-            return DecoratorReply(resyncAfterSeconds=MAX_RETRY_AFTER)
-        try:
-            delay = await self._dispatch(call.object)
-        except RequestFailed as error:
-            return RetryLater(ceil(retry_delay(error.failure)), error.failure.text)
-        return DecoratorReply(resyncAfterSeconds=delay or 0)
 
-    async def _dispatch(self, live: Raw) -> float | None:
-        ports, kind = self._ports, Key.of(live)[:2]
-        if kind in WORKLOAD_KINDS:
-            return await on_workload(live, ports)
-        if kind == (LEASES.group, LEASES.kind):
-            await on_lease(live, ports)
-        elif kind == (COMPONENT.group, COMPONENT.kind):
-            await wake_dependers(live, ports)
-        elif kind in _FLUX_KINDS:
-            return await wake_flux_users(live, _FLUX_KINDS[kind], ports)
-        return None
+async def _dispatch(live: Raw, ports: Ports) -> float | None:
+    kind = Key.of(live)[:2]
+    if kind in WORKLOAD_KINDS:
+        return await on_workload(live, ports)
+    if kind == (LEASES.group, LEASES.kind):
+        await on_lease(live, ports)
+    elif kind == (COMPONENT.group, COMPONENT.kind):
+        await wake_dependers(live, ports)
+    elif kind in _FLUX_KINDS:
+        return await wake_flux_users(live, _FLUX_KINDS[kind], ports)
+    return None

@@ -22,13 +22,13 @@ from hooks.component.engine.decide.steps import Step, WriteAction
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import remedies
 from hooks.component.model.advisor import Advisor
-from hooks.component.model.annotations import own_delete_policy
+from hooks.component.model.annotations import has_keep_policy
 from hooks.component.model.descriptions import Kinds
 from hooks.component.model.kinds import RUN_KINDS, SECRET, SERVICE, STATEFUL_SET
 from hooks.component.model.messages import explain, sentences
 from hooks.component.model.names import UPDATE_POLICY
 from hooks.component.model.owners import OwnerId, is_owned_by
-from hooks.component.model.policies import DeletePolicy, UpdatePolicy
+from hooks.component.model.policies import UpdatePolicy
 from hooks.component.model.workloads import value_at
 from hooks.kube.interface import ClusterClient
 
@@ -164,7 +164,7 @@ class RefusalExplainer(NamedTuple):
         """
         key, description = step.item.key, self.kinds[step.item.key[:2]]
         needs_care = description.data or description.external or description.unsafeToCreate or key[:2] == STATEFUL_SET
-        if needs_care or own_delete_policy(live) not in (None, DeletePolicy.DELETE):
+        if needs_care or has_keep_policy(live):
             return Message()
         if (
             key[:2] in RUN_KINDS

@@ -16,13 +16,12 @@ from hooks.component.engine.observe.ownership import describe_owner
 from hooks.component.engine.read.described import find_switch
 from hooks.component.model import remedies
 from hooks.component.model.advisor import Advisor
-from hooks.component.model.annotations import own_delete_policy
+from hooks.component.model.annotations import has_keep_policy
 from hooks.component.model.descriptions import Kinds
 from hooks.component.model.flux import FluxObject
 from hooks.component.model.kinds import CRD, STATEFUL_SET
 from hooks.component.model.names import HOOK_RUN, OWNER_ID
 from hooks.component.model.owners import OwnerId, has_owner, owner_of
-from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Item
 from hooks.kube.interface import ClusterClient
@@ -91,7 +90,7 @@ def _reason_to_keep(live: Raw, namespace: Raw, owner: OwnerId, kinds: Kinds) -> 
     """
     meta, kind = live["metadata"], Key.of(live)[:2]
     has_data = kinds[kind].data or kind == STATEFUL_SET
-    protection = "is kept" if own_delete_policy(live) not in (None, DeletePolicy.DELETE) else ""
+    protection = "is kept" if has_keep_policy(live) else ""
     protection = "is protected" if find_switch(kinds[kind].protectedBy, live, namespace) else protection
     if meta.get("deletionTimestamp"):
         return ""

@@ -1,7 +1,9 @@
-"""Finds out from its Pods why a workload is not ready, so that a status and a notification have the cause."""
+"""Finds out from its Pods why a workload is not ready, so that a status and a notification have the cause.
+
+It reads with the Component's permissions. The cause only adds detail, so a failed request is ignored.
+"""
 
 import re
-from typing import NamedTuple
 
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
@@ -19,50 +21,47 @@ _PODS = ApiResource("", "v1", "Pod", "pods", namespaced=True)
 _EVENTS = ApiResource("", "v1", "Event", "events", namespaced=True)
 
 
-class PodCauseReader(NamedTuple):
-    """Reads with the Component's permissions. The cause only adds detail, so a failed request is ignored."""
+async def read_pod_cause(workload: Raw, client: ClusterClient) -> str:
+    """Describes the newest Pod that has a problem. Returns an empty text if there is none."""
+    is_job = Key.of(workload)[:2] == JOB
+    pods = [pod for pod in await _list_pods(workload, client) if blocks_workload(pod, job=is_job)]
+    for pod in sorted(pods, key=lambda pod: pod["metadata"].get("creationTimestamp") or "", reverse=True):
+        problem = find_problem(pod)
+        if problem.reason not in ("", "Terminating"):
+            event = await _last_warning(pod, problem.event_pattern, client) if problem.event_pattern else ""
+            text = problem.text[:1].lower() + problem.text[1:] + (f" ({event})" if event else "")
+            return one_line(f"Pod {pod['metadata']['name']} ({problem.reason}): {text}", MAX_CAUSE_LENGTH)
+    return ""
 
-    client: ClusterClient
 
-    async def read(self, workload: Raw) -> str:
-        """Describes the newest Pod that has a problem. Returns an empty text if there is none."""
-        is_job = Key.of(workload)[:2] == JOB
-        pods = [pod for pod in await self._list_pods(workload) if blocks_workload(pod, job=is_job)]
-        for pod in sorted(pods, key=lambda pod: pod["metadata"].get("creationTimestamp") or "", reverse=True):
-            problem = find_problem(pod)
-            if problem.reason not in ("", "Terminating"):
-                event = await self._last_warning(pod, problem.event_pattern) if problem.event_pattern else ""
-                text = problem.text[:1].lower() + problem.text[1:] + (f" ({event})" if event else "")
-                return one_line(f"Pod {pod['metadata']['name']} ({problem.reason}): {text}", MAX_CAUSE_LENGTH)
+async def _list_pods(workload: Raw, client: ClusterClient) -> list[Raw]:
+    labels = dig(workload, "spec", "selector", "matchLabels")
+    if not labels:
+        return []
+    try:
+        pods = await client.list(
+            _PODS,
+            namespace=Key.of(workload).namespace,
+            selector=",".join(f"{name}={value}" for name, value in labels.items()),
+            summary=without_output,
+            limit=MAX_PODS,
+        )
+    except RequestFailed:
+        return []
+    return [pod for pod in pods if _belongs_to(pod, workload)]
+
+
+async def _last_warning(pod: Raw, pattern: str, client: ClusterClient) -> str:
+    uid, namespace = pod["metadata"]["uid"], pod["metadata"]["namespace"]
+    try:
+        events = await client.list(_EVENTS, namespace=namespace, fields={"involvedObject.uid": uid})
+    except RequestFailed:
         return ""
-
-    async def _list_pods(self, workload: Raw) -> list[Raw]:
-        labels = dig(workload, "spec", "selector", "matchLabels")
-        if not labels:
-            return []
-        try:
-            pods = await self.client.list(
-                _PODS,
-                namespace=Key.of(workload).namespace,
-                selector=",".join(f"{name}={value}" for name, value in labels.items()),
-                summary=without_output,
-                limit=MAX_PODS,
-            )
-        except RequestFailed:
-            return []
-        return [pod for pod in pods if _belongs_to(pod, workload)]
-
-    async def _last_warning(self, pod: Raw, pattern: str) -> str:
-        uid, namespace = pod["metadata"]["uid"], pod["metadata"]["namespace"]
-        try:
-            events = await self.client.list(_EVENTS, namespace=namespace, fields={"involvedObject.uid": uid})
-        except RequestFailed:
-            return ""
-        for event in sorted(events, key=event_time, reverse=True):
-            is_warning = dig(event, "involvedObject", "uid") == uid and event.get("type") == "Warning"
-            if is_warning and re.search(pattern, str(event.get("message"))):
-                return str(event.get("message"))
-        return ""
+    for event in sorted(events, key=event_time, reverse=True):
+        is_warning = dig(event, "involvedObject", "uid") == uid and event.get("type") == "Warning"
+        if is_warning and re.search(pattern, str(event.get("message"))):
+            return str(event.get("message"))
+    return ""
 
 
 def _belongs_to(pod: Raw, workload: Raw) -> bool:

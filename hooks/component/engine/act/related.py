@@ -12,7 +12,7 @@ from hooks.common.kube_types.results import KubeFailure, RequestFailed, RequestR
 from hooks.common.text import MAX_LISTED
 from hooks.component.engine.act.contents import find_cleared
 from hooks.component.engine.act.deletion_preview import PreviewAccess
-from hooks.component.engine.act.pod_causes import PodCauseReader
+from hooks.component.engine.act.pod_causes import read_pod_cause
 from hooks.component.engine.act.resizing import VolumeResizer
 from hooks.component.engine.decide.fields.autoscaling import changes_replicas, scale_targets
 from hooks.component.engine.decide.fields.kept_fields import with_kept_fields
@@ -106,7 +106,7 @@ class RelatedReader:
             late = sorted(item.key for item in plan.inventory if _is_late_workload(item, snapshot))
             for key in late[:MAX_LISTED]:
                 if key not in self._pod_causes:
-                    self._pod_causes[key] = await PodCauseReader(self._client).read(snapshot.live[key])
+                    self._pod_causes[key] = await read_pod_cause(snapshot.live[key], self._client)
         return {key: cause for key, cause in self._pod_causes.items() if cause}
 
     async def _find_relatives(self, plan: Plan | None, snapshot: Snapshot) -> Relatives | None:
@@ -121,10 +121,9 @@ class RelatedReader:
         new = {key: snapshot.live[key] for key in keys if has_related or key[:2] == COMPONENT_KIND}
         if new.keys() - self._candidates.keys():
             self._candidates |= new
-            access = self._resources, self._client
-            found = await read_relatives(self._candidates, kinds, *access)
+            found = await read_relatives(self._candidates, kinds, self._resources, self._client)
             if snapshot.deleting:
-                found = await add_peers(found, self._candidates, snapshot.owner, kinds, *access)
+                found = await add_peers(found, self._candidates, snapshot.owner, kinds, self._resources, self._client)
             outside = {key: obj for key, obj in found.objects.items() if key not in snapshot.live}
             self._relatives = found._replace(objects=outside)
         return self._relatives

@@ -19,7 +19,7 @@ from hooks.component.engine.act.wave_check import WaveChecker
 from hooks.component.engine.decide.applying.repair import plan_repair
 from hooks.component.engine.decide.applying.shared_crds import is_shared_with
 from hooks.component.engine.decide.applying.waves import plan_taking_offers, plan_waves
-from hooks.component.engine.decide.handover.offers import NO_OFFERS, Offers
+from hooks.component.engine.decide.handover.offers import NO_OFFERS, Offers, other_owner
 from hooks.component.engine.decide.handover.takers import Takers, without_replaced
 from hooks.component.engine.decide.pruning.inventory_verdicts import find_dropped, find_tenant_namespaces
 from hooks.component.engine.decide.pruning.keep_or_delete import delete_policies, find_limit
@@ -41,9 +41,8 @@ from hooks.component.model.faults import FaultError
 from hooks.component.model.health_checks import rules_of
 from hooks.component.model.kinds import CRD, NAMESPACE
 from hooks.component.model.messages import about, join_messages, sentences, without_advice
-from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.own_cluster import OwnCluster
-from hooks.component.model.owners import OwnerId, is_foreign, owner_of
+from hooks.component.model.owners import OwnerId, is_foreign
 from hooks.component.model.policies import MissingNamespacesPolicy
 from hooks.component.model.resources import COMPONENT, WORKLOAD_KINDS
 from hooks.component.model.status import Item, OperationType
@@ -348,17 +347,15 @@ async def _note_deleted_owner(plan: Plan, snapshot: Snapshot, rollout: Rollout) 
     """Adds a fault if the owner of the first conflicting object no longer exists, and so cannot give it up."""
     owner, found = snapshot.owner, (snapshot.live[key] for key in snapshot.dependents if key in snapshot.live)
     live = next((obj for obj in found if is_foreign(obj, owner) and not is_shared_with(obj, owner)), None)
-    parts = owner_of(live).split("/") if live else []
-    if len(parts) != 3 or parts[0] != owner.text.split("/")[0] or not all(map(OBJECT_NAME.fullmatch, parts[1:])):
-        return plan
-    if parts[1] != owner.namespace and not rollout.sees_other_namespaces:
+    name = other_owner(live, owner) if live else None
+    if name is None or (name.namespace != owner.namespace and not rollout.sees_other_namespaces):
         return plan
     try:
-        if await rollout.kube.get_shared(COMPONENT.plural, parts[1], parts[2]) is not None:
+        if await rollout.kube.get_shared(COMPONENT.plural, name.namespace, name.name) is not None:
             return plan
     except RequestFailed:
         return plan
-    remark = Message(f"Component {parts[1]}/{parts[2]} no longer exists, but has left objects behind")
+    remark = Message(f"{name} no longer exists, but has left objects behind")
     return plan._replace(faults=(remark, *(without_advice(fault, remedies.MOVE) for fault in plan.faults)))
 
 

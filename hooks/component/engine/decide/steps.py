@@ -9,7 +9,7 @@ from typing import NamedTuple
 from hooks.common.advice import Message
 from hooks.common.kube_types.confirmed_data import ConfirmedData
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Changes, Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.decide.handover.offers import NO_OFFERS, Offers
 from hooks.component.engine.decide.handover.takers import NO_TAKERS, Takers
@@ -59,6 +59,10 @@ class Step(NamedTuple):
     """The PVCs for `RESIZE`."""
     may_keep: bool = False
     """A CRD that cannot be deleted yet is kept for good, instead of being waited for."""
+
+
+def annotation_step(item: Item, live: Raw, annotations: Changes) -> Step:
+    return Step(WriteAction.PATCH_METADATA, item, live=live, metadata_patch={"annotations": annotations})
 
 
 class RelatedState(NamedTuple):

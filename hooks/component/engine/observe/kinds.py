@@ -81,20 +81,14 @@ async def read_owner(component: Component, kube: OwnCluster) -> OwnerId:
 async def read_owner_and_kinds(
     component: Component, client: ClusterClient, kube: OwnCluster
 ) -> tuple[OwnerId, ApiResources]:
-    """Returns the Component's owner ID and the served kinds."""
-    owner = await read_owner(component, kube)
-    resources = await _served_kinds(component, client)
-    return owner, resources
-
-
-async def _served_kinds(component: Component, client: ClusterClient) -> ApiResources:
-    """Returns the served kinds. Only fresh discovery proves that a kind has no objects.
+    """Returns the Component's owner ID and the served kinds. Only fresh discovery proves that a kind has no objects.
 
     If the Component defines kinds, they can appear and disappear at any time, so discovery is never cached.
     """
+    owner = await read_owner(component, kube)
     inventory = (*component.status.inventory, *component.hooks)
     defines_kinds = bool(component.additional_types) or any(item.managedTypes for item in inventory)
     resources = await client.resources(fresh=defines_kinds)
     if defines_kinds or all(resources.find(*item.key[:2]) for item in inventory):
-        return resources
-    return await client.resources(fresh=True)
+        return owner, resources
+    return owner, await client.resources(fresh=True)

@@ -174,6 +174,14 @@ class _LiveReader(NamedTuple):
         return [obj for obj in found if obj is not None]
 
 
+async def get_objects(dependents: Iterable[Dependent], client: ClusterClient) -> dict[Key, Raw]:
+    """Reads those of these objects that exist, one by one and whoever owns them."""
+    resources = await client.resources()
+    served = ((resources.find_any_version(*obj.key[:2], obj.version), obj.key) for obj in dependents)
+    found = await run_concurrently(client.get(kind, key.namespace, key.name) for kind, key in served if kind)
+    return {Key.of(live): live for live in found if live}
+
+
 async def find_instance(
     types: Sequence[ManagedType], resources: ApiResources, client: ClusterClient, selector: str = ""
 ) -> Key | None:

@@ -15,6 +15,7 @@ from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.relations import Relations, Relatives
 from hooks.component.engine.read.described import content_parents
 from hooks.component.model.descriptions import GroupKind, Kinds, target_kind
+from hooks.component.model.keys import record_key
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.owners import OwnerId, has_owner, is_foreign, owner_of
 from hooks.component.model.policies import DeletePolicy
@@ -164,8 +165,7 @@ def _deleted_with(component: Raw) -> Iterable[Key]:
     if dig(component, "spec", "kubeConfig") or dig(component, "spec", "deletePolicy") == DeletePolicy.ORPHAN:
         return ()
     items = values_at(component, "status", "inventory", "*")
-    deleted = (item for item in items if item.get("deletePolicy") in _DELETING_POLICIES)
-    return (Key(*(item.get(name, "") for name in Key._fields)) for item in deleted)
+    return (record_key(item) for item in items if item.get("deletePolicy") in _DELETING_POLICIES)
 
 
 def _without_bulk(obj: Raw) -> Raw:

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, with_annotations
 from hooks.component.model.ignore_rules import Pointer
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy
 from hooks.component.model.status import Item, ManagedType
@@ -73,5 +73,4 @@ class Dependent(NamedTuple):
 
     def with_annotations(self, annotations: dict[str, str]) -> Dependent:
         """Returns a copy with additional annotations, which do not affect its digest."""
-        meta = self.body["metadata"]
-        return self._replace(body={**self.body, "metadata": meta | {"annotations": meta["annotations"] | annotations}})
+        return self._replace(body=with_annotations(self.body, annotations))

@@ -8,12 +8,12 @@ from collections.abc import Iterable, Iterator
 from datetime import timedelta
 from typing import NamedTuple
 
-from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import MAX_LISTED, list_first
 from hooks.component.engine.report.outcome import DELETED, Outcome
 from hooks.component.model.digest import short_digest
 from hooks.component.model.helm import TEST
+from hooks.component.model.keys import record_key
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.source_revisions import attempted_commit, short_revision
 from hooks.component.model.status import Phase, Reason, State
@@ -125,7 +125,7 @@ def _find_changes(before: Iterable[Raw], after: Iterable[Raw]) -> Iterator[tuple
     """
     earlier = {_identity(item): item for item in before}
     for item in after:
-        old, name = earlier.pop(_identity(item), {}), _name(item)
+        old, name = earlier.pop(_identity(item), {}), str(record_key(item))
         has_new_manifest = item.get("digest") != old.get("digest")
         was_waiting = has_new_manifest or old.get("phase") == Phase.SCHEDULED_FOR_APPLICATION
         if hook := item.get("hook"):
@@ -140,15 +140,11 @@ def _find_changes(before: Iterable[Raw], after: Iterable[Raw]) -> Iterator[tuple
             yield "", name
     for old in earlier.values():  # one pass has dropped the object, and has also finished with it
         if old.get("lastAppliedAt") and not (old.get("since") or old.get("hook")):
-            yield "dropped", _name(old)
-
-
-def _name(item: Raw) -> str:
-    return str(Key(*(item.get(part) or "" for part in Key._fields)))
+            yield "dropped", str(record_key(old))
 
 
 def _identity(item: Raw) -> tuple[object, ...]:
-    return (*(item.get(part) or "" for part in Key._fields), "hook" in item)
+    return record_key(item), "hook" in item
 
 
 def _reportable_state(status: Raw, outcome: Outcome, unchanged_for: timedelta) -> str:

@@ -63,7 +63,7 @@ from hooks.component.engine.observe.readiness import without_deletion
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.status_hints import HintFault
 from hooks.component.model import remedies
-from hooks.component.model.annotations import applied_digest, own_delete_policy
+from hooks.component.model.annotations import applied_digest, has_keep_policy
 from hooks.component.model.gitops_annotations import ignores_drift, is_paused
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import JOB, RUN_KINDS, STATEFUL_SET, has_ttl
@@ -77,7 +77,7 @@ from hooks.component.model.owners import (
     is_owned_by,
     is_released_by_other,
 )
-from hooks.component.model.policies import DeletePolicy, UpdatePolicy
+from hooks.component.model.policies import UpdatePolicy
 from hooks.component.model.status import Item, Phase, Readiness
 from hooks.component.model.workloads import config_sources
 
@@ -208,7 +208,7 @@ class ObjectPlanner(PlanBuilder):
             self._write(WriteAction.CREATE, Phase.CREATING, dependent)
         elif is_deleting(live):
             self._waits.append(describe_deletion(live, "it is created again"))
-        elif is_owned_by(live, self._snapshot.owner) and own_delete_policy(live) in (None, DeletePolicy.DELETE):
+        elif is_owned_by(live, self._snapshot.owner) and not has_keep_policy(live):
             self._steps.append(Step(WriteAction.DELETE, item, apply_key(dependent, ()).priority, dependent, live))
         else:
             self._report_failed_job(item.key, live, can_retry=False)

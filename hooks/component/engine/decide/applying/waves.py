@@ -28,6 +28,7 @@ from hooks.component.engine.decide.other_components.children import label_childr
 from hooks.component.engine.decide.pruning.admission_rules import prune_admission_rules
 from hooks.component.engine.decide.pruning.planner import PrunePlanner
 from hooks.component.engine.decide.pruning.while_waiting import prune_while_waiting
+from hooks.component.engine.decide.rollback.history import UNREADY
 from hooks.component.engine.decide.rollback.reverts import pause_reverted_deletions
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
 from hooks.component.engine.observe.ownership import describe_conflicts, describe_owner, refuses_adoption
@@ -37,8 +38,6 @@ from hooks.component.engine.read.status_hints import HintFault
 from hooks.component.model.annotations import applied_digest
 from hooks.component.model.messages import about, explain
 from hooks.component.model.status import Item, Phase, Readiness
-
-_UNREADY = (Readiness.IN_PROGRESS, Readiness.FAILED)
 
 
 def plan_waves(inventory: Sequence[Item], snapshot: Snapshot) -> Plan:
@@ -225,7 +224,7 @@ class _WavePlanner(ObjectPlanner):
             return explain(f"Held back until wave {waiting_wave} is ready: {names}", switch)
         needs_server = next_stage[1] is WaveStage.API_SERVICES
         cause = "an APIService needs its server" if needs_server else "this Component defines the kind"
-        waiting = [key for key, item in self._records.items() if item.is_needed and item.status in _UNREADY]
+        waiting = [key for key, item in self._records.items() if item.is_needed and item.status in UNREADY]
         advice = self._snapshot.advisor.change_wave("the unready object", waiting, order + 1, self._snapshot.now)
         return explain(f"Held back until then, because {cause}: {names}", advice, switch)
 

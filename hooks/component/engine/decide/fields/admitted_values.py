@@ -8,7 +8,8 @@ from typing import Any
 
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.applying.restarts import has_new_config
-from hooks.component.engine.decide.fields.drift import is_subset, item_keys, merged_fields
+from hooks.component.engine.decide.fields.drift import is_subset
+from hooks.component.engine.decide.fields.managed_fields import entries_of, item_keys, merged_fields
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.annotations import applied_digest
 from hooks.component.model.names import SAP_OPERATOR_NAME
@@ -31,8 +32,7 @@ def with_admitted_values(dependent: Dependent, planned: Raw, live: Raw) -> Depen
     """
     if planned["metadata"] | _CHANGED_BY_ATTEMPT != live["metadata"] | _CHANGED_BY_ATTEMPT:
         return None
-    entries = planned["metadata"].get("managedFields") or ()
-    own = merged_fields([entry for entry in entries if entry.get("manager") == SAP_OPERATOR_NAME]) or {}
+    own = merged_fields(entries_of(SAP_OPERATOR_NAME, planned)) or {}
     as_written = {name: value for name, value in dependent.body.items() if name in _ALWAYS_AS_WRITTEN}
     body = _admit_map(dependent.body, live, own) | as_written
     policy = UpdatePolicy.SSA_OVERRIDE if dependent.update is UpdatePolicy.REPLACE else dependent.update

@@ -8,9 +8,7 @@ Dry runs could tell too, but would cost a request for each object and pass.
 
 import json
 import re
-from collections.abc import Iterable, Iterator
 from datetime import timedelta
-from functools import reduce
 from typing import Any
 
 from hooks.common.kube_types.objects import Raw
@@ -21,7 +19,8 @@ from hooks.component.engine.decide.fields.managed_fields import (
     TOOL_MANAGERS,
     is_controller,
     is_own_entry,
-    merge_fields,
+    item_keys,
+    merged_fields,
     reclaim_fields,
 )
 from hooks.component.engine.decide.steps import Snapshot
@@ -48,7 +47,7 @@ def due_correction(dependent: Dependent, item: Item, snapshot: Snapshot) -> Depe
 def drift_correction(dependent: Dependent, live: Raw) -> Dependent | None:
     """Returns what to apply if the object has drifted: its manifest without the fields that controllers have taken."""
     entries = live["metadata"].get("managedFields") or ()
-    own, foreign = (merged_fields(list(filter(matches, entries))) for matches in (is_own_entry, is_controller))
+    own, foreign = (merged_fields(filter(matches, entries)) for matches in (is_own_entry, is_controller))
     detector = _DriftDetector()
     manifest = {name: value for name, value in dependent.body.items() if name != "status"}
     body = detector.compare(manifest, live, own, foreign)
@@ -100,11 +99,6 @@ def _is_added_by_hand(entry: Raw) -> bool:
     return manager.startswith(KUBECTL_PREFIX) and manager != ROLLOUT_MANAGER and not entry.get("subresource")
 
 
-def merged_fields(entries: list[Raw]) -> Raw | None:
-    sets: list[Raw] = [entry["fieldsV1"] for entry in entries if entry.get("fieldsV1")]
-    return reduce(merge_fields, sets) if sets else None
-
-
 class _DriftDetector:
     """Walks a manifest. `own` and `foreign` are the parts of `fieldsV1` for the current value.
 
@@ -148,14 +142,6 @@ class _DriftDetector:
             has_name = isinstance(wanted, dict) and "name" in wanted
             self.drifted.append((*at, f"k:{json.dumps({'name': wanted['name']})}") if has_name else at)
         return wanted
-
-
-def item_keys(item: Any, steps: Iterable[str]) -> Iterator[tuple[str, Raw]]:
-    """Yields the steps of `fieldsV1` that name a list item, with their keys. The item may lack a key with a default."""
-    for step in steps if isinstance(item, dict) else ():
-        key = json.loads(step[2:]) if step.startswith("k:") else {}
-        if key and all(item.get(name, value) == value for name, value in key.items()):
-            yield step, key
 
 
 def is_subset(wanted: Any, live: Any) -> bool:

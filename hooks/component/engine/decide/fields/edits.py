@@ -10,10 +10,10 @@ from datetime import datetime
 from enum import StrEnum
 from typing import Any, NamedTuple
 
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first, one_line
 from hooks.common.times import parse_time
-from hooks.component.engine.decide.fields.drift import fills_in_fields, find_removed_fields, is_subset, merged_fields
+from hooks.component.engine.decide.fields.drift import fills_in_fields, find_removed_fields, is_subset
 from hooks.component.engine.decide.fields.exclusive_fields import FieldPath
 from hooks.component.engine.decide.fields.managed_fields import (
     KUBECTL_PREFIX,
@@ -21,8 +21,10 @@ from hooks.component.engine.decide.fields.managed_fields import (
     PROTECTION_MANAGER,
     ROLLOUT_MANAGER,
     added_secret_keys,
+    entries_of,
     foreign_metadata,
     is_controller,
+    merged_fields,
 )
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.annotations import applied_digest
@@ -86,7 +88,7 @@ def find_edits(
     """
     manifest = manifest and _without_restart_marks(manifest)
     entries = live["metadata"].get("managedFields") or ()
-    own = merged_fields([entry for entry in entries if entry.get("manager") == SAP_OPERATOR_NAME])
+    own = merged_fields(entries_of(SAP_OPERATOR_NAME, live))
     exempt: set[tuple[str, ...]] = {("f:metadata", "f:annotations", f"f:{name}") for name in _BOOKKEEPING_ANNOTATIONS}
     for part in ("labels", "annotations"):
         kept = foreign_metadata(live, part, instructions)
@@ -98,7 +100,7 @@ def find_edits(
         for entry in entries
         if _may_be_edit(entry) and not _is_restore(entry)
         for path in _paths(entry.get("fieldsV1") or {})
-        if path not in exempt and path[0] != "f:status" and not _has_path(own, path)
+        if path not in exempt and path[0] != "f:status" and dig(own, *path) is None
         if (edit := _classify(path, entry, live, manifest, applied_at))
     ]
     removed = find_removed_fields(manifest, live) if manifest else ()
@@ -151,7 +153,7 @@ def _without_keys(value: Any, path: Sequence[str], keys: Container[str]) -> Any:
 
 def _is_restore(entry: Raw) -> bool:
     """Only a tool that has restored the whole object has also written the operator's annotation."""
-    has_digest = _has_path(entry.get("fieldsV1"), ("f:metadata", "f:annotations", f"f:{DIGEST}"))
+    has_digest = dig(entry, "fieldsV1", "f:metadata", "f:annotations", f"f:{DIGEST}") is not None
     return has_digest and entry.get("operation") == "Update"
 
 
@@ -185,12 +187,6 @@ def _paths(fields: Raw, at: FieldPath = ()) -> Iterator[FieldPath]:
             yield (*at, step)
         else:
             yield from _paths(children, (*at, step))
-
-
-def _has_path(fields: Raw | None, path: FieldPath) -> bool:
-    for step in path:
-        fields = (fields or {}).get(step)
-    return fields is not None
 
 
 def _value_at(value: Any, path: FieldPath) -> Any:

@@ -5,12 +5,10 @@ newer value is overwritten, because each write is fenced. A field that another m
 the operator would otherwise share it, and that manager's next apply would be refused.
 """
 
-import json
-from functools import reduce
 from typing import Any
 
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.engine.decide.fields.managed_fields import is_own_entry, merge_fields, reclaim_fields
+from hooks.component.engine.decide.fields.managed_fields import is_own_entry, item_keys, merged_fields, reclaim_fields
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.ignore_rules import Pointer
 from hooks.component.model.kinds import CRD
@@ -29,9 +27,8 @@ def with_live_values(dependent: Dependent, live: Raw | None) -> Dependent:
     if dependent.update in (UpdatePolicy.SSA_MERGE, UpdatePolicy.SSA_OVERRIDE):
         entries = reclaim_fields(live, dependent) or live["metadata"].get("managedFields") or ()
         applied = [entry for entry in entries if entry.get("operation") == "Apply"]
-        own: Raw = reduce(merge_fields, (entry.get("fieldsV1") or {} for entry in applied if is_own_entry(entry)), {})
-        others = (entry for entry in applied if not is_own_entry(entry))
-        foreign: Raw = reduce(merge_fields, (entry.get("fieldsV1") or {} for entry in others), {})
+        own = merged_fields(entry for entry in applied if is_own_entry(entry)) or {}
+        foreign = merged_fields(entry for entry in applied if not is_own_entry(entry)) or {}
         for pointer in dependent.ignored:
             body = _omit_foreign(body, pointer, own, foreign)
     return dependent._replace(body=body)
@@ -97,11 +94,9 @@ def _omit_foreign(value: Any, pointer: Pointer, own: Raw, foreign: Raw | None) -
 
 def _omit_foreign_item(item: Any, pointer: Pointer, own: Raw, foreign: Raw) -> Any:
     """Does the same for an item of a keyed list. An item that remains keeps its key fields."""
-    for path in foreign if isinstance(item, dict) else ():
-        key = json.loads(path[2:]) if path.startswith("k:") else {}
-        if key and all(item.get(name, value) == value for name, value in key.items()):
-            if not pointer and path not in own:
-                return _OMITTED
-            key_fields = {name: item[name] for name in key if name in item}
-            return key_fields | _omit_foreign(item, pointer, own.get(path, {}), foreign[path] or None)
+    for path, key in item_keys(item, foreign):
+        if not pointer and path not in own:
+            return _OMITTED
+        key_fields = {name: item[name] for name in key if name in item}
+        return key_fields | _omit_foreign(item, pointer, own.get(path, {}), foreign[path] or None)
     return item

@@ -12,7 +12,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from functools import reduce
 from typing import Any
 
@@ -22,12 +22,12 @@ from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.tool_keys import ARGO_MANAGERS, FLUX_KUSTOMIZATION, HELM_RELEASE, KEPT_MANAGER
 from hooks.component.engine.decide.fields.exclusive_fields import FieldPath, find_displaced
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.model.annotations import applied_digest, own_delete_policy
+from hooks.component.model.annotations import applied_digest, has_keep_policy
 from hooks.component.model.gitops_annotations import PROTECTING_KEYS, requires_confirmation
 from hooks.component.model.kinds import SECRET
 from hooks.component.model.names import DELETE_POLICY, SAP_OPERATOR_NAME
 from hooks.component.model.owners import has_owner
-from hooks.component.model.policies import DeletePolicy, UpdatePolicy
+from hooks.component.model.policies import UpdatePolicy
 
 _CONTROLLER_MANAGERS = re.compile(r"controller|operator|manager|scaler|injector")
 KUBECTL_PREFIX = "kubectl"
@@ -181,11 +181,13 @@ def has_manual_instructions(live: Raw, instructions: tuple[str, ...]) -> bool:
     return any(entry.get("manager") != SAP_OPERATOR_NAME and not is_controller(entry) for entry in entries)
 
 
+def entries_of(manager: str, live: Raw) -> list[Raw]:
+    return [entry for entry in live["metadata"].get("managedFields") or () if entry.get("manager") == manager]
+
+
 def own_metadata(live: Raw, part: str) -> set[str]:
     """Returns the names of the `labels` or `annotations` that the operator has written."""
-    entries = (
-        entry for entry in live["metadata"].get("managedFields") or () if entry.get("manager") == SAP_OPERATOR_NAME
-    )
+    entries = entries_of(SAP_OPERATOR_NAME, live)
     return {step.removeprefix("f:") for entry in entries for step in _fields_at(entry, "metadata", part)}
 
 
@@ -200,7 +202,7 @@ def is_protection(part: str, name: str, value: str) -> bool:
         return False
     obj = {"metadata": {part: {name: value}}}
     confirms = any(requires_confirmation(obj, deleting) for deleting in (False, True))
-    return confirms or own_delete_policy(obj) not in (None, DeletePolicy.DELETE)
+    return confirms or has_keep_policy(obj)
 
 
 def reclaim_fields(live: Raw, dependent: Dependent) -> list[Raw] | None:
@@ -239,9 +241,7 @@ def _with_protection(entries: list[Raw], template: Raw, live: Raw, dependent: De
 
 def _restart_fields(live: Raw) -> Raw:
     """Returns what `kubectl rollout restart` has set in the spec. The same manager's `paused` is not kept."""
-    entries = (
-        entry for entry in live["metadata"].get("managedFields") or () if entry.get("manager") == ROLLOUT_MANAGER
-    )
+    entries = entries_of(ROLLOUT_MANAGER, live)
     return next(({"f:template": fields} for entry in entries if (fields := _fields_at(entry, "spec", "template"))), {})
 
 
@@ -279,10 +279,7 @@ def without_empty_metadata(fields: Raw) -> Raw:
 
 def _fields_at(entry: Raw, *path: str) -> Raw:
     """Returns the fields of the entry below this path."""
-    fields: Raw = entry.get("fieldsV1") or {}
-    for name in path:
-        fields = fields.get(f"f:{name}") or {}
-    return fields
+    return dict_at(entry, "fieldsV1", *(f"f:{name}" for name in path))
 
 
 def is_own_entry(entry: Raw) -> bool:
@@ -310,6 +307,19 @@ def reclaims_from_kubectl(policy: UpdatePolicy | None) -> bool:
 def merge_fields(left: Raw, right: Raw) -> Raw:
     """Merges two sets of fields. In `fieldsV1`, a field is a key, and its value has the fields below it."""
     return {**left, **{key: merge_fields(left.get(key) or {}, children) for key, children in right.items()}}
+
+
+def merged_fields(entries: Iterable[Raw]) -> Raw | None:
+    sets: list[Raw] = [entry["fieldsV1"] for entry in entries if entry.get("fieldsV1")]
+    return reduce(merge_fields, sets) if sets else None
+
+
+def item_keys(item: Any, steps: Iterable[str]) -> Iterator[tuple[str, Raw]]:
+    """Yields the steps of `fieldsV1` that name a list item, with their keys. The item may lack a key with a default."""
+    for step in steps if isinstance(item, dict) else ():
+        key = json.loads(step[2:]) if step.startswith("k:") else {}
+        if key and all(item.get(name, value) == value for name, value in key.items()):
+            yield step, key
 
 
 def without_reclaimed(applied: Raw, remaining: Sequence[Raw]) -> Raw:

@@ -4,7 +4,7 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.model.component import confirms_pruning, ready_reason
 from hooks.component.model.descriptions import may_hold_data
-from hooks.component.model.keys import entry_of
+from hooks.component.model.keys import entry_of, record_key
 from hooks.component.model.kinds import SECRET
 from hooks.component.model.names import DROPPED
 from hooks.component.model.status import PendingChange, Phase, Reason
@@ -37,21 +37,19 @@ def pending_change(component: Raw) -> PendingChange | None:
 def unwritten_entries(component: Raw) -> set[str]:
     """Returns the entries of the objects whose manifests the Component has not written yet, as of its last render."""
     records = values_at(component, "status", "inventory", "*")
-    scheduled = (_key_of(record) for record in records if record.get("phase") == Phase.SCHEDULED_FOR_APPLICATION)
+    scheduled = (record_key(record) for record in records if record.get("phase") == Phase.SCHEDULED_FOR_APPLICATION)
     return {*map(entry_of, scheduled), *values_at(component, "status", "pendingChange", "added", "*")}
 
 
 def recorded_objects(component: Raw) -> set[Key]:
     """Includes the objects that the Component has dropped, and still keeps for another one."""
-    return set(map(_key_of, values_at(component, "status", "inventory", "*")))
+    return set(map(record_key, values_at(component, "status", "inventory", "*")))
 
 
 def needed_objects(component: Raw) -> set[Key]:
-    return {_key_of(record) for record in values_at(component, "status", "inventory", "*") if not record.get("since")}
-
-
-def _key_of(record: Raw) -> Key:
-    return Key(*(record.get(name, "") for name in Key._fields))
+    return {
+        record_key(record) for record in values_at(component, "status", "inventory", "*") if not record.get("since")
+    }
 
 
 def has_received_data(component: Raw) -> bool:
@@ -60,5 +58,5 @@ def has_received_data(component: Raw) -> bool:
     A Secret counts too, because the revert of a move must bring its password back.
     """
     records = values_at(component, "status", "inventory", "*")
-    received = (_key_of(record) for record in records if record.get("received"))
+    received = (record_key(record) for record in records if record.get("received"))
     return any(may_hold_data(key) or key[:2] == SECRET for key in received)

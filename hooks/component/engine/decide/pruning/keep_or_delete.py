@@ -225,10 +225,8 @@ def decide_deletion(
         return Deletion(Verdict.YES, loss)
     if _needs_confirmation(reason, item, live, policies, manifest, pvcs) and consent_token(live) not in policies.tokens:
         return await_consent(loss)
-    is_single = reason in (
-        DeleteReason.RECREATE,
-        DeleteReason.PURGE,
-    )  # for the others, `inventory_verdicts` knows the loss
+    # For the other reasons, `inventory_verdicts` knows the loss.
+    is_single = reason in (DeleteReason.RECREATE, DeleteReason.PURGE)
     if is_single and (unlisted := find_unlisted(live, identify_lost(live, loss, pvcs), policies)):
         return await_consent(loss, unlisted)
     may_go_back = Prune.REVERTIBLE in policies.rules.prune and policies.keeps_history and not policies.finished

@@ -42,7 +42,7 @@ from hooks.component.engine.decide.pruning.obstacle_messages import describe_obs
 from hooks.component.engine.decide.pruning.similar_objects import describe_similar
 from hooks.component.engine.decide.rollback.left_resources import record_left_resources
 from hooks.component.engine.decide.rules import Prune
-from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
+from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction, annotation_step
 from hooks.component.engine.observe.ownership import describe_deletion, has_own_finalizer
 from hooks.component.model import remedies
 from hooks.component.model.helm import annotations_of
@@ -143,14 +143,14 @@ class PrunePlanner(PlanBuilder):
         for key in sorted(self._snapshot.related.leaving_with_parent):
             live = self._snapshot.live[key]
             if annotations := annotate_as_orphan(live, policies):
-                yield _annotate(self._records[key], live, annotations)
+                yield annotation_step(self._records[key], live, annotations)
         if not (policies.tokens or policies.is_deletion_confirmed):
             return
         for item in (item for item in unneeded if item.key in self._deletions.objects):
             live = self._snapshot.live[item.key]
             annotations = annotate_after_deletion(live, policies) if is_deleting(live) else _keep(live, policies)
             if annotations:
-                yield _annotate(item, live, annotations)
+                yield annotation_step(item, live, annotations)
 
     def _limit_steps(self, steps: Iterable[Step]) -> Iterator[Step]:
         """Yields the steps that pass on the list of a confirmation. They must succeed before these steps may run."""
@@ -161,7 +161,7 @@ class PrunePlanner(PlanBuilder):
                 key, policies = step.item.key, self._snapshot.policies
                 annotations = annotate_before_deletion(step.live, policies, allowed if key in harmless else None)
                 if annotations:
-                    yield _annotate(self._records[key], step.live, annotations)
+                    yield annotation_step(self._records[key], step.live, annotations)
 
     def _waiting_for(self, *waits: Wait) -> list[Key]:
         return [key for key, deletion in self._deletions.objects.items() if deletion.wait in waits]
@@ -356,7 +356,3 @@ def _keep(live: Raw, policies: DeletePolicies) -> Annotations:
     policy = to_kebab(DeletePolicy.ORPHAN)
     is_due = keeping_token(live) in policies.tokens and annotations_of(live).get(DELETE_POLICY) != policy
     return {DELETE_POLICY: policy} if is_due else {}
-
-
-def _annotate(item: Item, live: Raw, annotations: Annotations) -> Step:
-    return Step(WriteAction.PATCH_METADATA, item, live=live, metadata_patch={"annotations": annotations})

@@ -21,15 +21,14 @@ from hooks.component.engine.decide.rules import Prune
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.relations import Relations
 from hooks.component.engine.read.described import content_parents, copied_keys, find_switch, is_released, resource_id
-from hooks.component.model.annotations import own_delete_policy
+from hooks.component.model.annotations import has_keep_policy, own_delete_policy
 from hooks.component.model.descriptions import GroupKind
 from hooks.component.model.digest import digest
 from hooks.component.model.helm import annotations_of
-from hooks.component.model.kinds import NAMESPACE
+from hooks.component.model.kinds import COMPONENT_KIND, NAMESPACE
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.owners import has_owner, have_same_owner, is_foreign, owner_of
 from hooks.component.model.policies import DeletePolicy
-from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Item
 
 _TO_DELETE = (Verdict.YES, Verdict.AFTER_UPGRADE)
@@ -139,7 +138,7 @@ class _RemovalPlanner:
         obstacles = self._find_obstacles()
         # `undelete` gives a child a new UID, so that the confirmation does not apply to its next removal.
         unneeded = self._snapshot.live.keys() - self._snapshot.dependents.keys()
-        children = sorted(key for key in unneeded if key[:2] == (COMPONENT.group, COMPONENT.kind))
+        children = sorted(key for key in unneeded if key[:2] == COMPONENT_KIND)
         subjects = (*(found.key for found in obstacles), *children)
         token = f"keep:{digest([self._objects[key]['metadata']['uid'] for key in subjects])[:12]}"
         token = token if obstacles else ""
@@ -210,7 +209,7 @@ class _RemovalPlanner:
         for key, obj in sorted(self._objects.items()):
             if self._verdicts.get(key) is Verdict.NO or self._is_moving(key):
                 self._keep(key, key, self._kept, self._with_contents, not self._records[key].keptFor)
-            elif self._is_outsider(key) and (self._has_keep_policy(obj) or self._was_left_behind(obj)):
+            elif self._is_outsider(key) and (has_keep_policy(obj) or self._was_left_behind(obj)):
                 self._keep(key, key, self._kept, self._with_contents, True)
 
     def _keep_contents_of_staying_parents(self) -> frozenset[Key]:
@@ -223,7 +222,7 @@ class _RemovalPlanner:
                 if key not in self._kept and has_owner(obj) and not have_same_owner(obj, self._objects[key]):
                     released.add(key)
                     self._kept[key] = parent  # without its other parents, which would outlast the parent
-                elif self._has_keep_policy(obj):
+                elif has_keep_policy(obj):
                     self._keep(key, parent, self._kept, self._with_contents, False)
         return frozenset(released)
 
@@ -370,9 +369,6 @@ class _RemovalPlanner:
         meta = self._objects[key]["metadata"]
         is_controlled = any(owner.get("controller") for owner in meta.get("ownerReferences") or ())
         return self._is_outsider(key) and (is_controlled or not is_foreign(self._objects[key], self._snapshot.owner))
-
-    def _has_keep_policy(self, obj: Raw) -> bool:
-        return own_delete_policy(obj) not in (None, DeletePolicy.DELETE)
 
     def _was_left_behind(self, obj: Raw) -> bool:
         """An object that is moving to another Component still has the annotation, but not the label."""

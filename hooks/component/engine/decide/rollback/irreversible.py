@@ -244,9 +244,8 @@ def _find_renamed(
     for item in inventory:
         if kinds[item.key[:2]].rename and item.key not in dependents and has_resource(item.key):
             names = (key_with_name(item.key, name) for name in item.formerNames)
-            namesake = missing.get(
-                external_key(item.key, live[item.key], kinds)
-            )  # no second resource can have its name
+            # No second resource can have its name.
+            namesake = missing.get(external_key(item.key, live[item.key], kinds))
             earlier = filter(None, (former_key(item.key, live[item.key], kinds), *names, namesake, held.get(item.key)))
             if old := next((key for key in earlier if key in dependents and not has_resource(key)), None):
                 renamed[old] = item.key

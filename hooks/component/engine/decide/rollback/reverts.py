@@ -17,7 +17,7 @@ from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from hooks.common.text import list_first
 from hooks.component.engine.decide.pruning.data_loss import counts_as_data
-from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
+from hooks.component.engine.decide.steps import Plan, Snapshot, Step, annotation_step
 from hooks.component.engine.observe.ownership import describe_deletion, reported_message
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.described import former_key, has_handed_over, resource_id
@@ -62,15 +62,15 @@ def pause_reverted_deletions(inventory: Iterable[Item], snapshot: Snapshot) -> I
     for item, live in _find_pausable(inventory, snapshot):
         is_wanted = item.key in snapshot.dependents
         if is_wanted and not item.is_needed and not is_paused(live):
-            yield _annotate(item, live, "true")
+            yield annotation_step(item, live, {BACK_IN_SOURCE: "true"})
         elif not is_wanted and is_paused(live):
-            yield _annotate(item, live, None)
+            yield annotation_step(item, live, {BACK_IN_SOURCE: None})
 
 
 def plan_paused_deletion(inventory: Sequence[Item], snapshot: Snapshot) -> Plan:
     """Plans the deletion of a Component that is back in the source of its parent. Without data, it may continue."""
     unpaused = ((item, live) for item, live in _find_pausable(inventory, snapshot) if not is_paused(live))
-    if steps := tuple(_annotate(item, live, "true") for item, live in unpaused):
+    if steps := tuple(annotation_step(item, live, {BACK_IN_SOURCE: "true"}) for item, live in unpaused):
         return Plan(tuple(inventory), steps=steps)
     owned = (live for live in snapshot.live.values() if is_owned_by(live, snapshot.owner))
     data = sorted(str(Key.of(live)) for live in owned if counts_as_data(live, snapshot.policies.kinds))
@@ -107,7 +107,3 @@ def _find_pausable(inventory: Iterable[Item], snapshot: Snapshot) -> Iterator[tu
             continue
         if counts_as_data(live, kinds) and not has_handed_over(item.key, live, kinds):
             yield item, live
-
-
-def _annotate(item: Item, live: Raw, value: str | None) -> Step:
-    return Step(WriteAction.PATCH_METADATA, item, live=live, metadata_patch={"annotations": {BACK_IN_SOURCE: value}})
