@@ -20,7 +20,7 @@ from benchmarks.rivals.workloads import GROUPS, report_ready
 from benchmarks.shipped import workers
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient
-from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.common.kube_types.api_resources import ApiResource
 from hooks.component.names import ACCOUNT
 from hooks.component.names import NAMESPACE as OPERATOR_NAMESPACE
 from tests.e2e.components import install_components
@@ -58,17 +58,14 @@ class Admin(AppUser):
     async def _find(self, kind: str) -> ApiResource | None:
         """Remembers all kinds permanently. A new discovery would add to the cost of a phase."""
         if kind not in self._known:
-            found = await self._objects.resources(self._deadline(), fresh=True)
-            assert isinstance(found, ApiResources), found
+            found = await self._objects.resources(fresh=True)
             self._known = {item.kind: item for item in reversed(list(found))}  # the first group with a kind wins
         return self._known.get(kind)
 
     async def every(self, kind: str) -> list[Object]:
         """Returns the objects of a kind in all Namespaces."""
         resource = await self._find(kind)
-        found = await self._objects.list(resource, self._deadline()) if resource else []
-        assert isinstance(found, list), found
-        return found
+        return await self._objects.list(resource) if resource else []
 
     async def remove(self, item: Object) -> None:
         """Deletes an object with one request."""

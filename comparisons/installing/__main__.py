@@ -10,6 +10,7 @@ from pathlib import Path
 
 from comparisons.installing.checker import check_chart
 from comparisons.rendering.compare import charts_below
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.model.names import GROUP
 from tests.e2e.controlplane.cluster import WITHOUT_WEBHOOKS, ControlPlane, temporary_control_plane
 from tests.e2e.metacontroller import COLLECTION_PATHS
@@ -37,7 +38,7 @@ def _passes(cluster: ControlPlane, chart: Path) -> bool:
     began = time.monotonic()
     try:
         runs = asyncio.run(check_chart(cluster, chart))
-    except AssertionError as fault:
+    except (AssertionError, RequestFailed) as fault:
         print(f"{chart}: FAILED: {fault}", flush=True)
         return False
     counts = ", ".join(f"{name} {len(ran)}" for name, ran in runs.items())

@@ -193,6 +193,7 @@ class Folder:
 
     def add_files_that_flux_skips(self) -> None:
         self.files["extra.json"] = '{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "from-json"}}'
+        self.files[".component-ignore"] = "extra.json\n"  # a Component refuses to skip a manifest silently
         if controller.BINARY:  # the stand-in publishes all files
             self.files[".sourceignore"] = "drafts/\n"
             self.files["drafts/draft.yaml"] = "this is: no manifest"

@@ -19,6 +19,11 @@ from tests.support.releases import LATEST_RELEASE
 
 CORRECTIONS: dict[str, list[str]] = {
     "9e2089c4": [
+        # These annotations had no effect. Only `install` read them, for an upgrade from the release before.
+        "annotations: lost 'arubacloud.com/allow-adoption-in'",
+        "annotations: lost 'arubacloud.com/allow-references-from'",
+        "annotations: lost 'arubacloud.com/tenants'",
+        "annotations: lost 'component-operator.cs.sap.com/allow-references-from'",
         # These values had no effect. The charts accepted them only for an upgrade from the release before.
         "helm/aruba-cloud-operator > admission > tenants: removed",
         "helm/aruba-cloud-operator > config > separateTenants: removed",

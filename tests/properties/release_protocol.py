@@ -89,10 +89,10 @@ class _ApiServer:
         self._compares = compares
         self.written: Object | None = None
 
-    async def create(self, _resource: object, secret: Object, _deadline: object) -> Object | Stale:
+    async def create(self, _resource: object, secret: Object) -> Object | Stale:
         return self._put(secret, expected=0)
 
-    async def replace(self, _resource: object, secret: Object, _deadline: object) -> Object | Stale:
+    async def replace(self, _resource: object, secret: Object) -> Object | Stale:
         return self._put(secret, expected=secret["metadata"].get("resourceVersion", self._resource_version))
 
     def _put(self, secret: Object, expected: int) -> Object | Stale:
@@ -104,7 +104,7 @@ class _ApiServer:
 
 def _write(api: _ApiServer, secret: Object | None, render: Render) -> Object:
     parts = {RECORD_KEY: json.dumps(render).encode()}
-    return run_without_loop(ReleaseStore(api, None).write(COMPONENT, Release(secret), parts, None))
+    return run_without_loop(ReleaseStore(api, None).write(COMPONENT, Release(secret), parts))
 
 
 def _as_secret(stored: Stored) -> Object | None:

@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 import yaml
 
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.sources import flux
 from tests.support.component.app import deployment
 from tests.support.component.cluster import KUBE
@@ -132,7 +133,7 @@ async def test_the_documented_crd_patch_lets_a_flux_alert_name_components(user) 
     crd["spec"]["versions"][0] |= {"name": "v1", "schema": schema}
     await user.apply(crd)
     await asyncio.sleep(1)
-    with pytest.raises(AssertionError, match='"Component": supported values'):
+    with pytest.raises(RequestFailed, match='"Component": supported values'):
         await user.apply(*alerts)
     await user.patch("CustomResourceDefinition", crd["metadata"]["name"], yaml.safe_load(files["alert-kinds.yaml"]))
     await asyncio.sleep(1)

@@ -14,6 +14,7 @@ from typing import NamedTuple
 import pytest
 import yaml
 
+from hooks.common.kube_types.results import RequestFailed
 from tests.support import schedules
 from tests.support.component.cloud_objects import running_both_operators
 from tests.support.component.running import running_user
@@ -311,7 +312,7 @@ async def apply_repository(user, files: dict[str, str]) -> list[str]:
     user.client.event_hooks["response"].append(record)
     try:
         await user.apply(blueprint("repository") | {"spec": {"files": files}}, *by_hand)
-    except AssertionError:  # the API server has refused an object
+    except RequestFailed:
         assert responses
         return responses
     await asyncio.sleep(700)  # a Component notices in its next reconciliation that it has lost an object

@@ -79,7 +79,7 @@ def test_templates_use_no_random_values_and_no_lookups():
     for template in load_chart().templates:
         calls = [part.partition("}}")[0].split() for part in template["data"].split("{{")[1:]]
         found = [word for call in calls for word in call if word.strip("(").startswith(words)]
-        allowed = {"templates/_groups.tpl": ["(lookup"], "templates/shared/_helpers.tpl": ["lookup", "(lookup"]}
+        allowed = {"templates/_groups.tpl": ["(lookup"], "templates/shared/_helpers.tpl": ["lookup"]}
         assert found == allowed.get(template["name"], []), template["name"]
 
 

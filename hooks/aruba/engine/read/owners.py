@@ -109,14 +109,14 @@ def _inherited_reference(inner: OtherObject | None, name: str) -> tuple[str, str
 
 
 async def _read_ancestor(
-    stub: OtherObject, resource_id: str, own_ns_name: str, own_namespace: Raw | None, kube: KubePort
+    named: OtherObject, resource_id: str, own_ns_name: str, own_namespace: Raw | None, kube: KubePort
 ) -> Ancestor:
-    if not stub.name:
-        return Ancestor(stub)
-    other = await follow_rename(await read_shared(stub, kube), {resource_id.lower()}, kube)
+    if not named.name:
+        return Ancestor(named)
+    other = await follow_rename(await read_shared(named, kube), {resource_id.lower()}, kube)
     verified = bool(other.id) and resource_id.lower() in ("", other.id.lower())
     if other.raw is None or not (verified or other.namespace == own_ns_name):
-        return Ancestor(stub)
+        return Ancestor(named)
     namespace = own_namespace if other.namespace == own_ns_name else await kube.get_namespace(other.namespace)
     defaults = NO_ANNOTATIONS if other.namespace == own_ns_name else namespace_annotations(namespace)
     times = [parse_time(raw_at(item, "metadata.deletionTimestamp")) for item in (other.raw, namespace)]

@@ -175,7 +175,7 @@ class _LiveReader(NamedTuple):
 
 
 async def get_objects(dependents: Iterable[Dependent], client: ClusterClient) -> dict[Key, Raw]:
-    """Reads those of these objects that exist, one by one and whoever owns them."""
+    """Reads each object with its own GET, also if it has another owner. Leaves out the missing ones."""
     resources = await client.resources()
     served = ((resources.find_any_version(*obj.key[:2], obj.version), obj.key) for obj in dependents)
     found = await run_concurrently(client.get(kind, key.namespace, key.name) for kind, key in served if kind)
