@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import gc
 import inspect
+import os
 import warnings
 from collections.abc import Generator, Iterator
 from pathlib import Path
@@ -31,6 +32,8 @@ settings.register_profile("system", deadline=None, derandomize=True, database=No
 settings.load_profile("system")
 # The simulated system creates many objects with a short life; the default of 700 starts a collection with each request.
 gc.set_threshold(50_000)
+# Otherwise argparse searches the disk for a translation of each of its texts, in every call of a command.
+os.environ["LANGUAGE"] = "C"
 
 _IS_CORE = pytest.StashKey[bool]()
 
@@ -119,7 +122,7 @@ def _assign_to_stages(cases: list[pytest.Function], all_kinds: bool) -> Iterator
     offered = {kind for item in cases if (kind := _kind(item))}
     for item in cases:
         kind, every_kind = _kind(item), item.get_closest_marker("every_kind")
-        chosen = choose_kinds(item.originalname, offered, every_kind.args if every_kind else ())
+        chosen = choose_kinds(item.originalname, offered, every_kind.args if every_kind else ()) if kind else []
         if kind and every_kind and kind not in chosen:
             if not all_kinds:
                 continue
@@ -153,26 +156,17 @@ def _is_e2e(node: pytest.Item | pytest.Collector) -> bool:
 
 
 @pytest.fixture(autouse=True)
-def _needed_kinds(request: pytest.FixtureRequest) -> Iterator[None]:
-    """Lets the test's systems start only its own kinds, and those that they refer to."""
-    named = [kind for marker in request.node.iter_markers("kinds") for kind in marker.args]
-    before = DEFAULT_KINDS.set([*named, *filter(None, [_kind(request.node)])] or SERVER_KINDS)
-    yield
-    DEFAULT_KINDS.reset(before)
-
-
-@pytest.fixture(autouse=True)
-def _kept_tags(request: pytest.FixtureRequest) -> Iterator[None]:
-    before = KEEPS_TAGS.set(request.node.get_closest_marker("cloud_keeps_tags") is not None)
-    yield
-    KEEPS_TAGS.reset(before)
-
-
-@pytest.fixture(autouse=True)
-def _prune_setting(request: pytest.FixtureRequest) -> None:
-    """Sets the variable that the operator and the commands read in local mode."""
-    if request.node.get_closest_marker("prune_automatic"):
+def _settings_from_markers(request: pytest.FixtureRequest) -> Iterator[None]:
+    """Applies the markers `kinds`, `cloud_keeps_tags` and `prune_automatic`. Each autouse fixture slows all tests."""
+    test = request.node
+    if test.get_closest_marker("prune_automatic"):
         request.getfixturevalue("monkeypatch").setenv("COMPONENT_PRUNE", "automatic")
+    named = [kind for marker in test.iter_markers("kinds") for kind in marker.args]
+    kinds_before = DEFAULT_KINDS.set([*named, *filter(None, [_kind(test)])] or SERVER_KINDS)
+    tags_before = KEEPS_TAGS.set(test.get_closest_marker("cloud_keeps_tags") is not None)
+    yield
+    KEEPS_TAGS.reset(tags_before)
+    DEFAULT_KINDS.reset(kinds_before)
 
 
 @pytest.fixture(
@@ -190,9 +184,15 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     items.sort(key=lambda item: not item.nodeid.startswith(SLOWEST_FILE))
 
 
-def pytest_collection_finish() -> None:
+@pytest.hookimpl(wrapper=True)
+def pytest_collection() -> Generator[None, Any, Any]:
     """Keeps the garbage collector from visiting all modules and collected tests again and again."""
-    gc.freeze()
+    gc.disable()
+    try:
+        return (yield)
+    finally:
+        gc.freeze()
+        gc.enable()
 
 
 @pytest.hookimpl(tryfirst=True)

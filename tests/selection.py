@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Sequence
 from pathlib import Path
 from zlib import crc32
@@ -27,6 +28,8 @@ OPERATOR_TESTS = {
 }
 """The paths below tests/ that concern only one operator. All other tests concern both."""
 SLOWEST_FILE = "tests/process/local/test_cloud_guides.py"
+_SWEEP_PREFIXES = tuple(f"{Path(__file__).parents[1]}/{folder}" for folder in SWEEP_FOLDERS)
+_MARKS_FILE_AS_SLOW = re.compile(r"\npytestmark = \[?pytest\.mark\.sweep\b")
 
 
 def choose_kinds(test: str, offered: Collection[str], preferred: Sequence[str] = ()) -> list[str]:
@@ -41,9 +44,12 @@ def choose_kinds(test: str, offered: Collection[str], preferred: Sequence[str] =
 
 def has_only_slow_tests(path: Path) -> bool:
     """Whether this is a file that `make test` need not import, because all its tests belong to `make sweep`."""
-    root = Path(__file__).parents[1]
-    is_in_sweep_folder = any(path.is_relative_to(root / folder) for folder in SWEEP_FOLDERS)
-    return path.match("test_*.py") and is_in_sweep_folder and "mark.quick" not in path.read_text(encoding="utf-8")
+    if not path.match("test_*.py"):
+        return False
+    text = path.read_text(encoding="utf-8")
+    if str(path).startswith(_SWEEP_PREFIXES):
+        return "mark.quick" not in text
+    return _MARKS_FILE_AS_SLOW.search(text) is not None
 
 
 def concerns_other_operator(path: Path, operator: str) -> bool:

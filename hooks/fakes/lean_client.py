@@ -6,7 +6,7 @@ from typing import Any, cast
 
 from hooks.common.http import URL, AsyncByteStream, AsyncClient, ByteStream, Request, Response, Timeout
 
-_PLAIN_OPTIONS = frozenset({"content", "headers", "timeout", "follow_redirects"})
+_PLAIN_OPTIONS = frozenset({"content", "headers", "timeout", "follow_redirects", "extensions"})
 
 
 @lru_cache(4096)
@@ -17,7 +17,7 @@ def _parse_url(url: str) -> URL:
 class LeanClient(AsyncClient):
     """Hands plain requests directly to its transport, and all others to the library.
 
-    A plain request has at most bytes, headers and a timeout. It knows no cookies, proxies or compression.
+    A plain request has at most bytes, headers, extensions and a timeout. It knows no cookies, proxies or compression.
     """
 
     async def get(self, url: URL | str, **options: Any) -> Response:
@@ -28,7 +28,7 @@ class LeanClient(AsyncClient):
             options = {"content": json.dumps(options["json"]).encode(), "headers": {"Content-Type": "application/json"}}
         body = options.get("content") or b""
         plain = options.keys() <= _PLAIN_OPTIONS and isinstance(body, bytes)
-        if not plain or self.auth or any(self.event_hooks.values()):
+        if not plain or self.auth or self.event_hooks["response"]:
             return await super().request(method, url, **options)
         text = str(url)
         target = _parse_url(text if "://" in text else f"{str(self.base_url).rstrip('/')}/{text.lstrip('/')}")
@@ -37,9 +37,11 @@ class LeanClient(AsyncClient):
         headers |= {name.lower().encode(): value.encode() for name, value in (options.get("headers") or {}).items()}
         headers.pop(b"accept-encoding", None)
         timeout = Timeout(options["timeout"]) if "timeout" in options else self.timeout
-        extensions = {"timeout": timeout.as_dict()}
+        extensions = {"timeout": timeout.as_dict(), **(options.get("extensions") or {})}
         request = Request(method, target, headers=headers, stream=ByteStream(body), extensions=extensions)
         request.read()
+        for hook in self.event_hooks["request"]:
+            await hook(request)
         response = await self._transport.handle_async_request(request)
         response.request = request
         stream = cast(AsyncByteStream, response.stream)

@@ -6,6 +6,7 @@ import json
 import re
 import shutil
 import subprocess
+from functools import cache
 
 import pytest
 import yaml
@@ -18,6 +19,7 @@ from tools.docs.site.sources import collect_pages
 needs_node = pytest.mark.skipif(not shutil.which("node"), reason="needs Node.js: install the package nodejs")
 
 
+@cache
 def separator() -> str:
     config = (REPO_ROOT / "mkdocs.yml").read_text()
     plugins = config[config.index("\nplugins:") : config.index("\nextra_css:")]  # other settings have Python tags

@@ -39,6 +39,7 @@ from hooks.fakes.metacontroller import Delivery, Metacontroller
 from hooks.manifests import composite_controllers
 from hooks.server import assembly
 from tests.support import tag_in_name
+from tests.support.crds import encode_crds, install_crds
 from tests.support.reports import read_events
 from tests.support.time import LoopClock
 from tests.support.types import MERGE_PATCH_HEADERS, Object
@@ -171,9 +172,7 @@ class System(Waiting):
 
     async def prepare(self) -> None:
         """Installs the CRDs. Call it before Metacontroller starts."""
-        for crd in _crds(self.catalog):
-            response = await self.kube.post("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", json=crd)
-            assert response.status_code == 201, response.text
+        await install_crds(self.kube, _crds(self.catalog))
 
     # actions of a user
 
@@ -374,7 +373,9 @@ def _catalog(kinds: frozenset[str]) -> Catalog:
     return Catalog(kind for kind in _ALL if kind.names.kind in kinds)
 
 
-_crds = cache(crds)
+@cache
+def _crds(catalog: Catalog) -> tuple[bytes, ...]:
+    return encode_crds(crds(catalog))
 
 
 def _path(kind: str, namespace: str) -> str:

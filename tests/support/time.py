@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import selectors
 from collections.abc import Awaitable
 from datetime import UTC, datetime, timedelta
 from typing import TypeVar
@@ -24,7 +25,19 @@ class _EventLoop(asyncio.SelectorEventLoop):
 
 def virtual_loop() -> asyncio.AbstractEventLoop:
     """Returns an event loop in virtual time. By default, looptime would idle for 42 cycles before each step."""
-    return looptime.patch_event_loop(_EventLoop(), noop_cycles=0)
+    selector = selectors.DefaultSelector()
+    loop = looptime.patch_event_loop(_EventLoop(selector), noop_cycles=0)
+    select_in_virtual_time = selector.select
+    watched = selector.get_map()
+
+    def select(timeout: float | None) -> list[tuple[selectors.SelectorKey, int]]:
+        """Skips the system call while tasks are ready, unless the loop watches more than its own wake-up socket."""
+        if timeout == 0 and len(watched) == 1:
+            return []
+        return select_in_virtual_time(timeout)
+
+    selector.select = select
+    return loop
 
 
 class LoopClock:

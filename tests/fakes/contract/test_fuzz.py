@@ -25,6 +25,8 @@ from tests.fakes.contract.openapi import FILES, find_violations, load_openapi, n
 from tests.fakes.contract.scenario import add_keys_and_registry, add_services, create_resources
 from tests.support.time import virtual_loop
 
+pytestmark = pytest.mark.sweep
+
 REQUESTS_PER_OPERATION = 15
 SHARDS = 8
 """The operations are divided among this many tests, since the files cannot be read while tests are collected."""
@@ -45,14 +47,12 @@ def operations() -> list[Any]:
     return [item for item in found if IN_PROJECTS.match(item.path) and not EXCLUDED_PATHS.search(item.label)]
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("shard", range(SHARDS))
 def test_every_response_is_declared_or_a_known_difference(shard: int, operations: list[Any]) -> None:
     for operation in operations[shard::SHARDS]:
         _fuzz(operation)
 
 
-@pytest.mark.sweep
 @needs_pinned_files
 def test_all_implemented_operations_are_fuzzed(operations: list[Any]) -> None:
     assert len(operations) == 125  # the operations of FILES below /projects, without EXCLUDED_PATHS

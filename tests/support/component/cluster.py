@@ -18,6 +18,7 @@ from hooks.fakes.kubernetes import KubernetesApi
 from hooks.fakes.lean_client import LeanClient
 from hooks.fakes.loopback import Loopback
 from hooks.kube import KubeClient
+from tests.support.crds import encode_crds, install_crds
 from tests.support.time import LoopClock
 from tests.support.types import Object
 
@@ -36,9 +37,7 @@ class FakeCluster:
         self.sources = SourceResolver(self.objects, AsyncClient(transport=self.net), self.clock)
 
     async def prepare(self) -> FakeCluster:
-        for crd in _crds():
-            response = await self.client.post("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", json=crd)
-            assert response.status_code == 201, response.text
+        await install_crds(self.client, _crds())
         await self.clock.sleep(1)
         return self
 
@@ -97,9 +96,9 @@ class FakeCluster:
 
 
 @cache
-def _crds() -> list[Object]:
+def _crds() -> tuple[bytes, ...]:
     """Generates the CRDs once, since every test needs them."""
-    return crds()
+    return encode_crds(crds())
 
 
 def _assert_written(response: Any) -> Object:

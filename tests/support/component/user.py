@@ -37,7 +37,7 @@ class User(Waiting):
         """Applies manifests, which can be YAML text. Returns the last object as the API server has it."""
         live: Any = None
         for item in objects:
-            for manifest in yaml.safe_load_all(item) if isinstance(item, str) else (item,):
+            for manifest in yaml.load_all(item, yaml.CSafeLoader) if isinstance(item, str) else (item,):
                 version = manifest["apiVersion"].rpartition("/")[2]
                 resource = (await self._resource(manifest["kind"]))._replace(version=version)
                 if resource.namespaced:

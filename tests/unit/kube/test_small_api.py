@@ -36,7 +36,7 @@ async def _start_api():
     client = AsyncClient(transport=Loopback({"kube": api.app}), base_url="http://kube")
     namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "team-blue"}}
     crds = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
-    for path, body in (("/api/v1/namespaces", namespace), (crds, yaml.safe_load(CRD.read_text("utf-8")))):
+    for path, body in (("/api/v1/namespaces", namespace), (crds, yaml.load(CRD.read_text("utf-8"), yaml.CSafeLoader))):
         assert (await client.post(path, json=body)).status_code == 201
     await asyncio.sleep(1)  # until the kind is served
     kube = OwnKinds(KubeClient(client, clock, "aruba-cloud-operator"), "arubacloud.com", "v1alpha1")
