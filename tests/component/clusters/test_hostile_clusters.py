@@ -13,6 +13,7 @@ from starlette.responses import JSONResponse
 
 from hooks.common.clock import SystemClock
 from hooks.common.http.session import MAX_HEADERS
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.clusters.remotes import MAX_KUBECONFIGS, RemoteCluster, RemoteClusterCache
 from hooks.component.model.resources import NAMESPACES
 from hooks.fakes.lean_client import LeanClient
@@ -67,7 +68,8 @@ async def test_an_endless_list_cannot_fill_the_memory() -> None:
         aclosing(RemoteCluster(client, clock, namespace="red", on_request=lambda _: None)) as remote,
     ):
         # `memory` is the number of bytes that all responses to this client may take.
-        assert "too large" in str(await remote.new_client(memory=500_000).list(NAMESPACES))
+        with pytest.raises(RequestFailed, match="too large"):
+            await remote.new_client(memory=500_000).list(NAMESPACES)
         assert isinstance(await remote.new_client(memory=500_000).list(NAMESPACES, limit=1), list)
         assert (len((await client.get("/")).headers), len(client.cookies)) == (0, 0)  # neither is stored
 
