@@ -13,7 +13,7 @@ from datetime import UTC, datetime
 from random import Random
 from typing import Any, Protocol
 
-__all__ = ["Clock", "Random", "SystemClock", "seeded_random", "system_random"]
+__all__ = ["Clock", "Polling", "Random", "SystemClock", "seeded_random", "system_random"]
 
 
 class Clock(Protocol):
@@ -36,6 +36,22 @@ class SystemClock:
 
     async def sleep(self, seconds: float) -> None:
         await asyncio.sleep(seconds)
+
+
+class Polling:
+    """Paces a loop that asks again every `interval` seconds, for `timeout` seconds from now."""
+
+    def __init__(self, clock: Clock, timeout: float, interval: float) -> None:
+        self._clock = clock
+        self._deadline = clock.monotonic() + timeout
+        self._interval = interval
+
+    async def again(self) -> bool:
+        """Sleeps until the next attempt. If the time is up, returns False at once."""
+        if self._clock.monotonic() >= self._deadline:
+            return False
+        await self._clock.sleep(self._interval)
+        return True
 
 
 def seeded_random(seed: int) -> Random:

@@ -1,7 +1,7 @@
 """The client for the Kubernetes API. It has no watches, because Metacontroller does the watching.
 
-The operators and commands connect with `config.connect`. Start with `client`, for objects of any kind. Its base
-`rest` takes paths, and `own_kinds` is its view of an operator's own API group. The previews implement `interface`.
+The operators and commands connect with `config.connect`. Start with `client`, for objects of any kind.
+`own_kinds` is its view of an operator's own API group. The previews implement `interface`.
 
 A watch would repeat Metacontroller's cache in each replica of the webhooks.
 

@@ -8,28 +8,32 @@ from __future__ import annotations
 
 import asyncio
 import builtins
-from collections.abc import Awaitable, Callable
+from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from contextlib import suppress
 from copy import copy
+from datetime import datetime
 from functools import lru_cache, partial
 from typing import Any, Unpack
 from urllib.parse import quote
 
 from cachetools import LRUCache
+from msgspec.json import Decoder
 
 from hooks.common.clock import Clock
-from hooks.common.http import AsyncClient
+from hooks.common.http import AsyncClient, Response
 from hooks.common.http.responses import MemoryAllowance
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
-from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, RequestRefused
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, RequestRefused, Stale
 from hooks.kube.discovery import CACHE_TTL, Discovery
 from hooks.kube.interface import ListQuery, Patch, SearchQuery, WriteResult
-from hooks.kube.responses import is_not_found, json_body, to_body, to_write_result
-from hooks.kube.rest import METADATA_LIST, PAGE, RestClient
-from hooks.kube.transport import JSON, JSON_PATCH, MERGE_PATCH, Observe
+from hooks.kube.responses import is_not_found, json_body, to_body, to_error, to_object, to_write_result
+from hooks.kube.transport import JSON, JSON_PATCH, MERGE_PATCH, KubeTransport, Observe, api_root, path_parts
 
+PAGE = 500
 SMALL_PAGE = 100
+METADATA_ONLY = {"Accept": "application/json;g=meta.k8s.io;v=v1;as=PartialObjectMetadata,application/json"}
+METADATA_LIST = "application/json;g=meta.k8s.io;v=v1;as=PartialObjectMetadataList,application/json"
 APPLY_PATCH = "application/apply-patch+yaml"
 
 SEARCH_BYTES = 16 * 2**20
@@ -44,9 +48,13 @@ Interceptor = Callable[[ApiResource, str, str, Raw | None], Awaitable[Raw | None
 """Takes the kind, Namespace and name of a `get` and its result, and returns the result for the caller."""
 
 
-class KubeClient(RestClient):
-    """Reads and writes objects of any kind. `manager` is the field manager of all writes."""
+class KubeClient:
+    """Reads and writes objects of any kind. `manager` is the field manager of all writes.
 
+    In the methods that take a path, `resource` labels the metrics.
+    """
+
+    transport_class = KubeTransport
     is_preview = False
     """It predicts what an operator would do, with the permissions of a user, who may see less than that operator."""
 
@@ -58,7 +66,9 @@ class KubeClient(RestClient):
         observe: Observe | None = None,
         allowance: MemoryAllowance | None = None,
     ) -> None:
-        super().__init__(client, clock, manager, observe, allowance)
+        self.transport = self.transport_class(client, clock, observe, allowance)
+        self.clock = clock
+        self.manager = manager
         self._own_transport = self.transport
         self._discovery = Discovery()
         self._crd_annotations: dict[str, tuple[float, dict[str, str] | KubeFailure]] = {}
@@ -89,6 +99,45 @@ class KubeClient(RestClient):
         other = copy(self)
         other._interceptor = interceptor  # noqa: SLF001 - the same class
         return other
+
+    def now(self) -> datetime:
+        """Returns the API server's time."""
+        return self.transport.time.now()
+
+    async def request(self, method: str, path: str, **options: Any) -> Response:
+        """Sends a request and returns the response with any status."""
+        return await self.transport.request(method, path, **options)
+
+    async def send(self, method: str, path: str, **options: Any) -> Response:
+        """Like `request`, but a response without success is a failure too, whose `code` is the HTTP status."""
+        response = await self.request(method, path, **options)
+        if not response.is_success:
+            raise to_error(response)
+        return response
+
+    async def read(self, path: str, parser: Decoder[Any] | None = None, **options: Any) -> Raw | None:
+        """Returns the object, or None if the API server says that it does not exist. A `parser` selects its fields."""
+        return to_object(await self.request("GET", path, **options), parser)
+
+    async def write(
+        self, method: str, path: str, resource: str, parser: Decoder[Any] | None = None, **options: Any
+    ) -> Raw | Stale:
+        """Returns the written object, or `Stale` if it is not the expected one. `resource` is its plural."""
+        query = {"fieldManager": self.manager, **options.pop("query", {})}
+        return to_write_result(
+            await self.request(method, path, resource=resource, query=query, **options), resource, parser
+        )
+
+    async def pages(self, path: str, query: Mapping[str, str], **options: Any) -> AsyncIterator[list[Raw]]:
+        """Yields the items of each page of a collection."""
+        while True:
+            page = json_body(await self.send("GET", path, query=query, **options))
+            if "items" not in page:
+                raise RequestFailed(KubeFailure("the Kubernetes API answered 200 without a list"))
+            yield [item for item in page["items"] or () if isinstance(item, dict)]  # empty lists of metadata have null
+            if not (token := dig(page, "metadata", "continue")):
+                return
+            query = {**query, "continue": str(token)}
 
     async def crd_annotations(self, name: str, fresh: bool = False) -> dict[str, str]:
         """Returns the values of one annotation by the names of the CRDs. They are cached as long as the served kinds.
@@ -280,11 +329,10 @@ class KubeClient(RestClient):
 
 def _path(resource: ApiResource, namespace: str, name: str | None = None) -> str:
     """Returns the path of an object or a collection. Unlike `path_of`, it also takes the name of a Role."""
-    root = f"/apis/{resource.group}/{resource.version}" if resource.group else f"/api/{resource.version}"
-    parts = [*(("namespaces", namespace) if namespace else ()), resource.plural, *(() if name is None else (name,))]
+    parts = path_parts(resource.plural, namespace, name)
     if any(part in ("", ".", "..") or "/" in part for part in parts):  # such a part would lead to another path
         raise RequestFailed(KubeFailure(f"{name!r} in {namespace!r} is not a valid object name", permanent=True))
-    return "/".join([root, *map(_quote_segment, parts)])
+    return "/".join([api_root(resource.api_version), *map(_quote_segment, parts)])
 
 
 def _selector_params(query: SearchQuery) -> dict[str, str]:

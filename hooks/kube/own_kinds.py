@@ -10,9 +10,9 @@ from functools import partial
 from typing import Any, TypeVar, cast
 
 from hooks.common.kube_types.objects import Changes, FencedObject, Raw, dig
-from hooks.common.kube_types.results import KubeFailure, Patched, RequestFailed, RequestRefused, Stale
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, RequestRefused, Stale
 from hooks.common.kube_types.secrets import SecretValue, secret_value_of
-from hooks.kube.client import KubeClient
+from hooks.kube.client import METADATA_ONLY, KubeClient
 from hooks.kube.coalescing import ReadCoalescer
 from hooks.kube.events import EventSender
 from hooks.kube.lists import KindLister
@@ -25,7 +25,6 @@ from hooks.kube.responses import (
     to_error,
     to_stale,
 )
-from hooks.kube.rest import METADATA_ONLY
 from hooks.kube.secrets import Secrets
 from hooks.kube.transport import JSON_PATCH, MERGE_PATCH, path_of
 
@@ -71,13 +70,13 @@ class OwnKinds:
     async def sleep(self, seconds: float) -> None:
         await self._client.clock.sleep(seconds)
 
-    async def patch_metadata(self, target: FencedObject, annotations: Changes, labels: Changes) -> Patched | Stale:
+    async def patch_metadata(self, target: FencedObject, annotations: Changes, labels: Changes) -> Raw | Stale:
         """Merges annotations and labels (None removes), if the object still has this uid and resourceVersion."""
         parts = (("annotations", annotations), ("labels", labels))
         changes = {key: dict(changed) for key, changed in parts if changed}
         return await self._patch(target, changes)
 
-    async def patch_if_equal(self, plural: str, expected_object: Raw, metadata: Raw) -> Patched | None:
+    async def patch_if_equal(self, plural: str, expected_object: Raw, metadata: Raw) -> Raw | None:
         """Sets fields of the metadata with a JSON patch, whose tests compare the object in the same transaction."""
         meta = expected_object["metadata"]
         expected = {f"/metadata/{name}": value for name, value in meta.items()}
@@ -93,20 +92,17 @@ class OwnKinds:
             if error.failure.code in PATCH_TEST_FAILURES:
                 return None
             raise
-        return Patched(to_body(response, SLIM_DECODER))
+        return to_body(response, SLIM_DECODER)
 
-    async def set_finalizers(self, target: FencedObject, finalizers: list[str]) -> Patched | Stale:
+    async def set_finalizers(self, target: FencedObject, finalizers: list[str]) -> Raw | Stale:
         """Replaces the finalizers, if the object still has this uid and resourceVersion."""
         return await self._patch(target, {"finalizers": finalizers})
 
-    async def _patch(self, target: FencedObject, changes: Mapping[str, Any]) -> Patched | Stale:
+    async def _patch(self, target: FencedObject, changes: Mapping[str, Any]) -> Raw | Stale:
         """Merges into the metadata. The API server checks uid and resourceVersion (protocol §4.3)."""
         content = {"metadata": {"uid": target.uid, "resourceVersion": target.resource_version, **changes}}
         path = self._path(*target[:3])
-        written = await self._client.write(
-            "PATCH", path, target.plural, SLIM_DECODER, content=content, media=MERGE_PATCH
-        )
-        return written if isinstance(written, Stale) else Patched(written)
+        return await self._client.write("PATCH", path, target.plural, SLIM_DECODER, content=content, media=MERGE_PATCH)
 
     async def get_object(self, plural: str, namespace: str, name: str) -> Raw | None:
         """Returns the live object, or None if it does not exist."""

@@ -45,13 +45,22 @@ def _encode_body(content: object) -> bytes:
     return text.encode()
 
 
+def api_root(api_version: str) -> str:
+    return f"/apis/{api_version}" if "/" in api_version else f"/api/{api_version}"
+
+
+def path_parts(plural: str, namespace: str, name: str | None) -> list[str]:
+    """Returns what follows the root of the API in a path, unchecked."""
+    return [*(("namespaces", namespace) if namespace else ()), plural, *(() if name is None else (name,))]
+
+
 def path_of(prefix: str, plural: str, namespace: str, name: str | None = None) -> str:
     """Returns the path of an object or, without a name, of a collection. Without a namespace: of all namespaces.
 
     Raises ValueError for an invalid name. Names come from request bodies: a slash would change the path, and an empty
     name would mean the whole collection.
     """
-    parts = [*(("namespaces", namespace) if namespace else ()), plural, *(() if name is None else (name,))]
+    parts = path_parts(plural, namespace, name)
     if not all(_NAME.fullmatch(part) for part in parts):
         raise ValueError("invalid name of a Kubernetes object")
     return "/".join([prefix, *parts])

@@ -5,7 +5,7 @@ from __future__ import annotations
 from hooks.aruba.model.phases import API_VERSION, GROUP, VERSION
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient
-from hooks.common.kube_types.results import Patched, Stale
+from hooks.common.kube_types.results import Stale
 from hooks.common.reconcile.fencing import patch_if_fresh
 from hooks.common.webhook_api.requests import Parent
 from hooks.kube import KubeClient
@@ -43,16 +43,16 @@ async def check_conditional_patch(client: AsyncClient, clock: Clock) -> None:
         for forged in forgeries:
             assert isinstance(await patch(forged, new="x"), Stale), forged
         for forged in ({**raw, "spec": {}}, {**raw, "status": {"phase": "Active"}}):
-            assert not isinstance(await patch(forged, new="x"), Patched), forged
+            assert not isinstance(await patch(forged, new="x"), dict), forged
         assert (await client.get(f"{path}/compared")).json() == raw
 
         verbs.clear()
         patched = await patch(raw, goes=None, new="<città>")
-        assert isinstance(patched, Patched)
+        assert isinstance(patched, dict)
         assert verbs == ["PATCH"]
-        assert patched.raw["metadata"]["annotations"] == {"example.com/stays": "yes", "example.com/new": "<città>"}
-        assert patched.raw["metadata"]["labels"] == {"linked": "true"}
+        assert patched["metadata"]["annotations"] == {"example.com/stays": "yes", "example.com/new": "<città>"}
+        assert patched["metadata"]["labels"] == {"linked": "true"}
         # The real API server compares texts with their escapes, so this one needs the read.
-        assert isinstance(await patch(patched.raw, new=None), Patched)
+        assert isinstance(await patch(patched, new=None), dict)
     finally:
         await client.delete(f"{path}/compared")

@@ -24,7 +24,7 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.labels import selector_matches
 from hooks.common.kube_types.merging import merge_applied
 from hooks.common.kube_types.objects import Changes, FencedObject, Raw, raw_at, with_annotations
-from hooks.common.kube_types.results import Patched, Stale
+from hooks.common.kube_types.results import Stale
 from hooks.common.kube_types.secrets import SecretValue, secret_value_of
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.webhook_api.replies import RelatedRule
@@ -360,7 +360,7 @@ class ShadowObjects(KubePort):
 
     # The methods of `KubePort`
 
-    async def patch_metadata(self, target: FencedObject, annotations: Changes, labels: Changes) -> Patched | Stale:
+    async def patch_metadata(self, target: FencedObject, annotations: Changes, labels: Changes) -> Raw | Stale:
         target_key = self._key_by_plural(*target[:3])
         item = self._items.get(target_key)
         if item is None or item["metadata"].get("resourceVersion") != target.resource_version:
@@ -370,10 +370,10 @@ class ShadowObjects(KubePort):
             merged = {**(meta.get(part) or {}), **changes}
             meta[part] = {key: value for key, value in merged.items() if value is not None}
         self._write(target_key, item, meta)
-        return Patched(self._items[target_key])
+        return self._items[target_key]
 
-    async def set_finalizers(self, target: FencedObject, finalizers: list[str]) -> Patched | Stale:
-        return Patched(self._items[self._key_by_plural(*target[:3])])
+    async def set_finalizers(self, target: FencedObject, finalizers: list[str]) -> Raw | Stale:
+        return self._items[self._key_by_plural(*target[:3])]
 
     async def get_object(self, plural: str, namespace: str, name: str) -> Raw | None:
         return self._items.get(self._key_by_plural(plural, namespace, name))

@@ -14,7 +14,7 @@ from hooks.aruba.model.moves import moved_from
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.aruba.schedules.schedule import Schedule
 from hooks.common.kube_types.object_meta import ObjectMeta
-from hooks.common.kube_types.results import Patched, Stale
+from hooks.common.kube_types.results import Stale
 from hooks.common.reconcile.ports import KubePort
 
 LONGEST_RESTORE = timedelta(hours=1)
@@ -98,4 +98,4 @@ def _successor_name(meta: ObjectMeta) -> str:
 async def _mark(old: ObjectMeta, successor: str | None, kube: KubePort) -> Stale | None:
     annotations = {HANDED_OVER: successor and f"{successor} {old.uid}"}
     outcome = await kube.patch_metadata(old.fenced(SCHEDULE.plural), annotations, {})
-    return None if isinstance(outcome, Patched) else outcome
+    return outcome if isinstance(outcome, Stale) else None

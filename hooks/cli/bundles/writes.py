@@ -6,7 +6,7 @@ a merge patch would drop a value that is null.
 
 from typing import NamedTuple
 
-from hooks.cli.connection.cluster import CommandClient
+from hooks.cli.connection.cluster import CommandClient, resource_path
 from hooks.cli.installation.setup.detection import runs_local_mode
 from hooks.cli.installation.setup.remedies import INSTALL, RUN_BOTH_LOCALLY
 from hooks.cli.objects.object_client import CommandError, require
@@ -20,7 +20,7 @@ from hooks.component.model.names import RECONCILE_AT
 from hooks.component.model.remedies import CREATE_NAMESPACE
 from hooks.component.sources import flux
 from hooks.kube.responses import PATCH_MISMATCH, is_not_found, json_body, to_failure
-from hooks.kube.transport import JSON, JSON_PATCH, path_of
+from hooks.kube.transport import JSON, JSON_PATCH
 
 FIELD_MANAGER = "aruba-hooks-deploy"
 _PRECONDITION_FIELDS = ("uid", "generation")
@@ -52,7 +52,7 @@ class WriteRequest(NamedTuple):
 
 def collection_path(resource: ApiResource, namespace: str) -> str:
     try:
-        return path_of(f"/apis/{resource.api_version}", resource.plural, namespace)
+        return resource_path(resource, namespace)
     except ValueError:
         raise DeployError(f"{namespace!r} is not a valid namespace: specify a namespace with -n") from None
 
@@ -119,12 +119,6 @@ async def send_write(cluster: CommandClient, write: WriteRequest, **query: str) 
         namespace = Subject(Key("", "Namespace", "", dig(json_body(response), "details", "name")))
         cause = f"cannot write the {write.kind}: its Namespace does not exist"
         raise DeployError(cause, CREATE_NAMESPACE.advise(namespace))
-    if 'unknown field "spec.binaryFiles"' in text:
-        text = "the operator in this cluster is too old for binary files: upgrade it and its CRDs"
-    elif 'unknown field "spec.secretFilesDigest"' in text:
-        text = "the operator in this cluster is too old to read sensitive files from a Secret: upgrade it and its CRDs"
-    elif 'unknown field "spec.archive"' in text:
-        text = "the operator in this cluster is too old for compressed files: upgrade it and its CRDs"
-    elif response.status_code == 409 or PATCH_MISMATCH in text:
+    if response.status_code == 409 or PATCH_MISMATCH in text:
         text = "it was changed by someone else in the meantime: run the command again"
     raise DeployError(f"cannot write the {write.kind}: {text}")

@@ -12,6 +12,7 @@ from hooks.cli.objects.object_client import CommandError, ObjectClient
 from hooks.cli.objects.views import message_of
 from hooks.cli.output.formatting import print_message, wrap_message
 from hooks.common.advice import Message, Subject
+from hooks.common.clock import Polling
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import RequestFailed
 from hooks.common.times import format_precise
@@ -73,11 +74,10 @@ def _require_ready(raw: Raw) -> Component:
 
 async def _wait_for_result(cluster: CommandClient, component: Component, request: str, limit: float) -> Component:
     """Returns the Component when it has the result, or as it is after the timeout."""
-    deadline, live = cluster.clock.monotonic() + limit, component
+    polling, live = Polling(cluster.clock, limit, POLL_INTERVAL), component
     while not (_has_accepted(live, request) and live.status.tests and live.status.tests.result):
-        if cluster.clock.monotonic() >= deadline:
+        if not await polling.again():
             break
-        await cluster.clock.sleep(POLL_INTERVAL)
         raw = await poll_component(cluster, component)
         if raw and isinstance(found := read_component(raw), Component):
             live = found
@@ -90,10 +90,7 @@ def _check_progress(live: Component, first: Component, request: str) -> None:
     if live.test_request != request:
         raise CommandError("somebody else has started or stopped the tests: run the command again")
     if live.status.revision != first.status.revision and not _has_accepted(live, request):
-        raise CommandError(
-            "the Component has changed, or its operator is too old to run tests: run the command again, and if this "
-            "message returns, upgrade the operator"
-        )
+        raise CommandError("the Component has changed: run the command again")
     if live.status.state is State.ERROR:
         raise CommandError(message_of(live.raw))
 

@@ -19,6 +19,7 @@ from hooks.cli.installation.setup.remedies import KEEP_EXTRA_OBJECTS
 from hooks.cli.installation.webhooks import belongs_to_webhooks
 from hooks.cli.objects.object_client import CommandError
 from hooks.cli.output.formatting import print_message
+from hooks.common.clock import Polling
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import list_first
@@ -113,9 +114,9 @@ async def _stop_webhooks(cluster: CommandClient, installation: ChartInstallation
         path = api.object_path(deployment)
         with suppress(RequestFailed):
             await cluster.request("DELETE", path, query={"propagationPolicy": "Foreground"})
-        end = cluster.clock.monotonic() + STOP_TIMEOUT
-        while await if_readable(cluster.get_path(path)) and cluster.clock.monotonic() < end:
-            await cluster.clock.sleep(POLL_INTERVAL)
+        polling = Polling(cluster.clock, STOP_TIMEOUT, POLL_INTERVAL)
+        while await if_readable(cluster.get_path(path)) and await polling.again():
+            pass
 
 
 async def _check_safe(cluster: CommandClient, installed: list[ChartInstallation]) -> None:

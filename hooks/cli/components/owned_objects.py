@@ -4,7 +4,6 @@ from collections import Counter
 from collections.abc import Mapping
 from functools import partial
 
-from hooks.cli.connection.answers import Answers
 from hooks.cli.connection.cluster import CommandClient, if_readable, meta, path_if_served
 from hooks.cli.objects.cached_reader import MAX_NAMESPACED_REQUESTS
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
@@ -12,7 +11,8 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import RequestFailed
 from hooks.component.model.names import OWNER_ID
-from hooks.kube.rest import METADATA_LIST, METADATA_ONLY
+from hooks.kube.answers import Answers
+from hooks.kube.client import METADATA_LIST, METADATA_ONLY
 
 MAX_GETS_WITHOUT_LIST = 10
 """Objects of one kind that are read one by one, if the user may not list the kind."""

@@ -7,6 +7,7 @@ from hooks.cli.objects.object_client import FIELD_MANAGER, POLL_INTERVAL, Comman
 from hooks.cli.objects.views import ObjectView
 from hooks.cli.output.formatting import print_message
 from hooks.common.advice import Message
+from hooks.common.clock import Polling
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
@@ -16,7 +17,7 @@ from hooks.component.model.source_revisions import matches_revision, short_revis
 from hooks.component.sources import flux
 from hooks.component.sources.blueprints import revision_of
 from hooks.component.sources.flux_origins import FLUX_GROUPS, origins_of
-from hooks.kube.rest import METADATA_ONLY
+from hooks.kube.client import METADATA_ONLY
 
 
 class SourceClient:
@@ -38,14 +39,12 @@ class SourceClient:
         takes_requests = key.kind != flux.EXTERNAL_ARTIFACT and not dig(live, "spec", "suspend")
         if takes_requests and (refusal := await self.request_fetch(key)):
             raise CommandError(refusal)
-        clock = self._cluster.clock
-        deadline = clock.monotonic() + self._objects.timeout
+        polling = Polling(self._cluster.clock, self._objects.timeout, POLL_INTERVAL)
         while (state := fetch_state(await self._require(key))).message:
             if state.failed:
                 raise CommandError(state.message)
-            if clock.monotonic() >= deadline:
+            if not await polling.again():
                 raise CommandError(f"{state.message} after {self._objects.timeout:g}s: check that it is running")
-            await clock.sleep(POLL_INTERVAL)
         return state
 
     async def request_fetch(self, key: Key) -> str:

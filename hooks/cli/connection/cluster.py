@@ -9,8 +9,8 @@ import asyncio
 import os
 import sys
 from argparse import Namespace
-from collections.abc import Awaitable, Callable, Iterable
-from typing import TypeVar
+from collections.abc import Awaitable, Callable, Iterable, Mapping
+from typing import Any, TypeVar
 
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
@@ -27,8 +27,10 @@ from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale
 from hooks.kube import KubeClient
+from hooks.kube.client import PAGE
 from hooks.kube.kubeconfig import Impersonation, KubeconfigError
-from hooks.kube.transport import path_of
+from hooks.kube.responses import is_precondition_failed, json_body, to_error, to_object, to_stale
+from hooks.kube.transport import MERGE_PATCH, api_root, path_of
 
 ARUBA_API = f"/apis/{API_VERSION}"
 METACONTROLLER_API = "/apis/metacontroller.k8s.io/v1alpha1"
@@ -44,6 +46,9 @@ class CommandClient(KubeClient):
 
     `namespace` is that of the kubeconfig's context, and `host` has what a preview needs besides the cluster. Watches
     and previews use the connections of `client`, which repeats requests too.
+
+    Its own methods take each 404 for "there is none", also if the kind is not served, because a command works with
+    whichever operators a cluster has. The inherited methods tell the two apart, as the operators must.
     """
 
     transport_class = RepeatingTransport
@@ -52,10 +57,53 @@ class CommandClient(KubeClient):
         super().__init__(client, clock, NAME)
         self.host = host or this_host()
         self.progress = ProgressLine()
-        self.count_read = lambda objects: self.progress.count(PROGRESS_LABEL, objects)
         self.namespace = namespace
         self.client = RepeatingClient(client, clock)
         self.server = str(client.base_url).rstrip("/")
+
+    async def get_path(self, path: str, headers: Mapping[str, str] | None = None) -> Raw | None:
+        """Returns the JSON at a path, or None for a 404: the object does not exist, or its kind is not served."""
+        self.progress.count(PROGRESS_LABEL, 1)
+        response = await self.request("GET", path, headers=headers)
+        return None if response.status_code == 404 else to_object(response)
+
+    async def list_items(
+        self, path: str, selector: str = "", headers: Mapping[str, str] | None = None, *, slim: bool = False
+    ) -> list[Raw] | None:
+        """Returns all objects of a collection, or None if the API server does not serve it.
+
+        `slim`: their `managedFields` say only who wrote which part and when, which saves much of the memory.
+        """
+        found: list[Raw] = []
+        query = {"limit": str(PAGE)} | ({"labelSelector": selector} if selector else {})
+        try:
+            async for items in self.pages(path, query, headers=headers):
+                found += map(_strip_managed_fields, items) if slim else items
+                self.progress.count(PROGRESS_LABEL, len(items))
+        except RequestFailed as error:
+            if error.failure.code == 404:
+                return None
+            raise
+        return found
+
+    async def post(self, path: str, content: Mapping[str, Any]) -> Raw | None:
+        """Sends a review and returns the response, or None if the API server does not serve such reviews."""
+        response = await self.request("POST", path, content=content)
+        if response.status_code == 404:
+            return None
+        if not response.is_success:
+            raise to_error(response)
+        return json_body(response)
+
+    async def patch_path(self, path: str, change: Mapping[str, Any], manager: str) -> Raw | Stale:
+        """Sends a merge patch. `change` carries uid and resourceVersion, so that it applies to no other version."""
+        query = {"fieldManager": manager}
+        response = await self.request("PATCH", path, query=query, content=change, media=MERGE_PATCH)
+        if response.status_code == 200:
+            return json_body(response)
+        if response.status_code == 404 or is_precondition_failed(response):
+            return to_stale(response)
+        raise to_error(response)
 
     async def served_kinds(self, catalog: Catalog) -> Catalog:
         """Returns the catalog without the groups that have no CRD. Listing such a kind would return 403, not 404."""
@@ -79,6 +127,12 @@ class CommandClient(KubeClient):
 
         paths = {kind.names.kind: path_of(ARUBA_API, kind.names.plural, namespace) for kind in kinds}
         return dict(zip(paths, await asyncio.gather(*map(list_kind, paths.values())), strict=True))
+
+
+def _strip_managed_fields(item: Raw) -> Raw:
+    for manager in dict_at(item, "metadata").get("managedFields") or ():
+        manager["fieldsV1"] = {part: {} for part in manager.get("fieldsV1") or ()}
+    return item
 
 
 async def if_readable(read: Awaitable[Result]) -> Result | None:
@@ -116,7 +170,7 @@ def path_name(item: Raw) -> str:
 
 def resource_path(resource: ApiResource, namespace: str = "", name: str | None = None) -> str:
     """Returns the path of a collection or of an object. Raises ValueError for an invalid name."""
-    return path_of(f"/apis/{resource.api_version}" if resource.group else "/api/v1", resource.plural, namespace, name)
+    return path_of(api_root(resource.api_version), resource.plural, namespace, name)
 
 
 def path_if_served(

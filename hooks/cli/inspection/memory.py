@@ -17,8 +17,8 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.quantities import parse_quantity
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.model.names import OBJECT_NAME
-from hooks.kube.rest import METADATA_LIST
-from hooks.kube.transport import path_of
+from hooks.kube.client import METADATA_LIST
+from hooks.kube.transport import api_root, path_of
 
 MIB, GIB = 2**20, 2**30
 BASE = 64 * MIB
@@ -40,8 +40,7 @@ class CachedKind(NamedTuple):
     plural: str
 
     def path(self, namespace: str = "", name: str | None = None) -> str:
-        api = "/api/v1" if self.api_version == "v1" else f"/apis/{self.api_version}"
-        return path_of(api, self.plural, namespace, name)
+        return path_of(api_root(self.api_version), self.plural, namespace, name)
 
 
 SECRETS = CachedKind("v1", "secrets")

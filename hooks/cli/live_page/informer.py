@@ -9,8 +9,8 @@ from hooks.cli.live_page.heartbeat import describe_failed_request
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient, HTTPError, Response
 from hooks.common.kube_types.objects import Raw
+from hooks.kube.client import PAGE
 from hooks.kube.responses import to_failure
-from hooks.kube.rest import PAGE
 from hooks.kube.transport import path_of
 
 WATCH_TIMEOUT = 60

@@ -75,15 +75,15 @@ def is_component_plugin(args: Namespace) -> bool:
 
 
 def select_cloud_objects(
-    catalog: Catalog, objects: Iterable[ObjectView], arguments: Sequence[str], namespace: str, *, unique: bool = False
+    catalog: Catalog, objects: Iterable[ObjectView], arguments: Sequence[str], namespace: str
 ) -> list[ObjectView]:
-    """Returns the cloud objects that the arguments name. With `unique`, it refuses an ambiguous name."""
+    """Returns the cloud objects that the arguments name. It refuses an ambiguous name."""
     in_scope = [obj for obj in objects if namespace in ("", obj.key.namespace)]
     selected: dict[Key, ObjectView] = {}
     for kind, name in parse_object_names(catalog, arguments):
         if kind in (COMPONENT.kind, SCHEDULE.kind):
             raise CommandError(f"this command supports only cloud objects, not {kind}s")
-        selected |= {obj.key: obj for obj in find_by_name(in_scope, kind, name, namespace, unique=unique)}
+        selected |= {obj.key: obj for obj in find_by_name(in_scope, kind, name, namespace, unique=True)}
     return list(selected.values())
 
 

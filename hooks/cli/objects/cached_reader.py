@@ -9,7 +9,6 @@ from typing import NamedTuple
 from hooks.aruba.model.keys import cloud_key
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.schedules.model import SCHEDULE, has_schedules
-from hooks.cli.connection.answers import Answers
 from hooks.cli.connection.cluster import is_absent, meta, path_if_served
 from hooks.cli.objects.object_client import ObjectClient
 from hooks.cli.objects.views import ObjectView, parse_object
@@ -19,7 +18,8 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.component.model.keys import component_key
 from hooks.component.model.resources import COMPONENT
-from hooks.kube.rest import METADATA_LIST, METADATA_ONLY
+from hooks.kube.answers import Answers
+from hooks.kube.client import METADATA_LIST, METADATA_ONLY
 
 MAX_SINGLE_GETS = 3
 """Objects of one collection that are read one by one. After that, the collection is listed."""

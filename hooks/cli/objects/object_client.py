@@ -10,14 +10,14 @@ from hooks.aruba.model.failure_rules import WRITE_RULES
 from hooks.aruba.model.phases import GROUP
 from hooks.aruba.schedules.model import SCHEDULE, has_schedules
 from hooks.cli import remedies
-from hooks.cli.connection.cluster import ARUBA_API, CommandClient
+from hooks.cli.connection.cluster import ARUBA_API, CommandClient, resource_path
 from hooks.cli.connection.permissions import Write, explain_refusal
 from hooks.cli.objects.keys import advise_command, is_component, is_schedule
 from hooks.cli.objects.views import ObjectView, OwnerIndex, parse_object
 from hooks.common.advice import Advice, Message
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure, Patched, RequestFailed
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale
 from hooks.common.times import format_precise
 from hooks.component.model import names
 from hooks.component.model.resources import COMPONENT
@@ -75,7 +75,7 @@ class ObjectClient:
     def path(self, key: Key) -> str:
         """Returns the path of an object or, for an empty name, of its collection."""
         if is_component(key):
-            return path_of(f"/apis/{COMPONENT.api_version}", COMPONENT.plural, key.namespace, key.name or None)
+            return resource_path(COMPONENT, key.namespace, key.name or None)
         plural = SCHEDULE.plural if is_schedule(key) else self.catalog[key.kind].names.plural
         return path_of(ARUBA_API, plural, key.namespace, key.name or None)
 
@@ -116,7 +116,7 @@ class ObjectClient:
                 write = Write("patch", f"{obj.key.kind.lower()}.{obj.key.group}", obj.key.namespace)
                 cause = await explain_refusal(self.cluster, write, error.failure)
                 raise CommandError(f"cannot change {obj.key}: {cause}") from None
-            if isinstance(response, Patched):
+            if not isinstance(response, Stale):
                 return
         raise CommandError(f"another program keeps changing {obj.key}: run the command again")
 

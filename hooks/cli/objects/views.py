@@ -16,7 +16,7 @@ from hooks.cli import remedies
 from hooks.cli.objects.keys import advise_command, is_component, is_schedule
 from hooks.common.advice import Advice, Message, Subject, Tool
 from hooks.common.advice.details import read_message
-from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.conditions import condition_of, conditions_by_type
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.common.text import one_line
@@ -177,14 +177,14 @@ def _is_failing(status: Raw, conditions: Mapping[str, Raw]) -> bool:
 def message_of(raw: Raw) -> Message:
     """Returns the message of an object of either operator."""
     status = dict_at(raw, "status")
-    ready = conditions_by_type(status.get("conditions")).get("Ready", {})
+    ready = condition_of(status, "Ready")
     text = status.get("message") if "phase" in status else ready.get("message") or status.get("message")
     return read_message(status, str(text or ""))
 
 
 def parse_component(raw: Raw) -> ObjectView:
     data, status = raw["metadata"], dict_at(raw, "status")
-    ready = conditions_by_type(status.get("conditions")).get("Ready", {})
+    ready = condition_of(status, "Ready")
     state = str(status.get("state") or State.PENDING)
     key, reason = component_key(data["namespace"], data["name"]), str(ready.get("reason") or "")
     failing = state == State.ERROR or reason == ComponentReason.DELETION_BLOCKED

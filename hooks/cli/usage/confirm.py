@@ -2,7 +2,7 @@
 
 from argparse import ArgumentParser
 
-from hooks.cli.usage.options import NAME_FORMS, add_scope
+from hooks.cli.usage.options import NAME_FORMS, add_output, add_scope
 
 EXAMPLES = """
 %(prog)s -A                           # list all that waits for a confirmation
@@ -28,7 +28,5 @@ def add_arguments(parser: ArgumentParser) -> None:
     answer.add_argument("--dry-run", action="store_true", help="only show what is waiting and what would be lost")
     help_text = "let the approved release begin although its window is closed"
     parser.add_argument("--now", action="store_true", help=help_text)
-    parser.add_argument(
-        "-o", "--output", choices=("text", "json"), default="text", help="output format (default: text)"
-    )
+    add_output(parser)
     add_scope(parser)

@@ -2,7 +2,7 @@
 
 from argparse import ArgumentParser
 
-from hooks.cli.usage.options import OPERATORS, add_kubeconfig
+from hooks.cli.usage.options import OPERATORS, add_kubeconfig, add_output
 
 EXAMPLES = """
 %(prog)s
@@ -21,5 +21,4 @@ def add_arguments(parser: ArgumentParser) -> None:
         "restrictions; PATH is a checkout of the older version, or its CRDs"
     )
     parser.add_argument("--back-to", metavar="PATH", help=help_text)
-    help_text = "output format (default: text)"
-    parser.add_argument("-o", "--output", choices=("text", "json"), default="text", help=help_text)
+    add_output(parser)

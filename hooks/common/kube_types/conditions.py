@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.common.text import one_line
 
 MAX_CONDITION_MESSAGE = 1024
@@ -51,7 +51,12 @@ def conditions_by_type(conditions: Any) -> dict[str, dict[str, Any]]:
 
 def ready_condition(live: Raw) -> Raw:
     """Returns the condition `Ready` of an object, or an empty dict."""
-    return conditions_by_type(dig(live, "status", "conditions")).get("Ready", {})
+    return condition_of(dict_at(live, "status"), "Ready")
+
+
+def has_condition(live: Raw, name: str) -> bool:
+    """Whether this condition of an object is True."""
+    return condition_of(dict_at(live, "status"), name).get("status") == "True"
 
 
 def condition_of(status: dict[str, Any] | None, name: object) -> dict[str, Any]:

@@ -6,14 +6,6 @@ raises `RequestFailed`, which is caught where the code decides on it.
 
 from typing import NamedTuple
 
-from hooks.common.kube_types.objects import Raw
-
-
-class Patched(NamedTuple):
-    """The live object that a PATCH with uid and resourceVersion returned."""
-
-    raw: Raw
-
 
 class Stale(NamedTuple):
     """The caller had an old version of the object (409, 404, or 422 for the uid). Nothing was changed."""

@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Changes, Raw
-from hooks.common.kube_types.results import Patched, Stale
+from hooks.common.kube_types.results import Stale
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.webhook_api.requests import Parent
 
@@ -25,7 +25,7 @@ async def patch_metadata(
     annotations: Changes,
     labels: Changes,
     resource_version: str | None = None,
-) -> Patched | Stale:
+) -> Raw | Stale:
     """Merges annotations and labels, fenced by the UID and the version in the webhook call or a later response."""
     version = resource_version or parent.metadata.resourceVersion
     if not version:
@@ -36,7 +36,7 @@ async def patch_metadata(
 
 async def patch_if_fresh(
     kube: KubePort, plural: str, parent: Parent, annotations: Changes, labels: Changes
-) -> Patched | Stale | SchemaChanged:
+) -> Raw | Stale | SchemaChanged:
     """Combines `check_fresh` with `compare_content` and `patch_metadata`, usually in one request."""
     meta = {name: value or None for name, value in parent.metadata.model_dump(mode="json").items()}
     expected = {"metadata": meta, "spec": parent.spec, "status": parent.status}

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from pydantic import ValidationError
 
-from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.common.times import parse_duration, parse_time
@@ -235,8 +235,7 @@ def _parse_interval(text: str | None, default: timedelta) -> timedelta:
 
 
 def ready_reason(component: Raw) -> str:
-    conditions = conditions_by_type(dig(component, "status", "conditions"))
-    return str(conditions.get("Ready", {}).get("reason") or "")
+    return str(ready_condition(component).get("reason") or "")
 
 
 def allows_deletion_of_data(component: Raw, default_prune: str = "") -> bool:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.conditions import condition_of, has_condition, ready_condition
 from hooks.common.kube_types.objects import Raw, dig, list_at
 from hooks.common.text import one_line
 
@@ -38,11 +38,11 @@ def blocks_workload(pod: Raw, *, job: bool) -> bool:
     phase = dig(pod, "status", "phase")
     if phase in ("Succeeded", "Failed"):
         return job and phase == "Failed"
-    return job or bool(dig(pod, "metadata", "deletionTimestamp")) or _condition(pod, "Ready").get("status") != "True"
+    return job or bool(dig(pod, "metadata", "deletionTimestamp")) or not has_condition(pod, "Ready")
 
 
 def find_problem(pod: Raw) -> PodProblem:
-    status, scheduled = pod.get("status") or {}, _condition(pod, "PodScheduled")
+    status, scheduled = pod.get("status") or {}, condition_of(pod.get("status"), "PodScheduled")
     if dig(pod, "metadata", "deletionTimestamp") and status.get("phase") != "Failed":
         return PodProblem("Terminating", "It is being deleted", event_pattern=".")
     if status.get("reason"):  # such as Evicted
@@ -56,10 +56,10 @@ def find_problem(pod: Raw) -> PodProblem:
     for check in (_find_failure, _find_delay):
         if found := next(filter(None, (check(*item) for item in containers)), None):
             return found
-    if _condition(pod, "Ready").get("status") == "True" and containers:
+    if has_condition(pod, "Ready") and containers:
         return PodProblem("", "It has not finished yet", container=containers[-1][1].get("name", ""), log_flags="")
     return PodProblem(
-        "NotReady", _condition(pod, "Ready").get("message") or "Its node has not reported it ready", event_pattern="."
+        "NotReady", ready_condition(pod).get("message") or "Its node has not reported it ready", event_pattern="."
     )
 
 
@@ -159,7 +159,3 @@ def required_config(pod: Raw) -> list[tuple[str, str]]:
         for kind, field, part in _REFERENCES
         if (name := dig(source, field, part)) and not dig(source, field, "optional")
     ]
-
-
-def _condition(pod: Raw, name: str) -> Raw:
-    return dict(conditions_by_type(dig(pod, "status", "conditions")).get(name, {}))

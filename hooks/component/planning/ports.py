@@ -153,7 +153,7 @@ class PlannedKube:
     def now(self) -> datetime:
         return self._real.now() + self.skipped
 
-    def record_event(self, raw: Raw, kind: str, warning: bool, reason: str, message: str) -> None:
+    def record_event(self, raw: Raw, kind: str, warning: bool, reason: str, message: str, occasion: str = "") -> None:
         pass
 
     async def get_shared(self, plural: str, namespace: str, name: str) -> Raw | None:

@@ -8,7 +8,7 @@ from urllib.parse import quote
 
 from hooks.common.http import URL
 from hooks.common.kube_types.api_resources import ApiResource
-from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.conditions import condition_of, conditions_by_type
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import RequestFailed
@@ -202,7 +202,7 @@ def _unready_reason(live: Raw) -> str | None:
 def _classify_fetch(live: Raw) -> Fetch:
     """Flux sets Ready to Unknown while it builds an artifact, and to False if it has failed."""
     status, generation = live.get("status") or {}, live["metadata"].get("generation")
-    ready = conditions_by_type(status.get("conditions")).get("Ready", {})
+    ready = condition_of(status, "Ready")
     if ready.get("status") == "False":
         return Fetch.FAILED
     has_same_spec = status.get("observedGeneration") == generation == ready.get("observedGeneration")

@@ -11,7 +11,7 @@ from hooks.aruba.model.annotations import DELETE_POLICY, OWNER_LABEL, PROTECTION
 from hooks.aruba.model.ports import Ports
 from hooks.common.deadline import Deadline, until
 from hooks.common.kube_types.objects import Changes, FencedObject
-from hooks.common.kube_types.results import KubeFailure, Patched, RequestFailed, Stale
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale
 from hooks.common.reconcile.ports import KubePort, Result
 from hooks.common.webhook_api.replies import FinalizeReply, Reply, RetryLater
 from hooks.common.webhook_api.requests import Parent, Related, SyncCall
@@ -51,14 +51,14 @@ class FakeKubernetes(Port, KubePort):
         if name in self._state.others:
             other = self._state.others[name]["metadata"]
             other["annotations"] = {**(other.get("annotations") or {}), **annotations}
-            return Patched(_copy(self._state.others[name]))
+            return _copy(self._state.others[name])
         if subject is None or subject["metadata"]["resourceVersion"] != target.resource_version:
             return Stale("another version")
         for part, changes in (("annotations", annotations), ("labels", labels)):
             kept = {**subject["metadata"][part], **changes}
             subject["metadata"][part] = {key: value for key, value in kept.items() if value is not None}
         self._state.bump_version()
-        return Patched(_copy(subject))
+        return _copy(subject)
 
     async def get_object(self, plural: str, namespace: str, name: str, *_: object) -> Object | None:
         self._call("kube_get")

@@ -32,7 +32,7 @@ from hooks.cli.installation.releases.values import Choices, choose_values, raise
 from hooks.cli.installation.setup import OperatorSetup  # how an operator was installed
 from hooks.cli.installation.workloads import Workload
 from hooks.cli.objects.object_client import CommandError
-from hooks.common.kube_types.results import KubeFailure, Patched
+from hooks.common.kube_types.results import KubeFailure
 from tests.unit.cli.install_fakes import EXPORT, HELM_RELEASE, NO_WORKLOADS, OWNED_BY_HELM, FakeCluster, FakeHelm
 
 OPERATOR_SUBJECT = {"kind": "ServiceAccount", "name": "aruba-cloud-operator-hooks", "namespace": "aruba-system"}
@@ -351,7 +351,7 @@ async def test_the_operator_is_added_to_the_rolebinding_of_an_earlier_installati
     class PatchableCluster(FakeCluster):
         async def patch_path(self, path, change, manager):
             live.update(change)
-            return Patched(live)
+            return live
 
     [aruba, _] = await plan_installation(FakeCluster(NO_WORKLOADS), FakeHelm(), Choices({}))
     rendered = render_chart(ARUBA, ARUBA.release, ARUBA.namespace, aruba.values)

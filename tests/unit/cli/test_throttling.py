@@ -5,7 +5,7 @@ import pytest
 from hooks.cli.connection.cluster import CommandClient
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Response
-from hooks.common.kube_types.results import Patched, RequestFailed
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.planning.shadow import dry_run_client
 from hooks.kube import KubeClient
 from tests.support.time import LoopClock
@@ -36,7 +36,7 @@ class BusyServer(AsyncBaseTransport):
 async def test_a_write_is_repeated_with_its_body_after_the_requested_wait(retry_after, seconds):
     server = BusyServer(retry_after=retry_after)
     began = server.clock.monotonic()
-    assert isinstance(await server.connect().patch_path("/a", {"spec": {}}, "me"), Patched)
+    assert isinstance(await server.connect().patch_path("/a", {"spec": {}}, "me"), dict)
     assert [body for _, body in server.requests] == [b'{"spec": {}}'] * 2
     assert server.clock.monotonic() - began == pytest.approx(seconds)
 

@@ -8,7 +8,7 @@ import pytest
 from starlette.responses import JSONResponse, Response
 
 from hooks.common.kube_types.objects import FencedObject
-from hooks.common.kube_types.results import KubeFailure, Patched, Stale, StatusCause
+from hooks.common.kube_types.results import KubeFailure, Stale, StatusCause
 from tests.support.failures import raised_failure
 from tests.support.time import within
 from tests.unit.kube.server import PREFIX, VPC_PATH, KubeClientHarness, never_respond, status, vpc
@@ -27,9 +27,9 @@ def harness():  # `harness.kube` is the client under test, and `harness.api` its
 async def test_a_patch_sends_uid_and_version_and_returns_the_live_object(harness):
     harness.api.put(VPC_PATH, {**vpc(annotations={"a": "old", "b": "x"}), "spec": {"tenant": "fresh"}})
     result = await annotate(harness, {"a": "new", "b": None}, {"owner": "o"})
-    assert isinstance(result, Patched)
-    assert result.raw["spec"] == {"tenant": "fresh"}
-    assert result.raw["metadata"]["annotations"] == {"a": "new"}
+    assert isinstance(result, dict)
+    assert result["spec"] == {"tenant": "fresh"}
+    assert result["metadata"]["annotations"] == {"a": "new"}
     method, path, query, body, content_type = harness.api.requests[0]
     assert (method, path, content_type) == ("PATCH", VPC_PATH, "application/merge-patch+json")
     assert query == {"fieldManager": "aruba-cloud-operator"}
@@ -50,7 +50,7 @@ async def replace_finalizers(harness, finalizers, version="41"):
 
 async def test_finalizers_are_replaced_with_uid_and_version_as_preconditions(harness):
     harness.api.put(VPC_PATH, vpc())
-    assert isinstance(await replace_finalizers(harness, ["metacontroller.io/x"]), Patched)
+    assert isinstance(await replace_finalizers(harness, ["metacontroller.io/x"]), dict)
     assert harness.api.requests[0].body == {
         "metadata": {"uid": "u-1", "resourceVersion": "41", "finalizers": ["metacontroller.io/x"]}
     }

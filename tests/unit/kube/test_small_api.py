@@ -11,7 +11,7 @@ import yaml
 from hooks.common.clock import seeded_random
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import FencedObject
-from hooks.common.kube_types.results import Patched, Stale
+from hooks.common.kube_types.results import Stale
 from hooks.fakes.kubernetes import KubernetesApi
 from hooks.fakes.loopback import Loopback
 from hooks.kube import KubeClient
@@ -58,11 +58,11 @@ async def test_patch_get_list_and_delete():
     meta = created["metadata"]
     target = FencedObject("vpcs", "team-blue", "net-a", meta["uid"], meta["resourceVersion"])
     patched = await kube.patch_metadata(target, {"arubacloud.com/x": "1"}, {})
-    assert isinstance(patched, Patched)  # `raw` is the object that the PATCH returned
-    assert patched.raw["metadata"]["annotations"] == {"arubacloud.com/x": "1"}
+    assert isinstance(patched, dict)
+    assert patched["metadata"]["annotations"] == {"arubacloud.com/x": "1"}
     second_patch = await kube.patch_metadata(target, {"arubacloud.com/x": "2"}, {})
     assert isinstance(second_patch, Stale)
-    assert await kube.get_object("vpcs", "team-blue", "net-a") == patched.raw
+    assert await kube.get_object("vpcs", "team-blue", "net-a") == patched
     assert await kube.get_object("vpcs", "team-blue", "net-z") is None
     found = await kube.list_objects("vpcs", "side=left")
     assert [item["metadata"]["name"] for item in found] == ["net-a"]

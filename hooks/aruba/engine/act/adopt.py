@@ -41,7 +41,7 @@ from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.ports import Ports
-from hooks.common.kube_types.results import Patched
+from hooks.common.kube_types.results import Stale
 from hooks.common.times import format_time
 
 
@@ -56,9 +56,9 @@ async def adopt(assessment: Assessment, ports: Ports) -> Result:
     result, version = await _find_rival(assessment, live, ports), meta.resourceVersion
     if not has_intent and (not result.rival or result.rival_yields):
         patched = await patch_self(assessment, ports, intent)
-        if not isinstance(patched, Patched):
+        if isinstance(patched, Stale):
             return patched
-        version = str(patched.raw["metadata"].get("resourceVersion", ""))
+        version = str(patched["metadata"].get("resourceVersion", ""))
         result = await _find_rival(assessment, live, ports)
     if result.rival_yields:
         return result

@@ -17,7 +17,7 @@ from hooks.aruba.model.live import Ids, Live
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.sent import AttachmentRecord, mark_attachments, read_attachments, state_changed_at
 from hooks.aruba.model.states import StateClass
-from hooks.common.kube_types.results import Patched
+from hooks.common.kube_types.results import Stale
 
 ALREADY_APPLIED_CAUSES = frozenset({Cause.SEMANTIC, Cause.NOT_READY, Cause.CONFLICT, Cause.GONE})
 """Causes with which the cloud may refuse a request because it has already applied it."""
@@ -36,7 +36,7 @@ async def send_attachment(assessment: Assessment, pending: PendingChange, live: 
         sent = earlier
     call = requests.change_request(assessment, pending, observed)
     fence = await patch_self(assessment, ports, mark_attachments(meta, {**record, field.name: sent}))
-    if not isinstance(fence, Patched):
+    if isinstance(fence, Stale):
         return fence
     response = await ports.cloud.write(assessment.tenant, call)
     ids: Ids | None = sent.after

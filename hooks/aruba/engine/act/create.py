@@ -50,7 +50,7 @@ from hooks.aruba.model.replaced import Replaced, mark_replaced
 from hooks.aruba.model.sent import AttachmentRecord, mark_attachments
 from hooks.aruba.model.wire import Call
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import Patched, RequestFailed, Stale
+from hooks.common.kube_types.results import RequestFailed, Stale
 from hooks.common.reconcile.fencing import SchemaChanged, check_fresh, patch_if_fresh
 from hooks.common.times import format_time
 
@@ -77,7 +77,7 @@ async def record_intent(assessment: Assessment, ports: Ports) -> Result | Schema
         intent = {**intent, **dict.fromkeys(obsolete_keys)}
     if assessment.needs_intent_patch:
         patched = await patch_if_fresh(ports.kube, assessment.kind.names.plural, parent, intent, {})
-        if not isinstance(patched, Patched):
+        if isinstance(patched, Stale | SchemaChanged):
             return patched
     # The status gets the account before any request, because `kubectl replace` removes the annotation with it.
     account = await ports.cloud.account(tenant)
@@ -108,12 +108,12 @@ async def create(assessment: Assessment, ports: Ports) -> Result:
     fenced_at, mark_time = ports.clock.monotonic(), ports.clock.now()
     mark = mark_attempt(meta, mark_time, ResourceLocation(tenant, path, account))
     fence = await patch_self(assessment, ports, mark | _describe_request(assessment, values))
-    if not isinstance(fence, Patched):
+    if isinstance(fence, Stale):
         return fence
     if _has_clock_jumped(mark_time, fenced_at, ports):
         return await _correct_mark(assessment, ports, fence)
     send_by = fenced_at + assessment.settings.act_within.total_seconds()
-    unchanged = _is_unchanged(assessment, fence.raw)
+    unchanged = _is_unchanged(assessment, fence)
     try:
         stale = await _record_overwrite(assessment, ports) if unchanged else Stale("the object changed")
     except RequestFailed:
@@ -210,7 +210,7 @@ def _initial_attachments(assessment: Assessment) -> dict[str, AttachmentRecord]:
     return {name: AttachmentRecord(attached, attached) for name, attached in ids.items()}
 
 
-async def _handle_failure(assessment: Assessment, ports: Ports, fence: Patched, failure: Failure) -> Result:
+async def _handle_failure(assessment: Assessment, ports: Ports, fence: Raw, failure: Failure) -> Result:
     """Handles a failed create, and withdraws the attempt if the cloud refused it."""
     if assessment.kind.invocation and failure.status:
         return failure._replace(sent=True)  # no lookup can confirm that the refused request had no effect
@@ -233,7 +233,7 @@ def _has_clock_jumped(mark_time: datetime, fenced_at: float, ports: Ports) -> bo
     return abs(ports.clock.now() - mark_time - elapsed) > MAX_SKEW
 
 
-async def _correct_mark(assessment: Assessment, ports: Ports, fence: Patched) -> Result:
+async def _correct_mark(assessment: Assessment, ports: Ports, fence: Raw) -> Result:
     """Corrects the time in the create mark. An earlier attempt gets a full window, because its age was wrong too."""
     meta = assessment.parent.metadata
     nothing_pending = assessment.create_mark in NOTHING_PENDING
@@ -251,8 +251,8 @@ def _is_unchanged(assessment: Assessment, live: Raw) -> bool:
 
 
 async def _withdraw_attempt(
-    assessment: Assessment, ports: Ports, fence: Patched, delay: timedelta = timedelta(0)
-) -> Patched | None:
+    assessment: Assessment, ports: Ports, fence: Raw, delay: timedelta = timedelta(0)
+) -> Raw | None:
     """Records that the request was refused or not sent. Only a lookup after `delay` proves that nothing exists."""
     mark = mark_refused(assessment.parent.metadata, ports.clock.now() + delay)
     return await record_outcome(assessment, ports, mark, fence)

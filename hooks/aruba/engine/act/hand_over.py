@@ -62,7 +62,7 @@ from hooks.aruba.model.resource_status import ADOPTED
 from hooks.common.deadline import time_left
 from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.objects import Changes
-from hooks.common.kube_types.results import Patched, RequestFailed, Stale
+from hooks.common.kube_types.results import RequestFailed, Stale
 from hooks.common.reconcile.ports import KubePort
 
 SUCCESSOR_TIMEOUT = timedelta(seconds=60)
@@ -137,7 +137,7 @@ async def hand_over(assessment: Assessment, ports: Ports) -> Result:
     relabeled = await _relabel_dependents(assessment, successor, ports) if successor is not None else Done(gone=True)
     if isinstance(relabeled, Done) and relabeled.gone and has_go_finalizer(assessment):
         released = await release(assessment, ports)
-        return relabeled if isinstance(released, Patched) else released
+        return released if isinstance(released, Stale) else relabeled
     return relabeled
 
 

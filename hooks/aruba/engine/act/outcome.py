@@ -11,8 +11,8 @@ from hooks.aruba.engine.read.resize import OpenResize
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
-from hooks.common.kube_types.objects import Changes, FencedObject
-from hooks.common.kube_types.results import KubeFailure, Patched, RequestFailed, Stale
+from hooks.common.kube_types.objects import Changes, FencedObject, Raw
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale
 from hooks.common.reconcile.fencing import patch_metadata
 from hooks.common.reconcile.ports import KubePort
 
@@ -40,14 +40,15 @@ class Done(NamedTuple):
     """The server that still needs the replaced resource, which was therefore not deleted."""
 
 
-Result = Done | Patched | Stale | Failure
+Result = Done | Raw | Stale | Failure
+"""A step that only patches the metadata returns the patched object."""
 Outcome = Result | KubeFailure
 """What the pass reports: the result of its step, or the failed request that has ended the step."""
 
 
 async def patch_self(
     assessment: Assessment, ports: Ports, annotations: Changes, version: str | None = None
-) -> Patched | Stale:
+) -> Raw | Stale:
     """Patches the object's metadata, fenced by the version in the webhook call or in a later response."""
     plural = assessment.kind.names.plural
     return await patch_metadata(ports.kube, plural, assessment.parent, annotations, {}, version)
@@ -58,20 +59,20 @@ async def annotate_self(
 ) -> Stale | None:
     """Like `patch_self`, for a step that makes no further write to the object."""
     patched = await patch_self(assessment, ports, annotations, version)
-    return None if isinstance(patched, Patched) else patched
+    return patched if isinstance(patched, Stale) else None
 
 
-async def record_outcome(assessment: Assessment, ports: Ports, annotations: Changes, fence: Patched) -> Patched | None:
+async def record_outcome(assessment: Assessment, ports: Ports, annotations: Changes, fence: Raw) -> Raw | None:
     """Records what became of the request that `fence` has announced. Returns None if that is not possible.
 
     It never raises, because the status and the Events must still report what was sent to the cloud.
     """
-    version = str(fence.raw.get("metadata", {}).get("resourceVersion", ""))
+    version = str(fence.get("metadata", {}).get("resourceVersion", ""))
     try:
         patched = await patch_self(assessment, ports, annotations, version)
     except RequestFailed:
         return None
-    return patched if isinstance(patched, Patched) else None
+    return None if isinstance(patched, Stale) else patched
 
 
 async def patch_other(other: OtherObject, annotations: Changes, labels: Changes, kube: KubePort) -> Stale | None:
@@ -79,7 +80,7 @@ async def patch_other(other: OtherObject, annotations: Changes, labels: Changes,
     version = str(other.metadata["resourceVersion"])
     target = FencedObject(other.kind.names.plural, other.namespace, other.name, other.uid, version)
     outcome = await kube.patch_metadata(target, annotations, labels)
-    return None if isinstance(outcome, Patched) else outcome
+    return outcome if isinstance(outcome, Stale) else None
 
 
 async def first_stale(calls: Iterable[Awaitable[Stale | None]], kube: KubePort) -> Stale | None:

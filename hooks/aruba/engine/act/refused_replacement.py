@@ -32,7 +32,8 @@ from hooks.aruba.model.replaced import mark_all_replaced
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.aruba.model.wire import Call
 from hooks.aruba.needs import missing_members
-from hooks.common.kube_types.results import Patched, RequestFailed, Stale
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import RequestFailed, Stale
 from hooks.common.times import format_time
 
 DELETE_FIRST_AFTER = timedelta(minutes=2)
@@ -46,7 +47,7 @@ _MENTIONS_DUPLICATE = re.compile(r"\b(name|port|already|duplicate|conflict|overl
 class RefusedReplacement:
     """The rest of a pass whose create was refused. Each write is fenced by the version after the previous write."""
 
-    def __init__(self, assessment: Assessment, refusal: Failure, fence: Patched, ports: Ports) -> None:
+    def __init__(self, assessment: Assessment, refusal: Failure, fence: Raw, ports: Ports) -> None:
         self._assessment, self._refusal, self._fence = assessment, refusal, fence
         self._ports = ports
         self._records = {old.id: old for old in assessment.previous.replaced}

@@ -32,7 +32,7 @@ from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.reasons import RESIZE_BLOCKED
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.aruba.model.wire import Listing
-from hooks.common.kube_types.results import Patched, RequestFailed, Stale
+from hooks.common.kube_types.results import RequestFailed, Stale
 from hooks.common.text import one_line
 
 
@@ -59,7 +59,7 @@ async def _claim_and_delete(assessment: Assessment, live: Live, record: OpenResi
     meta = assessment.parent.metadata
     send_by = ports.clock.monotonic() + assessment.settings.act_within.total_seconds()
     fence = await patch_self(assessment, ports, record.to_annotation(meta, ports.clock.now()))
-    if not isinstance(fence, Patched):
+    if isinstance(fence, Stale):
         return fence
     try:
         has_rivals = await has_rival_claims(assessment, assessment.observation, ports.kube)

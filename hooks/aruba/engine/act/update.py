@@ -29,7 +29,7 @@ from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.states import NO_STATE, StateClass
 from hooks.aruba.model.wire import Call
 from hooks.aruba.needs import missing_members
-from hooks.common.kube_types.results import Patched, Stale
+from hooks.common.kube_types.results import Stale
 
 
 async def update(assessment: Assessment, ports: Ports) -> Result:
@@ -127,7 +127,7 @@ async def _annotate_and_send(
 ) -> Result:
     """Writes the annotations, then sends the request. If the cloud clearly refuses it, the annotations are reverted."""
     fence = await patch_self(assessment, ports, annotations) if annotations else None
-    if fence is not None and not isinstance(fence, Patched):
+    if isinstance(fence, Stale):
         return fence
     response = await ports.cloud.write(assessment.tenant, call)
     if not isinstance(response, Failure):

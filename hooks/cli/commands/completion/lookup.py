@@ -17,7 +17,7 @@ from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw
 from hooks.component.model import names as component_names
-from hooks.kube.rest import METADATA_LIST
+from hooks.kube.client import METADATA_LIST
 from hooks.kube.transport import path_of
 
 CLOUD_API = "/apis/arubacloud.com/v1alpha1"

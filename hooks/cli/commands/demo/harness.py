@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from hooks.cli.machine.package import PACKAGE
-from hooks.common.clock import Clock
+from hooks.common.clock import Clock, Polling
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw
 
@@ -67,11 +67,10 @@ async def run_stack(
 
 
 async def _wait_until_ready(process: asyncio.subprocess.Process, ready_file: Path, clock: Clock) -> StackEndpoints:
-    deadline = clock.monotonic() + START_TIMEOUT
+    polling = Polling(clock, START_TIMEOUT, 0.1)
     while (endpoints := _read_endpoints(ready_file)) is None:
-        if process.returncode is not None or clock.monotonic() > deadline:
+        if process.returncode is not None or not await polling.again():
             raise DemoFailed("the local stack did not start")
-        await clock.sleep(0.1)
     return endpoints
 
 

@@ -12,7 +12,7 @@ from typing import Any
 
 from hooks.cli.commands.demo.harness import DemoFailed, find_program, stop_process
 from hooks.cli.machine.package import install_command
-from hooks.common.clock import Clock, Random
+from hooks.common.clock import Clock, Polling, Random
 from hooks.common.http import AsyncClient, HTTPError
 
 PREFIX = "aruba"
@@ -51,14 +51,13 @@ def _find_free_port() -> int:
 
 
 async def _wait_until_ready(http: AsyncClient, process: asyncio.subprocess.Process, clock: Clock) -> None:
-    deadline = clock.monotonic() + START_TIMEOUT
+    polling = Polling(clock, START_TIMEOUT, 0.1)
     while True:
         with suppress(HTTPError):  # it does not listen yet
             if (await http.get("sys/health")).status_code == 200:
                 return
-        if process.returncode is not None or clock.monotonic() > deadline:
+        if process.returncode is not None or not await polling.again():
             raise DemoFailed("OpenBao did not start")
-        await clock.sleep(0.1)
 
 
 async def _configure(http: AsyncClient, keys: TenantKeys) -> dict[str, str]:

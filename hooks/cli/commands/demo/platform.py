@@ -11,7 +11,7 @@ from hooks.cli.commands.demo.harness import DemoFailed, Kubectl, StackEndpoints,
 from hooks.cli.commands.demo.view import WAIT_TIMEOUT, DemoRow, DemoView
 from hooks.cli.machine.package import DEMO_FILES
 from hooks.cli.usage.options import BOTH
-from hooks.common.clock import Clock
+from hooks.common.clock import Clock, Polling
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw
 
@@ -123,18 +123,17 @@ async def _change_password(kubectl: Kubectl, remote: Kubectl, folder: Path, cloc
     password, patch = f"{secrets.token_hex(6)}aA1!", folder / "password.json"
     patch.write_text(json.dumps({"stringData": {"password": password}}), encoding="utf-8")
     start = clock.monotonic()
+    polling = Polling(clock, timeout, 1)
     await kubectl("patch", "secret", "shop-password", "--type=merge", f"--patch-file={patch}")
     while (await _read_secret(remote, "database"))["password"] != password:
-        if clock.monotonic() - start > timeout:
+        if not await polling.again():
             raise DemoFailed(f"the new password did not reach the new cluster within {timeout:.0f} s")
-        await clock.sleep(1)
     return clock.monotonic() - start
 
 
 async def _wait_until_deleted(kubectl: Kubectl, names: tuple[str, ...], clock: Clock) -> None:
     """Waits until the garbage collector has deleted the objects. Raises `DemoFailed` after a timeout."""
-    deadline = clock.monotonic() + PROPAGATION_TIMEOUT
+    polling = Polling(clock, PROPAGATION_TIMEOUT, 1)
     while leftovers := await kubectl("get", *names, "--ignore-not-found", "-o", "name"):
-        if clock.monotonic() > deadline:
+        if not await polling.again():
             raise DemoFailed(f"these objects are left: {', '.join(leftovers.split())}")
-        await clock.sleep(1)

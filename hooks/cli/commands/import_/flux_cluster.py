@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from hooks.cli.connection.cluster import CommandClient, if_readable, is_absent
+from hooks.cli.connection.cluster import CommandClient, if_readable, is_absent, resource_path
 from hooks.cli.inspection.finding import Level
 from hooks.cli.inspection.flux_access import check_flux_access
 from hooks.cli.installation import operators
@@ -128,7 +128,7 @@ def _parent_of(live: Raw) -> Key | None:
 
 async def _list(cluster: CommandClient, resource: ApiResource, namespace: str) -> list[Raw]:
     selector = _CONTROLLERS if (resource.group, resource.kind) == _DEPLOYMENT else ""
-    found = await cluster.list_items(path_of(f"/apis/{resource.api_version}", resource.plural, namespace), selector)
+    found = await cluster.list_items(resource_path(resource, namespace), selector)
     head = {"apiVersion": resource.api_version, "kind": resource.kind}
     return [head | raw for raw in found or ()]
 

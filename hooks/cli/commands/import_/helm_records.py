@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from hooks.cli.connection.cluster import CommandClient, path_name
+from hooks.cli.connection.cluster import CommandClient, path_name, resource_path
 from hooks.cli.installation.operators import CHARTS
 from hooks.cli.objects.object_client import require
 from hooks.common.kube_types.keys import Key
@@ -17,7 +17,7 @@ from hooks.common.parsing.documents import find_objects
 from hooks.component.controllers.takeover.helm_release import by_revision, unpack_record
 from hooks.component.importing.result import ImportNote
 from hooks.component.model.flux import HELM_RELEASE
-from hooks.kube.rest import METADATA_LIST
+from hooks.kube.client import METADATA_LIST
 from hooks.kube.transport import path_of
 
 
@@ -105,7 +105,7 @@ async def _find_helm_release(manifest: str, cluster: CommandClient) -> str | Non
     name = "{}/{}".format(*owner)
     try:
         resource = (await cluster.resources(fresh=True)).find(HELM_RELEASE.group, HELM_RELEASE.kind)
-        found = resource and await cluster.list_items(path_of(f"/apis/{resource.api_version}", resource.plural, ""))
+        found = resource and await cluster.list_items(resource_path(resource, ""))
     except RequestFailed:
         return name
     return name if name in map(path_name, found or ()) else None

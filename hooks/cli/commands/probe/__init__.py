@@ -21,7 +21,7 @@ import uvloop
 from hooks.aruba.kinds import discover
 from hooks.aruba.settings import Settings
 from hooks.cli.commands.probe import clusters, databases, server_changes, trials
-from hooks.cli.commands.probe.account import AccountReader, or_raise
+from hooks.cli.commands.probe.account import AccountReader
 from hooks.cli.commands.probe.anonymizing import ExchangeAnonymizer
 from hooks.cli.commands.probe.cleanup import ProjectCleanup
 from hooks.cli.commands.probe.errors import ProbeError
@@ -144,7 +144,7 @@ async def _create_and_clean_up(
 ) -> None:
     session = None
     with account.steps.run("list the kind Project"):
-        listing = or_raise(await account.list_resources(account.catalog["Project"].collection.path))
+        listing = await account.list_resources(account.catalog["Project"].collection.path)
         journal = ProbeJournal.begin(listing.account, account.clock.now())
         session = ProbeSession(account, findings, journal, args.journal, _time_limit(args))
     if session is None:

@@ -1,10 +1,10 @@
 """The probe's reads of the cloud. A failure that leaves a question open ends the step."""
 
-from collections.abc import Callable
-from typing import NamedTuple, TypeVar
+from collections.abc import Awaitable, Callable, Sequence
+from typing import NamedTuple
 
 from hooks.aruba.cloud.shapes import BodyParser
-from hooks.aruba.importing import FoundResource, ProjectContents, read_project
+from hooks.aruba.importing import FoundResource, read_project
 from hooks.aruba.importing.discovery import REFUSAL_STATUSES
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Cause, Failure
@@ -12,7 +12,7 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.aruba.model.wire import Listing, Reading
-from hooks.cli.commands.probe.errors import ProbeError
+from hooks.cli.commands.probe.errors import PublicProbeError, ReadError
 from hooks.cli.commands.probe.steps import ProbeSteps, describe
 from hooks.cli.commands.probe.waiting import POLL_INTERVAL
 from hooks.cli.connection.cloud import RetryingCloud
@@ -21,15 +21,8 @@ from hooks.common.clock import Clock
 LIST_ATTEMPTS = 3
 """Reads of a list whose rows differ from its total, which may happen while the collection changes."""
 
-T = TypeVar("T")
 Observer = Callable[[str, FoundResource], None]
 """Receives the type of a response, `get` or `list`, and the resource in it."""
-
-
-def or_raise(result: T | Failure) -> T:
-    if isinstance(result, Failure):
-        raise ProbeError(result.text)
-    return result
 
 
 def is_unavailable(kind: Kind, failure: Failure) -> bool:
@@ -70,21 +63,21 @@ class AccountReader(NamedTuple):
         candidates = (kind for kind in self.catalog if path.endswith(f"/{kind.collection.name}"))
         return next((kind for kind in candidates if kind.collection.has(path) and not kind.invocation), None)
 
-    async def list_resources(self, path: str) -> Listing | Failure:
+    async def list_resources(self, path: str) -> Listing:
         """Reads a collection. An incomplete list is a failure, because the operator cannot rely on it either."""
         for _ in range(LIST_ATTEMPTS):
             listing = await self.list_any_rows(path)
-            if isinstance(listing, Failure) or listing.complete:
+            if listing.complete:
                 return listing
             await self.clock.sleep(POLL_INTERVAL)
-        problem = describe(self.steps.last_exchange)
-        return Failure(Cause.TECHNICAL, f"the rows of a list under `values` do not match its total, so {problem}")
+        problem = f"the rows of a list under `values` do not match its total, so {describe(self.steps.last_exchange)}"
+        raise ReadError(Failure(Cause.TECHNICAL, problem))
 
-    async def list_any_rows(self, path: str) -> Listing | Failure:
+    async def list_any_rows(self, path: str) -> Listing:
         """Reads a collection, and also returns an incomplete list."""
         listing = await self.cloud.list_resources(path)
         if isinstance(listing, Failure):
-            return listing
+            raise ReadError(listing)
         return listing._replace(rows=tuple(self._observe("list", path, with_id(row)) for row in listing.rows))
 
     async def get_resource(self, path: str, resource_id: str) -> Reading | Failure:
@@ -111,31 +104,41 @@ class AccountReader(NamedTuple):
 
     async def list_projects(self) -> list[FoundResource]:
         kind = self.catalog["Project"]
-        listing = or_raise(await self.list_resources(kind.collection.path))
+        listing = await self.list_resources(kind.collection.path)
         return [FoundResource(kind, kind.collection.path, row) for row in listing.rows]
 
-    async def survey_project(self, project: FoundResource) -> ProjectContents | Failure:
+    async def survey_project(self, project: FoundResource) -> Sequence[FoundResource]:
         """Reads all resources of a project. Each list is a step of its own, so the result omits those that fail."""
         if not project.live.id:
-            problem = "the cloud lists a project without metadata.id, so its contents cannot be read"
-            raise ProbeError(problem, problem)
-        return await read_project(self.catalog, project, self._list_as_step, self.get_resource)
+            raise PublicProbeError("the cloud lists a project without metadata.id, so its contents cannot be read")
+        return await self.read_contents(project, self._list_as_step)
+
+    async def read_contents(
+        self, project: FoundResource, lister: Callable[[str], Awaitable[Listing]]
+    ) -> Sequence[FoundResource]:
+        contents = await read_project(self.catalog, project, lister, self.get_resource)
+        assert not isinstance(contents, Failure)  # it only passes on the failures of the lister
+        return contents.found
 
     async def _list_as_step(self, path: str) -> Listing:
         kind = self.kind_at(path)
         title = f"list the kind {kind}"
         with self.steps.run(title):
-            listing = await self.list_resources(path)
-            if isinstance(listing, Failure) and kind is not None and is_unavailable(kind, listing):
-                self.steps.skip(title, f"the account cannot use this service (HTTP {listing.status})")
-            else:
-                return or_raise(listing)
+            try:
+                return await self.list_resources(path)
+            except ReadError as error:
+                if kind is None or not is_unavailable(kind, error.failure):
+                    raise
+                self.steps.skip(title, f"the account cannot use this service (HTTP {error.failure.status})")
         return Listing((), complete=False, started=self.clock.now())
 
     async def read(self, found: FoundResource) -> Live | None:
-        return or_raise(await self.get_resource(found.path, found.live.id)).live
+        reading = await self.get_resource(found.path, found.live.id)
+        if isinstance(reading, Failure):
+            raise ReadError(reading)
+        return reading.live
 
     async def find_in_list(self, found: FoundResource) -> Live | None:
         """Returns the resource as the list of its collection shows it."""
-        listing = or_raise(await self.list_resources(found.path))
+        listing = await self.list_resources(found.path)
         return next((row for row in listing.rows if row.id == found.live.id), None)

@@ -6,14 +6,14 @@ from typing import NamedTuple
 
 from hooks.aruba.cloud.exchanges import Exchange
 from hooks.aruba.engine.act.requests import delete_request, flag_request
-from hooks.aruba.importing import FoundResource, read_project
+from hooks.aruba.importing import FoundResource
 from hooks.aruba.model.catalog import refers
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.states import States
 from hooks.aruba.model.wire import Listing
-from hooks.cli.commands.probe.account import AccountReader, is_changing, is_unavailable, or_raise, with_id
-from hooks.cli.commands.probe.errors import ProbeError
+from hooks.cli.commands.probe.account import AccountReader, is_changing, is_unavailable, with_id
+from hooks.cli.commands.probe.errors import ProbeError, ReadError
 from hooks.cli.commands.probe.journal import ProbeJournal
 from hooks.cli.commands.probe.steps import FailedStep, describe
 from hooks.cli.commands.probe.waiting import POLL_INTERVAL, Wait
@@ -53,7 +53,7 @@ class ProjectCleanup:
         """Returns whether all is deleted. First waits until lists show the last create."""
         clock, steps = self._account.clock, self._account.steps
         projects_path = self._account.catalog["Project"].collection.path
-        if self._journal.account != or_raise(await self._account.list_any_rows(projects_path)).account:
+        if self._journal.account != (await self._account.list_any_rows(projects_path)).account:
             problem = "the journal belongs to another API key"
             raise ProbeError(f"{problem}: use that key, or delete the project manually", problem)
         steps.log(f"deleting the project {self._journal.project}")
@@ -110,10 +110,8 @@ class ProjectCleanup:
         if project is not None and not project.live.id:
             self._without_id.append(project)
         elif project is not None:
-            survey = await read_project(
-                self._account.catalog, project, self._list_addressable, self._account.get_resource
-            )
-            resources = [found for found in or_raise(survey).found if _blocks_cleanup(found)]
+            contents = await self._account.read_contents(project, self._list_addressable)
+            resources = [found for found in contents if _blocks_cleanup(found)]
         if any(found.kind.collection.by_name for found in self._without_id):  # a grant would block its database
             resources = [found for found in resources if not found.kind.collection.by_name]
         self._remaining = resources
@@ -137,15 +135,18 @@ class ProjectCleanup:
 
     async def _list_rows(self, path: str) -> list[Live]:
         """Lists a collection. Each resource that the journal names, but the list does not show, is read by its ID."""
-        listing, kind = await self._account.list_any_rows(path), self._account.kind_at(path)
-        exchange = self._account.steps.last_exchange
-        rows = list(listing.rows) if isinstance(listing, Listing) else []
+        steps, kind = self._account.steps, self._account.kind_at(path)
         created = [item for item in self._created if item.rpartition("/")[0] == path]
-        if isinstance(listing, Failure):
-            if created or kind is None or not is_unavailable(kind, listing):
-                self._unreadable[path] = _Problem(listing.text, exchange)
-        elif not listing.complete:
-            self._unreadable[path] = _Problem(describe(exchange), exchange)
+        try:
+            listing = await self._account.list_any_rows(path)
+        except ReadError as error:
+            rows = []
+            if created or kind is None or not is_unavailable(kind, error.failure):
+                self._unreadable[path] = _Problem(error.failure.text, steps.last_exchange)
+        else:
+            rows = list(listing.rows)
+            if not listing.complete:
+                self._unreadable[path] = _Problem(describe(steps.last_exchange), steps.last_exchange)
         listed = {f"{path}/{row.id}".lower() for row in rows}
         for item_path in created:
             if item_path.lower() not in listed:

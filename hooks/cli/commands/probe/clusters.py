@@ -12,9 +12,8 @@ from hooks.aruba.kinds import nodepool
 from hooks.aruba.kinds.dbaas import private_address
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
-from hooks.cli.commands.probe.account import or_raise
 from hooks.cli.commands.probe.data_loss import check_kept
-from hooks.cli.commands.probe.errors import ProbeError
+from hooks.cli.commands.probe.errors import ProbeError, ReadError
 from hooks.cli.commands.probe.read_only import probe_project
 from hooks.cli.commands.probe.session import MAX_ATTEMPTS, CreatedResource, ProbeSession, rejection_of
 from hooks.cli.commands.probe.trials import DELETION_STATES, TrialNetwork
@@ -91,7 +90,7 @@ async def _probe_deletion(
     session: ProbeSession, net: TrialNetwork, kaas: CreatedResource, older: set[tuple[str, str]]
 ) -> set[tuple[str, str]]:
     """Deletes the cluster, and checks that its volumes are kept. Returns kind and ID of these volumes."""
-    contents = or_raise(await session.account.survey_project(net.project.found)).found
+    contents = await session.account.survey_project(net.project.found)
     volumes = [found for found in contents if str(found.kind) == "BlockStorage" and found.key not in older]
     await session.delete(kaas, deleteOnCascade="true")
     if volumes:
@@ -103,11 +102,11 @@ async def _probe_deletion(
 
 async def _list_resources(session: ProbeSession, net: TrialNetwork) -> set[tuple[str, str]]:
     """Returns kind and ID of the project's resources, including load balancers, for which we have no kind."""
-    found = or_raise(await session.account.survey_project(net.project.found)).found
+    found = await session.account.survey_project(net.project.found)
     path = f"{net.project.found.item_path}/providers/Aruba.Network/loadBalancers"
-    balancers = await session.account.list_resources(path)
     rows = [(str(item.kind), item.live) for item in found]
-    rows += [] if isinstance(balancers, Failure) else [("LoadBalancer", row) for row in balancers.rows]
+    with suppress(ReadError):
+        rows += [("LoadBalancer", row) for row in (await session.account.list_resources(path)).rows]
     return {(kind, live.id.lower()) for kind, live in rows if live.state.lower() not in DELETION_STATES}
 
 

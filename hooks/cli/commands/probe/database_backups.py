@@ -9,11 +9,10 @@ from hooks.aruba.importing import FoundResource
 from hooks.aruba.model.annotations import listing_delay
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.aruba.model.wire import Call
-from hooks.cli.commands.probe.account import or_raise
 from hooks.cli.commands.probe.data_loss import check_deletion, check_kept
 from hooks.cli.commands.probe.databases import DBAAS_SPEC, PROBE_NAME, create_user
 from hooks.cli.commands.probe.read_only import probe_project
-from hooks.cli.commands.probe.session import CreatedResource, ProbeSession, error_status, rejection_of
+from hooks.cli.commands.probe.session import CreatedResource, ProbeSession, error_status, rejection_of, require_accepted
 from hooks.cli.commands.probe.trials import TrialNetwork
 from hooks.cli.commands.probe.waiting import POLL_INTERVAL
 from hooks.cli.objects.backup_link import BackupLinkError, fetch_backup
@@ -104,9 +103,9 @@ async def _back_up_database(session: ProbeSession, net: TrialNetwork, prefix: st
         await wait.pause("until the cloud accepts a backup of the new database", BACKUP_POLL)
     lag = f"after {waited.total_seconds():.0f} s" if waited.total_seconds() >= BACKUP_POLL else ""
     session.findings.record("database-lag", "later, or never" if rejection_of(backup) else lag)
-    session.findings.record("database-backup-tags", "" if or_raise(backup).found.owner_tags else "no tags")
+    session.findings.record("database-backup-tags", "" if require_accepted(backup).found.owner_tags else "no tags")
     await probe_project(session.account, net.project.found, session.findings)
-    return _TrialBackup(dbaas, database, or_raise(backup).found)
+    return _TrialBackup(dbaas, database, require_accepted(backup).found)
 
 
 async def _shows_work(session: ProbeSession, *resources: FoundResource) -> bool:

@@ -1,5 +1,7 @@
 """The exceptions that end a step of the probe."""
 
+from hooks.aruba.model.failure import Failure
+
 
 class ProbeError(Exception):
     """A step cannot continue. The message says why, and may quote the cloud.
@@ -10,6 +12,21 @@ class ProbeError(Exception):
     def __init__(self, message: str, summary: str = "") -> None:
         super().__init__(message)
         self.summary = summary
+
+
+class PublicProbeError(ProbeError):
+    """The message contains no names or IDs, so it is also the summary."""
+
+    def __init__(self, message: str) -> None:
+        super().__init__(message, message)
+
+
+class ReadError(ProbeError):
+    """A read of the cloud has failed, which leaves a question open."""
+
+    def __init__(self, failure: Failure) -> None:
+        super().__init__(failure.text)
+        self.failure = failure
 
 
 class MissingResourceError(Exception):

@@ -15,7 +15,6 @@ from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.fields import set_at
 from hooks.aruba.model.wire import Call
 from hooks.cli.commands.probe import database_backups, volumes
-from hooks.cli.commands.probe.account import or_raise
 from hooks.cli.commands.probe.data_loss import check_deletion
 from hooks.cli.commands.probe.databases import PROBE_NAME
 from hooks.cli.commands.probe.errors import ProbeError
@@ -27,6 +26,7 @@ from hooks.cli.commands.probe.session import (
     error_status,
     rejection_of,
     require,
+    require_accepted,
 )
 from hooks.cli.commands.probe.trials import DELETION_STATES, TrialNetwork
 from hooks.cli.commands.probe.waiting import POLL_INTERVAL
@@ -43,11 +43,13 @@ async def _probe_peering(session: ProbeSession, net: TrialNetwork) -> None:
     other = await session.create("VPC", "probe-other", {}, net.project)
     await session.create("Subnet", "probe-far", {"cidr": "10.30.1.0/24"}, other, net.project)
     refs = {"remoteVpcReference": other}
-    peering = or_raise(await session.try_create("VPCPeering", "probe-peering", {}, vpc, net.project, by_field=refs))
+    peering = require_accepted(
+        await session.try_create("VPCPeering", "probe-peering", {}, vpc, net.project, by_field=refs)
+    )
     ranges = {"localCIDR": "10.20.1.0/24", "remoteCIDR": "10.30.1.0/24"}
     route = await session.create("VPCPeeringRoute", "probe-route", ranges, peering, vpc, net.project)
     path = peering.found.kind.collection.at(other.found.ids)
-    listing = or_raise(await session.account.list_resources(path))
+    listing = await session.account.list_resources(path)
     mirrors = [FoundResource(peering.found.kind, path, row) for row in listing.rows]
     session.findings.record("mirror", "" if mirrors else "no mirror")
     for mirror in mirrors:
@@ -68,7 +70,7 @@ async def _probe_vpn(session: ProbeSession, net: TrialNetwork) -> None:
     spec = {"cidr": "10.20.255.0/24", "peerAddress": UNUSED_PEER, "psk": {"cloudSite": "cloud", "onPremSite": "office"}}
     parents = vpc, address, net.project
     secret = {PSK_PATH: key.encode()}
-    tunnel = or_raise(await session.try_create("VPNTunnel", "probe-tunnel", spec, *parents, secret=secret))
+    tunnel = require_accepted(await session.try_create("VPNTunnel", "probe-tunnel", spec, *parents, secret=secret))
     session.findings.record("tunnel-key", "shown" if key in str(tunnel.found.live.body) else "")
     ranges = {"localCIDR": "10.20.1.0/24", "remoteCIDR": "192.168.129.0/24"}
     route = await session.create("VPNRoute", "probe-office", ranges, tunnel, net.project)
@@ -80,7 +82,7 @@ async def _probe_vpn(session: ProbeSession, net: TrialNetwork) -> None:
     await session.check_change("tunnel-put", tunnel, change, "ike.lifetime", body)
     subnet_kind = session.account.catalog["Subnet"]
     subnets_path = subnet_kind.collection.at(vpc.found.ids)
-    subnets = or_raise(await session.account.list_resources(subnets_path)).rows
+    subnets = (await session.account.list_resources(subnets_path)).rows
     own_subnets = [row for row in subnets if row.id.lower() in tunnel.found.kind.part_ids(tunnel.found.live)]
     session.findings.record("tunnel-subnet", "" if own_subnets else "not named")
     await session.delete(route)
@@ -106,7 +108,7 @@ async def _probe_job(session: ProbeSession, net: TrialNetwork) -> None:
     polls = round(JOB_TIMEOUT / POLL_INTERVAL)
     found = await session.wait_ready(server.found, lambda live: live.state != "Active", polls)
     record("job-runs", "the server did not stop" if found.live.state == "Active" else "")
-    or_raise(await session.send(delete_request(daily.found.kind, daily.found.item_path)))
+    require_accepted(await session.send(delete_request(daily.found.kind, daily.found.item_path)))
     await _check_disappears(session, "job-goes", daily.found, states=())
 
 

@@ -10,7 +10,7 @@ from hooks.aruba.kinds.securityrule import PORTLESS
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import COPIES, Live, last_segment, users
 from hooks.aruba.model.states import StateClass, classify_state
-from hooks.cli.commands.probe.account import AccountReader, or_raise
+from hooks.cli.commands.probe.account import AccountReader
 from hooks.cli.commands.probe.errors import ProbeError
 from hooks.cli.commands.probe.findings import ProbeFindings
 from hooks.common.times import parse_time
@@ -21,7 +21,7 @@ NO_SUCH_ID = "0" * 24
 
 
 async def probe_project(account: AccountReader, project: FoundResource, findings: ProbeFindings) -> None:
-    resources = or_raise(await account.survey_project(project)).found
+    resources = await account.survey_project(project)
     missing = await account.cloud.get_resource(account.catalog["VPC"].collection.at(project.ids), NO_SUCH_ID)
     findings.record("missing", f"HTTP {missing.status}" if isinstance(missing, Failure) else "")
     for kind in account.catalog:

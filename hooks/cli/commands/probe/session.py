@@ -10,7 +10,7 @@ from collections.abc import Callable, Mapping, Sequence
 from datetime import timedelta
 from pathlib import Path
 from types import MappingProxyType
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, TypeVar
 from uuid import UUID
 
 from hooks.aruba.engine.act.requests import PutSubject, create_request, delete_request, put_body
@@ -24,10 +24,10 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.aruba.model.wire import Call
 from hooks.aruba.needs import missing_members
-from hooks.cli.commands.probe.account import AccountReader, is_changing, or_raise, with_id
+from hooks.cli.commands.probe.account import AccountReader, is_changing, with_id
 from hooks.cli.commands.probe.anonymizing import anonymize_path, anonymize_state
 from hooks.cli.commands.probe.comparison import RequestComparison, is_hidden
-from hooks.cli.commands.probe.errors import MissingResourceError, ProbeError
+from hooks.cli.commands.probe.errors import MissingResourceError, ProbeError, PublicProbeError
 from hooks.cli.commands.probe.findings import ProbeFindings
 from hooks.cli.commands.probe.journal import ProbeJournal
 from hooks.cli.commands.probe.waiting import POLL_INTERVAL, Wait
@@ -45,6 +45,8 @@ MAX_LAG = 300.0
 MAX_UNKNOWN_STATE = 30.0
 """Seconds for which a wait continues in an unknown state, which may be a short transition."""
 FIRST_TAG, SECOND_TAG = "probing", "probed"
+
+T = TypeVar("T")
 
 
 class ResourceFailedError(ProbeError):
@@ -88,7 +90,7 @@ class ProbeSession:
     async def create(
         self, kind: str, name: str, spec: Mapping[str, Any], *parents: CreatedResource, body: Raw | None = None
     ) -> CreatedResource:
-        return or_raise(await self.create_with_retries(kind, name, spec, *parents, body=body))
+        return require_accepted(await self.create_with_retries(kind, name, spec, *parents, body=body))
 
     async def create_with_retries(
         self, kind: str, name: str, spec: Mapping[str, Any], *parents: CreatedResource, body: Raw | None = None
@@ -141,7 +143,7 @@ class ProbeSession:
         meta = ObjectMeta(name=name, uid=str(UUID(secrets.token_hex(16))))
         subject = PutSubject(kind, meta, references, created_by_us=True)
         path = kind.collection.at({key: value for item in parents for key, value in item.found.ids.items()})
-        old_ids = {row.id for row in or_raise(await self.account.list_resources(path)).rows}
+        old_ids = {row.id for row in (await self.account.list_resources(path)).rows}
         self.log(f"creating {kind} {name}")
         user_data = {"userData": spec["userData"].encode()} if "userData" in spec else {}
         call = create_request(kind, subject.meta, references, path, secret or user_data)
@@ -192,10 +194,9 @@ class ProbeSession:
         states, any_name = [], found.kind.collection.cloud_names or found.kind.collection.tag_in_name
         while True:
             live = await self.account.read(found) if found.live.id else None
-            rows = or_raise(await self.account.list_resources(found.path)).rows
+            rows = (await self.account.list_resources(found.path)).rows
             if not all(item.id for item in rows):
-                problem = f"the cloud lists a {found.kind} without {found.kind.collection.id_member}"
-                raise ProbeError(problem, problem)
+                raise PublicProbeError(f"the cloud lists a {found.kind} without {found.kind.collection.id_member}")
             named = (item for item in rows if (any_name or item.name == name) and item.id not in old_ids)
             row = next((item for item in rows if item.id == found.live.id), None) or next(named, None)
             states += [item.state for item in (live, row) if item is not None]
@@ -208,8 +209,7 @@ class ProbeSession:
             if await wait.pause(f"until {reader} shows {found.kind} {name}") > MAX_LAG:
                 if row is not None:
                     await self.account.read(found)  # so that the report shows this response instead of the list
-                problem = f"{reader} does not show the new {found.kind} after {MAX_LAG:.0f} s"
-                raise ProbeError(problem, problem)
+                raise PublicProbeError(f"{reader} does not show the new {found.kind} after {MAX_LAG:.0f} s")
             lagging = ["list-lag"] * (row is None) + ["read-lag"] * (live is None and bool(found.live.id))
             waited |= dict.fromkeys(lagging, clock.monotonic() - start)
         self._record_lags(found, waited, states)
@@ -246,15 +246,13 @@ class ProbeSession:
             )
             _check_state_is_known(found._replace(live=live), waited)
             if not live.state and waited > MAX_ATTEMPTS * POLL_INTERVAL:
-                problem = f"the {found.kind} shows no state, so it is unknown when it is ready"
-                raise ProbeError(problem, problem)
+                raise PublicProbeError(f"the {found.kind} shows no state, so it is unknown when it is ready")
 
     async def wait_until(self, found: FoundResource, condition: str, predicate: Callable[[Live], bool]) -> None:
         """Waits for the effect of an action, and fails if a ready resource does not show it in time."""
         ready = await self.wait_ready(found, predicate, round(MAX_LAG / POLL_INTERVAL))
         if not predicate(ready.live):
-            problem = f"after {MAX_LAG:.0f} s, the {found.kind} does not show that it {condition}"
-            raise ProbeError(problem, problem)
+            raise PublicProbeError(f"after {MAX_LAG:.0f} s, the {found.kind} does not show that it {condition}")
 
     async def send(self, call: Call) -> Live | Failure:
         """Sends a write, and repeats it only if the cloud says that it is too early. Prints a failure at once."""
@@ -361,7 +359,7 @@ class ProbeSession:
         return await self.send(Call("POST", f"{found.item_path}/{action.name}", body))
 
     async def delete(self, created: CreatedResource, **query: str) -> None:
-        or_raise(await self.try_delete(created, **query))
+        require_accepted(await self.try_delete(created, **query))
 
     async def try_delete(self, created: CreatedResource, **query: str) -> Failure | None:
         """Deletes a resource, waits for that, and records how the cloud shows a deleted resource."""
@@ -385,8 +383,7 @@ class ProbeSession:
             )
             _check_state_is_known(found._replace(live=row), waited)
             if waited > MAX_LAG and not is_changing(found._replace(live=row)):
-                problem = f"the {found.kind} still exists {MAX_LAG:.0f} s after its DELETE"
-                raise ProbeError(problem, problem)
+                raise PublicProbeError(f"the {found.kind} still exists {MAX_LAG:.0f} s after its DELETE")
 
 
 def require(created: CreatedResource | None, kind: str) -> CreatedResource:
@@ -405,8 +402,14 @@ def _require_parents(kind: Kind, parents: Sequence[CreatedResource]) -> None:
 
 def _check_state_is_known(found: FoundResource, waited: float) -> None:
     if waited >= MAX_UNKNOWN_STATE and classify_state(found.kind.states, found.live.state) is StateClass.UNKNOWN:
-        problem = f"the {found.kind} remains in the unknown state {anonymize_state(found.live.state)}"
-        raise ProbeError(problem, problem)
+        raise PublicProbeError(f"the {found.kind} remains in the unknown state {anonymize_state(found.live.state)}")
+
+
+def require_accepted(result: T | Failure) -> T:
+    """Ends the step if a write that it depends on is refused. Other refusals are findings: see `rejection_of`."""
+    if isinstance(result, Failure):
+        raise ProbeError(result.text)
+    return result
 
 
 def rejection_of(result: object) -> str:

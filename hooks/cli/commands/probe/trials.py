@@ -7,10 +7,9 @@ from typing import NamedTuple
 from hooks.aruba.importing import FoundResource
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.wire import Call
-from hooks.cli.commands.probe.account import or_raise
 from hooks.cli.commands.probe.data_loss import find_lost
 from hooks.cli.commands.probe.server_changes import probe_resize
-from hooks.cli.commands.probe.session import CreatedResource, ProbeSession, rejection_of, require
+from hooks.cli.commands.probe.session import CreatedResource, ProbeSession, rejection_of, require, require_accepted
 from hooks.cli.commands.probe.volumes import probe_growth
 from hooks.cli.commands.probe.waiting import POLL_INTERVAL
 
@@ -40,8 +39,8 @@ class TrialNetwork:
 async def probe_network(session: ProbeSession, project: CreatedResource) -> TrialNetwork:
     record, create = session.findings.record, session.create_as_step
     with session.step("read the new project"):
-        contents = or_raise(await session.account.survey_project(project.found))
-        record("empty-project", "other resources" if contents.found[1:] else "")
+        contents = await session.account.survey_project(project.found)
+        record("empty-project", "other resources" if contents[1:] else "")
     vpc = await create("VPC", "probe-vpc", {}, project)
     subnet = await create("Subnet", "probe-advanced", {"cidr": "10.20.1.0/24"}, vpc, project)
     group = await create("SecurityGroup", "probe-group", {}, vpc, project)
@@ -142,7 +141,7 @@ async def _probe_running_server(
         session.findings.record("second-associate", rejection_of(result))
     with session.step("attach a BlockStorage"):
         volume = require(data, "BlockStorage")
-        or_raise(await session.attach(server, "dataVolumeReferences", volume))
+        require_accepted(await session.attach(server, "dataVolumeReferences", volume))
         await session.wait_until(volume.found, "is attached", lambda live: live.state.lower() != "notused")
         await session.wait_ready(server.found)
     with session.step("enlarge an attached BlockStorage"):
@@ -156,7 +155,7 @@ async def _probe_user_data(session: ProbeSession, server: CreatedResource) -> No
     booted = await session.wait_ready(server.found, lambda live: live.state != "Active", polls)
     session.findings.record("user-data", "the server did not stop" if booted.live.state == "Active" else "")
     if booted.live.state != "Active":
-        or_raise(await session.send(Call("POST", f"{server.found.item_path}/poweron")))
+        require_accepted(await session.send(Call("POST", f"{server.found.item_path}/poweron")))
         await session.wait_until(server.found, "is Active", lambda live: live.state == "Active")
 
 

@@ -20,6 +20,7 @@ from hooks.cli.objects.object_client import CommandError, ObjectClient
 from hooks.cli.objects.views import message_of, parse_component
 from hooks.cli.output.formatting import print_message
 from hooks.cli.remedies import EXPLAIN, RECONCILE
+from hooks.common.clock import Polling
 from hooks.common.times import format_precise
 from hooks.component.model.component import Component, read_component
 from hooks.component.model.gate import waiting_release
@@ -152,7 +153,7 @@ async def _wait_until(
     args: Namespace,
 ) -> int:
     """Prints the progress of the Component until `is_done` is true. Raises `CommandError` after the timeout."""
-    deadline = cluster.clock.monotonic() + args.timeout
+    polling = Polling(cluster.clock, args.timeout, POLL_INTERVAL)
     while True:
         raw = await poll_component(cluster, obj)
         if raw and isinstance(live := read_component(raw), Component):
@@ -162,7 +163,6 @@ async def _wait_until(
                 return 0
             if all(condition.reason != Reason.RESTARTING for condition in live.status.conditions):
                 progress.print_step(message)
-        if cluster.clock.monotonic() >= deadline:
+        if not await polling.again():
             why = advise_command(component_key_of(obj.raw), EXPLAIN)
             raise CommandError(f"not finished within {args.timeout:g} s (the operator keeps trying)", why)
-        await cluster.clock.sleep(POLL_INTERVAL)

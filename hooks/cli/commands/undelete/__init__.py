@@ -47,6 +47,6 @@ async def _select(objects: ObjectClient, journal: UndeleteJournal, namespace: st
     if others := [f"{kind}/{name}".lstrip("/") for kind, name in names if kind != COMPONENT.kind]:
         candidates = {key: obj for key, obj in saved.items() if not is_component(key)}
         candidates |= (await objects.list_cloud_objects(namespace)).by_key
-        selected = select_cloud_objects(objects.catalog, candidates.values(), others, namespace, unique=True)
+        selected = select_cloud_objects(objects.catalog, candidates.values(), others, namespace)
         keys += (obj.key for obj in selected)
     return keys

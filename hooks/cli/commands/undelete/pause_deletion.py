@@ -19,6 +19,7 @@ from hooks.cli.objects.deleters import advise_cancellation, find_deleter, find_p
 from hooks.cli.objects.keys import is_component
 from hooks.cli.objects.object_client import CommandError, ObjectClient, is_reconciled
 from hooks.cli.objects.views import ObjectView, OwnerIndex
+from hooks.common.clock import Polling
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 
@@ -60,14 +61,12 @@ async def check_namespace_remains(objects: ObjectClient, target: ObjectView) -> 
 async def check_not_deleted_again(objects: ObjectClient, target: ObjectView) -> None:
     """Refuses a cloud object or Component that its owner or its own Component would delete again."""
     await check_no_deleting_owner(objects, target)
-    clock = objects.cluster.clock
-    give_up_at = clock.monotonic() + min(SOURCE_GRACE, objects.timeout)
+    polling = Polling(objects.cluster.clock, min(SOURCE_GRACE, objects.timeout), 1)
     while pruner := await find_pruner(CachedReader(objects), target):
-        if clock.monotonic() >= give_up_at:
+        if not await polling.again():
             cause = f"{pruner.key} would delete {target.key} again, because the source that it has applied lacks it"
             cause += ". Put it back there first" if is_component(target.key) else ""
             raise CommandError(cause, *await advise_cancellation(CachedReader(objects), target))
-        await clock.sleep(1)
 
 
 async def check_no_deleting_owner(objects: ObjectClient, target: ObjectView) -> None:

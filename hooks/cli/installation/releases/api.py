@@ -8,7 +8,7 @@ from hooks.cli.connection.cluster import CommandClient, meta, patch_existing
 from hooks.cli.objects.object_client import CommandError, require
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import RequestFailed, Stale
-from hooks.kube.transport import path_of
+from hooks.kube.transport import api_root, path_of
 
 CORE_API = "/api/v1"
 MANAGER = "aruba-hooks"
@@ -26,7 +26,7 @@ async def read_all(cluster: CommandClient, path: str, selector: str = "") -> lis
 
 def object_path(item: Raw) -> str:
     """Returns the path of an object whose plural is its kind with an s."""
-    api = CORE_API if item["apiVersion"] == "v1" else f"/apis/{item['apiVersion']}"
+    api = api_root(item["apiVersion"])
     collection = path_of(api, f"{item['kind'].lower()}s", item["metadata"].get("namespace", ""))
     return f"{collection}/{item['metadata']['name']}"
 

@@ -22,7 +22,7 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import RequestFailed
 from hooks.common.kube_types.tool_keys import FLUX_RELEASE, HELM_RELEASE
 from hooks.component.model.names import OBJECT_NAME
-from hooks.kube.rest import METADATA_LIST
+from hooks.kube.client import METADATA_LIST
 
 PART_OF = "app.kubernetes.io/part-of"
 _CLUSTER_ROLES = "/apis/rbac.authorization.k8s.io/v1/clusterroles"

@@ -10,7 +10,7 @@ from hooks.aruba.model.phases import GROUP
 from hooks.cli.connection.cluster import CommandClient, meta
 from hooks.cli.objects.releasing.active_operators import ActiveOperator
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import Patched, RequestFailed
+from hooks.common.kube_types.results import RequestFailed, Stale
 from hooks.common.webhook_api.controller import finalizer_name
 
 FIELD_MANAGER = "aruba-hooks-release"
@@ -112,7 +112,7 @@ async def _try_release(cluster: CommandClient, target: ReleaseTarget, item: Raw,
         message = f"would be released; {_describe_effect(target, metadata)}{_in_flight_warning(target)}"
         return ReleaseResult(True, message, lines)
     response = await cluster.patch_path(target.path, _build_patch(item, metadata), FIELD_MANAGER)
-    if isinstance(response, Patched):
+    if not isinstance(response, Stale):
         return ReleaseResult(True, f"released; {_describe_effect(target, metadata)}{_in_flight_warning(target)}", lines)
     return None
 

@@ -3,12 +3,13 @@
 from collections.abc import Collection, Container, Iterable, Mapping
 from contextlib import suppress
 from datetime import timedelta
+from functools import partial
 
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.confirmed_data import ConfirmedData
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig, is_deleting
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, RequestRefused
+from hooks.common.kube_types.results import RequestFailed, RequestRefused
 from hooks.common.text import MAX_LISTED
 from hooks.component.engine.act.contents import find_cleared
 from hooks.component.engine.act.deletion_preview import PreviewAccess
@@ -35,6 +36,7 @@ from hooks.component.model.owners import is_owned_by
 from hooks.component.model.resources import WORKLOAD_KINDS
 from hooks.component.model.status import Item, Readiness
 from hooks.component.model.workloads import claim_names, config_sources, values_at
+from hooks.kube.answers import Answers
 from hooks.kube.interface import ClusterClient
 
 POD_GRACE = timedelta(seconds=15)
@@ -58,7 +60,7 @@ class RelatedReader:
         self._items = {item.key: item for item in inventory if item.key[:2] == STATEFUL_SET}
         self._resources = resources
         self._client = client
-        self._objects: dict[Key, Raw | KubeFailure | None] = {}
+        self._objects: Answers[Raw | None] = Answers()
         self._lists: dict[tuple[tuple[str, str], str, str, bool], list[Raw] | None] = {}
         self._growth: dict[tuple[Key, str], VolumeGrowth | None] = {}
         self._pod_causes: dict[Key, str] = {}
@@ -71,7 +73,7 @@ class RelatedReader:
         self._stateful_sets = [obj for key, obj in dependents.items() if key[:2] == STATEFUL_SET]
 
     def note_writes(self, written: Mapping[Key, Raw | None]) -> None:
-        self._objects |= {key: obj for key, obj in written.items() if key in self._objects}
+        self._objects.update(written)
         if any(key[:2] == STATEFUL_SET for key in written):
             self._lists = {query: found for query, found in self._lists.items() if query[0] not in (POD, PVC)}
 
@@ -217,16 +219,9 @@ class RelatedReader:
 
     async def _get(self, key: Key) -> Raw | None:
         """Reads each object once in a pass, also if that fails."""
-        if key not in self._objects:
-            resource = self._resources.find(key.group, key.kind)
-            try:
-                self._objects[key] = resource and await self._client.get(resource, key.namespace, key.name)
-            except RequestFailed as error:
-                self._objects[key] = error.failure
-        found = self._objects[key]
-        if isinstance(found, KubeFailure):
-            raise RequestFailed(found)
-        return found
+        if resource := self._resources.find(key.group, key.kind):
+            return await self._objects.get(key, partial(self._client.get, resource, key.namespace, key.name))
+        return None
 
     async def _list(
         self, kind: tuple[str, str], namespace: str, selector: str = "", metadata_only: bool = False

@@ -2,16 +2,18 @@
 
 from collections.abc import Container, Iterable
 from dataclasses import dataclass, field
+from functools import partial
 
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, is_deleting
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, RequestRefused
+from hooks.common.kube_types.results import RequestRefused
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
 from hooks.component.model.descriptions import Kinds, default_kinds, may_hold_data
 from hooks.component.model.kinds import COMPONENT_KIND, NAMESPACE, POD, PVC, RUN_KINDS
 from hooks.component.model.owners import OwnerId, has_owner, is_foreign
+from hooks.kube.answers import Answers
 from hooks.kube.interface import ClusterClient
 
 
@@ -41,7 +43,7 @@ class PvcFinder:
     kinds: Kinds = field(default_factory=default_kinds)
     found: dict[Key, OwnedPvcs] = field(default_factory=dict)
     _pvcs: dict[str, list[Raw] | None] = field(default_factory=dict)
-    _owners: dict[str, Raw | KubeFailure | None] = field(default_factory=dict)
+    _owners: Answers[Raw | None] = field(default_factory=Answers)
 
     async def find(self, owners: Iterable[Raw]) -> None:
         """Adds the PVCs of these live objects to `found`. Only a temporary failure raises `RequestFailed`."""
@@ -102,13 +104,7 @@ class PvcFinder:
     async def _read_owner(self, reference: Raw, namespace: str) -> Raw | None:
         kind = reference["apiVersion"].rpartition("/")[0], reference["kind"]
         resource = None if kind == POD else self.resources.find(*kind)
-        if resource and reference["uid"] not in self._owners:
-            scope = namespace if resource.namespaced else ""
-            try:
-                self._owners[reference["uid"]] = await self.client.get(resource, scope, reference["name"])
-            except RequestFailed as error:
-                self._owners[reference["uid"]] = error.failure
-        found = self._owners.get(reference["uid"])
-        if isinstance(found, KubeFailure):
-            raise RequestFailed(found)
-        return found
+        if resource is None:
+            return None
+        scope = namespace if resource.namespaced else ""
+        return await self._owners.get(reference["uid"], partial(self.client.get, resource, scope, reference["name"]))

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from hooks.common.advice import Message
 from hooks.common.advice.details import read_message
-from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
@@ -128,7 +128,7 @@ def reported_message(live: Raw) -> Message:
     status, generation = live.get("status"), live["metadata"].get("generation")
     if not (is_custom(Key.of(live)) and isinstance(status, dict) and generation):
         return Message()
-    ready = conditions_by_type(status.get("conditions")).get("Ready", {})
+    ready = condition_of(status, "Ready")
     if ready.get("status") == "True" or ready.get("observedGeneration", status.get("observedGeneration")) != generation:
         return Message()
     return read_message(status, str(ready.get("message") or ""))

@@ -14,6 +14,7 @@ from itertools import product
 
 from hooks.component.render.generated.calls import GUESSED, Field, Place
 from hooks.component.render.generated.fields import words_of
+from hooks.component.render.generated.layout import name_words
 from hooks.component.render.generated.lines import values_at
 
 Move = tuple[Sequence[Place], Sequence[Place]]
@@ -62,7 +63,7 @@ class MoveJudge:
     def _is_rename(self, move: Move, all_renames: Iterable[Move]) -> bool:
         """A name from the values may be that of another service. In one object, the order of calls proves nothing."""
         before, after = move
-        if not (_name_words(after) - _name_words(before)).isdisjoint(self._value_words):
+        if not (name_words(after) - name_words(before)).isdisjoint(self._value_words):
             return False
         if not any(_extends(old.path, new.path) and _has_same_setting(old, new) for old, new in product(*move)):
             return False  # as from `cache-password` to `queue-password`
@@ -125,10 +126,6 @@ def _count_marks(calls: Iterable[Sequence[Place]]) -> Counter[tuple[Field, str]]
 
 def _without_numbers(field: Field) -> list[str]:
     return [re.sub(r"\d+", "", part) for part in field]
-
-
-def _name_words(places: Iterable[Place]) -> set[str]:
-    return words_of(" ".join(f"{place.namespace} {place.name} {place.path}" for place in places))
 
 
 def _fit(before: Iterable[Place], after: Iterable[Place]) -> int:

@@ -30,7 +30,7 @@ from hooks.aruba.model.phases import API_VERSION, GROUP
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.wire import Listing, ProjectVisibility, Reading
 from hooks.common.kube_types.labels import selector_matches
-from hooks.common.kube_types.results import KubeFailure, Patched, RequestFailed
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.common.kube_types.secrets import secret_value_of
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.webhook_api.controller import finalizer_name
@@ -218,11 +218,11 @@ class PreparedKube(KubePort):
     async def patch_metadata(self, target, annotations, labels):
         self.writes.append(("annotate", target.uid, annotations))
         stored = next((raw for raw in self._objects if raw["metadata"].get("uid") == target.uid), {})
-        return respond(self.patch_failures.get(target.uid) or self.write_failure or Patched(stored))
+        return respond(self.patch_failures.get(target.uid) or self.write_failure or stored)
 
     async def set_finalizers(self, target, finalizers):
         self.writes.append(("set finalizers", target.uid, finalizers))
-        return respond(self.write_failure or Patched({}))
+        return respond(self.write_failure or {})
 
 
 class PreparedCloud:

@@ -6,7 +6,7 @@ order or a TTL. It is treated like a Helm hook, because its object is deleted an
 
 from datetime import datetime, timedelta
 
-from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.conditions import has_condition
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.model.helm import annotations_of
@@ -32,7 +32,7 @@ def runs_for_each_version(live: Raw) -> bool:
 
 
 def is_failed_job(live: Raw) -> bool:
-    return Key.of(live)[:2] == JOB and _has_condition(live, "Failed")
+    return Key.of(live)[:2] == JOB and has_condition(live, "Failed")
 
 
 def may_finish_first(item: Item, live: Raw, timeout: timedelta, now: datetime) -> bool:
@@ -40,10 +40,6 @@ def may_finish_first(item: Item, live: Raw, timeout: timedelta, now: datetime) -
 
     A Job whose Pods cannot start must not delay the corrected Job, and neither must one that hangs.
     """
-    has_ended = _has_condition(live, "Complete") or _has_condition(live, "Failed")
+    has_ended = has_condition(live, "Complete") or has_condition(live, "Failed")
     is_running = runs_for_each_version(live) and not has_ended and bool(dig(live, "status", "ready"))
     return is_running and item.lastAppliedAt is not None and now < item.lastAppliedAt + timeout
-
-
-def _has_condition(job: Raw, name: str) -> bool:
-    return bool(conditions_by_type(dig(job, "status", "conditions")).get(name, {}).get("status") == "True")

@@ -14,7 +14,7 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.wire import Call
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import Patched, Stale
+from hooks.common.kube_types.results import Stale
 from tests.unit.aruba.engine.builders import NOW, UID, FakeCloud, ObjectUnderTest, cloud_resource, object_under_test
 
 
@@ -26,10 +26,10 @@ class ClockCorrectingKube:
         self._live: Raw = {"metadata": {"uid": UID, "resourceVersion": "2"}, "spec": subject.parent.spec}
         self._error = error
 
-    async def patch_metadata(self, target: Any, annotations: dict[str, str | None], *rest: Any) -> Patched:
+    async def patch_metadata(self, target: Any, annotations: dict[str, str | None], *rest: Any) -> Raw:
         if CREATE_PENDING in annotations:
             self.pending_annotations.append(annotations[CREATE_PENDING])
-        return Patched(self._live)
+        return self._live
 
     def now(self) -> datetime:
         return NOW if self.pending_annotations else NOW + self._error

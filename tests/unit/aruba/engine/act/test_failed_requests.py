@@ -24,7 +24,7 @@ from hooks.aruba.model.long_form import ReferencedName
 from hooks.aruba.model.marks import PASSWORD
 from hooks.aruba.model.moves import MOVE_LABEL, move_digest
 from hooks.aruba.model.ports import Ports
-from hooks.common.kube_types.results import Patched, RequestFailed, Stale
+from hooks.common.kube_types.results import RequestFailed, Stale
 from hooks.common.webhook_api.replies import RetryLater
 from tests.unit.aruba.engine.builders import CATALOG, FrozenClock, ref, time_ago
 from tests.unit.aruba.engine.deletions import (
@@ -139,7 +139,7 @@ def refused_replacement():
     cloud.contents[uri] = row("securityrule", id="old-id")
     kube = PreparedKube([rule])
     ports = Ports(cloud, kube, FrozenClock())
-    return RefusedReplacement(assessment_of(rule, *parents), REFUSED, Patched(rule), ports), kube, cloud
+    return RefusedReplacement(assessment_of(rule, *parents), REFUSED, rule, ports), kube, cloud
 
 
 async def test_the_failed_delete_of_an_obstacle_is_reported_although_its_annotation_cannot_be_written():

@@ -1,7 +1,7 @@
-"""Remembers the outcome of requests for the time of one command."""
+"""Remembers the outcome of requests for the time of one pass or one command."""
 
-from collections.abc import Awaitable, Callable, Hashable
-from typing import Generic, TypeVar
+from collections.abc import Awaitable, Callable, Hashable, Mapping
+from typing import Any, Generic, TypeVar
 
 from hooks.common.kube_types.results import KubeFailure, RequestFailed
 
@@ -16,6 +16,10 @@ class Answers(Generic[Answer]):
 
     def __contains__(self, key: Hashable) -> bool:
         return key in self._known
+
+    def update(self, newer: Mapping[Any, Answer]) -> None:
+        """Replaces the answers to those of these requests that were made, for example after a write."""
+        self._known |= {key: answer for key, answer in newer.items() if key in self._known}
 
     async def get(self, key: Hashable, request: Callable[[], Awaitable[Answer]]) -> Answer:
         if key not in self._known:
