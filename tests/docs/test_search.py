@@ -38,6 +38,8 @@ def test_guides_rank_above_the_reference_and_the_reference_above_other_pages():
     assert guide > reference > max(others)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_only_the_list_of_pages_is_left_out():
     assert {page for page in collect_pages(REPO_ROOT) if search_settings(page).get("exclude")} == {"contents.md"}
 
@@ -85,6 +87,8 @@ def test_a_section_is_found_by_the_words_of_other_tools(tmp_path, heading, keywo
     assert section["keywords"] == keywords
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_each_synonym_belongs_to_a_heading():
     synonyms = yaml.safe_load((REPO_ROOT / "tools/docs/site/synonyms.yaml").read_text())
     headings = "\n".join(re.findall(r"^#{1,3} .+", "\n".join(collect_pages(REPO_ROOT).values()), re.MULTILINE)).lower()
@@ -151,6 +155,8 @@ def ranked(tmp_path, pages: list[list[dict]]) -> list[list[str]]:
     return [[item["location"] for item in page] for page in reply["data"]["items"]]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @needs_node
 def test_the_theme_gets_a_query_without_punctuation(tmp_path):
     reply = run_worker(tmp_path, "event.data", {"data": "--dry-run: pending-upgrade, città"})

@@ -35,6 +35,8 @@ def test_each_crd_has_a_schema_in_the_layout_of_the_crds_catalog():
     assert {"arubacloud.com/backupschedule_v1alpha1.json", "core.cs.sap.com/blueprintversion_v1alpha1.json"} < paths
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_all_samples_are_accepted_but_not_with_an_unknown_field():
     assert len({sample["kind"] for sample in samples()}) >= 30
     for sample in samples():

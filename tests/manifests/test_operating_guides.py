@@ -39,6 +39,8 @@ def test_each_alert_links_to_a_troubleshooting_entry_that_lists_it(chart: str) -
         assert re.search(rf"\(#{anchor}\).*`{alert}`", text), alert
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_the_monitoring_guide_lists_all_alerts_with_the_same_links() -> None:
     listed = re.findall(r"\n\| \[`(\w+)`\]\(\.\./(.*?)\)", (REPO_ROOT / "docs/operate/monitor.md").read_text())
     expected = runbook_urls("aruba-cloud-operator", "") | runbook_urls("component-operator", "")

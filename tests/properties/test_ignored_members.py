@@ -34,7 +34,7 @@ async def test_an_ignored_member_is_corrected_or_reported_unless_the_reference_l
     assert declared.mutable <= {case.field for case in effective if case.request_type == "change"}
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("scenario", "member", "outcome"),
     [

@@ -94,7 +94,7 @@ async def test_a_resource_without_a_manager_is_kept_if_the_mode_ends_during_the_
         assert await system.writes(0) == []
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_manager_deletes_and_recreates_a_resource_and_the_observer_follows() -> None:
     async with running_system() as system:
         await until_observed(system)

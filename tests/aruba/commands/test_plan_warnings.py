@@ -40,7 +40,7 @@ async def test_a_plan_names_every_rule_that_was_just_added_in_the_console() -> N
             assert all(f"{name} (Ingress" in " ".join(text.split()) for name in names)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.kinds(RULE)
 async def test_a_rule_that_the_operator_creates_during_a_plan_is_no_conflict(monkeypatch) -> None:
     async with running_system() as system:
@@ -74,7 +74,7 @@ async def test_a_plan_names_the_object_that_would_not_get_its_connection_secret(
         assert (await plan_report(system, shop.renamed(grant, "new-name", moved_from="shop"))).succeeds
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("namespace", ["default", "other"])
 async def test_tree_does_not_call_unused_what_a_waiting_server_refers_to(capsys, namespace: str) -> None:
     async with running_system() as system:

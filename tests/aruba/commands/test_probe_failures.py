@@ -182,7 +182,7 @@ async def test_a_short_unknown_state_is_a_contradiction_but_fails_no_step(tmp_pa
     assert read_report(cloud)["failures"] == []
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_probe_that_only_reads_reports_an_unknown_state_until_it_is_declared(tmp_path, capsys, monkeypatch):
     cloud = RewritingCloud(tmp_path, "never", "")
     await make_foreign_project(cloud.http)

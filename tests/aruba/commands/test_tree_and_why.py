@@ -152,7 +152,7 @@ async def test_why_follows_a_namespace_to_the_object_that_holds_up_its_deletion(
         assert "arubacloud.com/suspend" in text
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_nothing_advises_undelete_in_a_deleted_namespace(output_of):
     async with running_system(environ={"ARUBA_CONFIRM_DELETION": "true"}) as system:
         volume = cloud_object("BlockStorage", "data", {"sizeGB": 20, "projectReference": {"name": "office"}}, "team")

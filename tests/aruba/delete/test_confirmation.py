@@ -105,7 +105,7 @@ async def test_a_plan_does_not_list_data_that_waits_for_its_own_answer():
         assert (report.has_changes, list(report.highlights)) == (True, [])
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize(("selection", "pause"), [("project/shop", 0), ("project/shop", 2), ("--all", 0)])
 async def test_confirm_waits_for_the_question_about_a_deletion_that_has_just_begun(selection, pause):
     async with asking_with(PROJECT, VOLUME) as system:
@@ -371,7 +371,7 @@ async def test_the_risk_to_a_kept_backup_is_not_confirmed_while_other_copies_are
         assert await confirmed_objects(system) == set()
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_status_has_one_command_for_the_copies_that_keep_a_volume_in_use():
     async with running_system(kinds=("Backup",)) as system:
         await shop.apply_and_wait(system, PROJECT, VOLUME, BACKUP, shop.renamed(BACKUP, "older"))

@@ -80,7 +80,7 @@ async def test_every_form_in_which_the_cloud_reports_a_deleted_resource_is_under
             assert (outcome, calls) in [("gone", ["DELETE", *["GET"] * n]) for n in range(1, most_reads + 1)], pair
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.kinds("KaaS")
 async def test_the_refused_deletion_of_a_leftover_is_not_repeated_at_once() -> None:
     """The cluster already seems to be gone, but still uses the subnet that the cloud has made for it."""

@@ -37,7 +37,7 @@ def show_requests(monkeypatch, capsys):
     return run
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize(("level", "has_successes", "has_bodies"), [("info", 0, 0), ("debug", 1, 0), ("trace", 1, 1)])
 async def test_the_log_has_each_failed_call_and_more_at_lower_levels(level, has_successes, has_bodies):
     async with running_system(environ={"ARUBA_LOG_LEVEL": level}, kinds=["VPC"]) as system:
@@ -84,7 +84,7 @@ async def test_a_required_member_is_shown_and_can_be_added(show_requests):
         assert ('"state": "Active"' in returned, sent.strip()) == (True, "Nothing.")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_refused_duplicate_is_not_taken_for_a_missing_member():
     async with running_system(kinds=["SecurityRule"]) as system:
         body = {"title": "Invalid", "errors": [{"field": "Rule", "message": "An identical rule already exists"}]}

@@ -70,7 +70,7 @@ async def test_a_late_create_ends_the_failure_although_its_status_was_overwritte
         assert "lastError" not in status
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_revert_of_an_edit_that_timed_out_removes_its_error() -> None:
     kind = "ElasticIP"
     async with running_system() as system:

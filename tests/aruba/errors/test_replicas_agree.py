@@ -165,7 +165,7 @@ async def test_a_status_write_starts_no_endless_exchange(has_drift: bool) -> Non
         assert condition(await live_subject(system, "Project"), "Ready") == ready
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.kinds(*KINDS)
 async def test_the_replicas_agree_on_the_message_of_a_schedule() -> None:
     async with with_replicas(2) as system:

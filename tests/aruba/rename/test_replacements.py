@@ -69,7 +69,7 @@ async def assert_replaced_once(system: System, kind: str, old: str) -> None:
     assert len(await system.resources(kind, include_deleted=True)) == 2  # the old and the new one
 
 
-@pytest.mark.parametrize("kind", [pytest.param(RULE, marks=pytest.mark.quick), JOB])
+@pytest.mark.parametrize("kind", [pytest.param(RULE, marks=pytest.mark.core), JOB])
 @pytest.mark.sample(1)
 async def test_one_apply_can_rename_and_edit(kind: str) -> None:
     async with running_with_subject(kind) as (system, old):

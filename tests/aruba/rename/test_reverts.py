@@ -81,7 +81,7 @@ async def test_one_commit_reverts_the_rename_of_objects_of_all_kinds(prune_first
         await commit(system, old, new, prune_first)
 
 
-@pytest.mark.parametrize("prune_first", [pytest.param(False, marks=pytest.mark.quick), True])
+@pytest.mark.parametrize("prune_first", [pytest.param(False, marks=pytest.mark.core), True])
 async def test_a_revert_can_be_reverted_again_and_again(prune_first):
     async with running_with_volume() as system:
         for _ in range(2):

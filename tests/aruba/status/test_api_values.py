@@ -348,7 +348,7 @@ async def test_a_child_waits_for_a_parent_that_is_not_ready(kind: str) -> None:
         assert [row["status"] for row in await system.writes() if row["status"] >= 400] == []
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.kinds("SecurityRule")
 async def test_the_protocols_any_and_all_are_the_same_rule() -> None:
     async with running_system() as system:

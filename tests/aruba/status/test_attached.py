@@ -78,7 +78,7 @@ async def test_only_an_unused_or_taken_address_contradicts_the_spec() -> None:
         assert "usedBy" not in await system.status("ElasticIP", await address_name(system))
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.kinds(TUNNEL)
 async def test_an_address_that_another_resource_takes_later_does_not_count() -> None:
     async with running_system() as system:
@@ -122,7 +122,7 @@ async def test_a_connection_secret_has_no_port_of_an_engine_that_the_server_lack
         assert "port" not in (await system.kube.get("/api/v1/namespaces/default/secrets/login")).json()["data"]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_server_never_waits_for_what_the_cloud_has_attached() -> None:
     async with running_system() as system:
         server = await kinds.create_prerequisites(system, "CloudServer")
@@ -140,7 +140,7 @@ async def test_a_server_never_waits_for_what_the_cloud_has_attached() -> None:
         assert is_active_and_ready(await live_subject(system, "CloudServer"))
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_change_that_the_cloud_ignores_is_given_up_after_six_hours() -> None:
     async with running_system(kinds=["Project"]) as system:
         await kinds.create_subject(system, "Project")

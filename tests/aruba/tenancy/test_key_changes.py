@@ -159,7 +159,7 @@ async def test_a_mistyped_client_id_is_named_as_the_cause():
         assert CHANGED in await until_message(system, VOLUME, "CredentialsUnavailable")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("is_rotated", [False, True])
 async def test_a_forbidden_write_advises_a_permission_only_for_the_original_key(is_rotated):
     async with two_tenants(**FREQUENT_READS) as system:
@@ -174,7 +174,7 @@ async def test_a_forbidden_write_advises_a_permission_only_for_the_original_key(
         assert (CHANGED in message, "grant" in message) == (is_rotated, not is_rotated)
 
 
-@pytest.mark.parametrize("policy", [pytest.param("orphan", marks=pytest.mark.quick), "delete"])
+@pytest.mark.parametrize("policy", [pytest.param("orphan", marks=pytest.mark.core), "delete"])
 async def test_each_kept_resource_is_logged_with_its_tenant_and_id(policy):
     async with two_tenants() as system:
         await kinds.create_subject(system, "Subnet")

@@ -7,8 +7,6 @@ from tests.support.checks import condition
 from tests.support.manual_calls import kill_operator
 from tests.support.system import System, running_system
 
-pytestmark = pytest.mark.quick
-
 
 async def store_refusal(system: System, reason: str, phase: str) -> None:
     """Writes the status of a refused VPC, as the release ff77afbb has stored it."""
@@ -26,6 +24,7 @@ async def store_refusal(system: System, reason: str, phase: str) -> None:
     assert response.status_code == 200, response.text
 
 
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("reason", "phase"),
     [("TenantNotAllowed", "Active"), ("ReferenceNotPermitted", "Failed"), ("AdoptionNotAllowed", "Failed")],

@@ -13,7 +13,7 @@ from tests.support.reports import parse_log
 from tests.support.system import HOOKS, System
 from tests.support.tenants import OTHER_TENANT, OWN_TENANT, two_tenants
 
-pytestmark = [pytest.mark.kinds("VPC"), pytest.mark.quick]
+pytestmark = pytest.mark.kinds("VPC")
 PROJECT = cloud_object("Project", "shop", {"tenant": OWN_TENANT})
 VPC = cloud_object("VPC", "shop", {"projectReference": ref("shop")})  # it has the tenant of its Project
 OTHER_PROJECT = cloud_object("Project", "theirs", {"tenant": OTHER_TENANT})
@@ -27,6 +27,7 @@ def counted_failures(system: System) -> set[tuple[str, str]]:
     return {(item["tenant"], item["outcome"]) for item in labels}
 
 
+@pytest.mark.quick
 async def test_the_log_line_of_a_pass_names_the_tenant_of_its_own_object() -> None:
     async with two_tenants() as system:
         await system.apply_until_active(PROJECT, OTHER_PROJECT)
@@ -40,6 +41,7 @@ async def test_the_log_line_of_a_pass_names_the_tenant_of_its_own_object() -> No
         assert counted_failures(system) == set()
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("outcome", ["missing", "refused"])
 async def test_the_metrics_and_the_warnings_name_only_the_tenant_whose_key_fails(outcome: str) -> None:
     async with two_tenants() as system:
@@ -63,6 +65,7 @@ async def test_the_metrics_and_the_warnings_name_only_the_tenant_whose_key_fails
         assert readiness.json()["peers"]["token endpoint"]["state"] == "ok", "the installation has no fault"
 
 
+@pytest.mark.quick
 async def test_after_a_403_a_corrected_key_is_read_from_vault_before_the_cached_one_is_old() -> None:
     async with two_tenants(ARUBA_CREDENTIALS_AGE="1h", ARUBA_CREDENTIALS_KEPT="2h") as system:
         await system.apply_until_active(PROJECT)
@@ -75,6 +78,7 @@ async def test_after_a_403_a_corrected_key_is_read_from_vault_before_the_cached_
         assert len(system.vault.reads) > reads
 
 
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("response", "advice", "concerns_key"),
     [
@@ -94,6 +98,7 @@ async def test_a_403_names_the_key_and_a_permission_only_if_nothing_else_explain
         assert (KEY_LOCATION in message, "permission" in message) == (concerns_key, concerns_key)
 
 
+@pytest.mark.quick
 async def test_a_quota_in_a_400_is_not_called_a_mistake_in_the_spec():
     async with two_tenants() as system:
         await system.apply_until_active(PROJECT)

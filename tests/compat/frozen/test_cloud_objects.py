@@ -67,7 +67,7 @@ async def test_the_samples_of_all_kinds_stay_ready(frozen):
         assert unready == (["ContainerRegistry"] if frozen.release == "dc96a66" else [])
 
 
-@each_release(states.reported_drift, quick=RELEASES)
+@each_release(states.reported_drift, quick=["d35a473", "9e2089c4"])
 async def test_drift_that_is_only_reported_is_not_corrected(frozen):
     async with opened(frozen) as (system, _):
         for name in ("tagged", "untagged"):
@@ -250,7 +250,7 @@ async def test_the_status_alone_keeps_a_restore_from_being_sent_again(frozen):
         assert await writes(system) == []
 
 
-@each_release(states.deleting_volume_of_flux, quick=RELEASES)
+@each_release(states.deleting_volume_of_flux, quick=["d35a473", "ff77afbb"])
 async def test_a_deletion_that_was_sent_finishes_without_a_question(frozen):
     async with opened(frozen) as (system, upgrade):
         assert await ready_reason(system, "BlockStorage", "pruned") != "ConfirmationRequired"

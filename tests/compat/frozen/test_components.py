@@ -204,7 +204,7 @@ async def test_a_stored_revision_is_restored_with_the_secret_of_another_namespac
         assert await read_passwords(user, "shared", "other") == {"word": "secret-1"}
 
 
-@each_release(states.with_damaged_text, quick=RELEASES)
+@each_release(states.with_damaged_text, quick=["166ccbf", "ff77afbb"])
 async def test_damaged_text_that_is_applied_stays_as_it_is(frozen):
     async with opened(frozen, "Ready") as (user, upgrade):
         assert "{{" not in upgrade.stored("ConfigMap", "url")["data"]["text"]
@@ -277,7 +277,7 @@ async def test_an_installation_continues_after_its_hook(frozen):
         assert upgrade.writes == ["ADDED db", "ADDED web"]
 
 
-@each_release(states.upgrading_in_hook, quick=RELEASES)
+@each_release(states.upgrading_in_hook, quick=["166ccbf", "dc96a66", "9e2089c4"])
 async def test_an_upgrade_continues_after_its_hook(frozen):
     async with opened(frozen, "Processing") as (user, upgrade):
         before = await read_passwords(user)
@@ -349,7 +349,7 @@ async def test_a_requested_rollback_lasts_until_the_next_edit(frozen):
         assert await image(user) == "example.org/app:3"
 
 
-@each_release(states.rolled_back_after_failure, quick=RELEASES)
+@each_release(states.rolled_back_after_failure, quick=["dc96a66", "145470f", "9e2089c4"])
 async def test_an_automatic_rollback_lasts_and_its_history_can_be_used(frozen):
     async with opened(frozen, "Error/RolledBack") as (user, upgrade):
         assert await image(user) == "example.org/app:2"

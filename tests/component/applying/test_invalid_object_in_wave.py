@@ -10,7 +10,7 @@ from tests.support.component.app import WIDGET_GROUP, deployment, manifest
 from tests.support.component.rollbacks import config_map_text
 from tests.support.component.user import config_map, crd_manifest
 
-pytestmark = [pytest.mark.core, pytest.mark.quick]
+pytestmark = pytest.mark.core
 
 
 def crd_with(*fields):
@@ -38,6 +38,7 @@ async def test_an_operator_and_a_new_field_of_its_objects_arrive_in_one_commit(u
     await user.until_ready(revision=2)
 
 
+@pytest.mark.quick
 async def test_the_status_names_the_changes_that_an_invalid_object_holds_back(user):
     await user.install(crd_with("size"), config_map("a", text="old"), widget(size="1"))
     await user.set_manifests(crd_with("size"), config_map("a", text="new"), widget(size="1", ttl="5m"))

@@ -26,7 +26,7 @@ async def spec_of_app(user):
     return (await user.live("Component", "app"))["spec"]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_component_of_the_git_guide_has_one_more_line_and_can_be_rolled_back(cluster, user):
     component = component_of_the_git_guide()
     assert (list(component["spec"]), component["metadata"]) == (["sourceRef", "path", "profile"], {"name": "podinfo"})
@@ -73,7 +73,7 @@ async def test_replacing_the_separate_settings_by_the_profile_writes_nothing(use
     assert len(await history_secrets(user)) == 1
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_deploy_leaves_the_settings_to_the_profile_unless_an_option_differs(user):
     files = packed_manifests(config_map("a"))
     assert await deploy(user, files, *FLAG) == 0

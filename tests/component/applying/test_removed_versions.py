@@ -19,7 +19,7 @@ from tests.unit.component.engine.manifests import component_defaults
 @pytest.mark.parametrize(
     "scenario",
     [
-        pytest.param(scenario, marks=[pytest.mark.quick] * (scenario is rolled_back))
+        pytest.param(scenario, marks=[pytest.mark.core] * (scenario is rolled_back))
         for scenario in (*SCENARIOS.values(), removed_versions)
     ],
 )
@@ -37,7 +37,7 @@ async def test_a_takeover_is_checked_without_a_write(user, manager) -> None:
     await check_takeover(Gadgets(user, "app"), install)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_rollback_to_a_kind_that_is_gone_asks_for_its_crd(user) -> None:
     gadgets = Gadgets(user, "app")  # manages the Component and its custom kind `App`
     await gadgets.install()  # installs the CRD

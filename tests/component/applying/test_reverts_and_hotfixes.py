@@ -36,7 +36,7 @@ async def revisions(user):
     return [entry["revision"] for entry in (await user.status())["history"]]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.prune_automatic
 async def test_a_hotfix_beside_a_crashing_workload_stays_prunes_and_is_the_target_of_the_next_rollback(user):
     await user.install(web(), OTHER, ACCOUNT, claim("data"), **WITH_QUICK_ROLLBACK)
@@ -155,7 +155,7 @@ async def test_a_hotfix_passes_a_dependency_that_is_rolled_back(user):
     assert await config_map_text(user) == "new"
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_switch_does_not_end_a_rollback(user):
     await user.install(config_map("a", text="good"), **WITH_QUICK_ROLLBACK)
     await user.install(config_map("a", text="bad"), as_revision=2, **WITH_QUICK_ROLLBACK)

@@ -92,7 +92,7 @@ async def test_annotations_of_the_operator_may_come_from_a_chart_and_a_patch_ove
     assert (await user.inventory_entry("a"))["applyOrder"] == 3
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.component_scenario(29)
 async def test_a_post_install_hook_runs_once(cluster, user) -> None:
     hook = with_helm_annotations(

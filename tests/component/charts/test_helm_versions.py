@@ -7,8 +7,6 @@ from tests.support.component.scenarios_transitions import reapply
 from tests.support.component.user import config_map, secret
 from tests.support.rendering import chart, config_map_template
 
-pytestmark = pytest.mark.quick
-
 HEAD = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: banner}\ndata:\n  text: |+\n    hello"
 CHART = chart(a=HEAD + "\n\n---\n")
 OLDER, NEWEST = "hello\n", "hello\n\n\n"
@@ -18,6 +16,7 @@ async def banner(user) -> str:
     return (await user.live("ConfigMap", "banner"))["data"]["text"]
 
 
+@pytest.mark.quick
 async def test_an_operation_of_an_earlier_release_keeps_its_result_until_the_next_one(user) -> None:
     await user.install_files(CHART, values={"n": 1})
     assert await banner(user) == NEWEST
@@ -29,6 +28,7 @@ async def test_an_operation_of_an_earlier_release_keeps_its_result_until_the_nex
     assert await banner(user) == NEWEST
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("text", [OLDER, NEWEST])
 async def test_a_release_of_either_helm_is_taken_over_without_a_change(user, text) -> None:
     manifest = HEAD + text.removeprefix("hello")
@@ -37,6 +37,7 @@ async def test_a_release_of_either_helm_is_taken_over_without_a_change(user, tex
     assert await banner(user) == text
 
 
+@pytest.mark.core
 async def test_the_integer_of_a_target_path_stays_a_float_until_the_next_operation(user) -> None:
     files = chart(a=config_map_template(".Values.tag", "banner"))
     spec = {"valuesFrom": [{"name": "build", "key": "number", "targetPath": "tag"}]}
@@ -51,6 +52,7 @@ async def test_the_integer_of_a_target_path_stays_a_float_until_the_next_operati
     assert await banner(user) == "48151623"
 
 
+@pytest.mark.quick
 async def test_a_release_of_flux_with_such_an_integer_is_taken_over_without_a_change(user) -> None:
     files = chart(a=config_map_template(".Values.tag", "banner"))
     record = release_secret(1, "deployed", files, values={"tag": 48151623})

@@ -311,7 +311,7 @@ async def test_the_new_post_hook_waits_for_its_objects_after_the_earlier_one_has
     assert (runs.take_started(), runs.killed) == (["smoke"], [])
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_an_operation_of_an_older_operator_still_waits_for_an_earlier_post_hook(user, monkeypatch) -> None:
     current = operation.next_operation
     changes = {"rulesVersion": 3, "converted": ConvertedOperation(gated=True)}

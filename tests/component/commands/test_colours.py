@@ -11,7 +11,6 @@ from tests.support.component.commands import Commands
 from tests.support.component.running import running_components
 from tests.support.component.user import blueprint, component, config_map
 
-pytestmark = pytest.mark.quick
 PAINTED = re.compile(r"\x1b\[(\d+)m([^\x1b]*)\x1b\[0m")
 RED, GREEN, YELLOW = "31", "32", "33"
 HOSTILE = "\x1b[35mmagenta\x1b[0m"
@@ -29,6 +28,7 @@ def terminal_with_colours(monkeypatch):
     monkeypatch.setenv("COLUMNS", "80")
 
 
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("line", "expected"),
     [
@@ -52,6 +52,7 @@ async def test_colours_mark_the_states_and_change_nothing_else(line, expected, m
         assert await run(line, output=Terminal()) == PAINTED.sub(r"\2", coloured)
 
 
+@pytest.mark.quick
 def test_doctor_colours_the_level_of_a_finding(monkeypatch):
     def printed(stream):
         with redirect_stdout(stream):

@@ -84,7 +84,7 @@ async def test_every_command_shows_the_edited_fields_but_not_their_values(user) 
     assert "No action is needed" in await kubectl("component why app")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_an_event_explains_why_a_rollout_undo_has_not_lasted(user) -> None:
     def version(takes: str) -> tuple[str, str]:  # in an upgrade, `web` has to wait for its wave
         return deployment("db", ready_after=takes), deployment("web", ready_after=takes, apply_order=1)
@@ -101,7 +101,7 @@ async def test_an_event_explains_why_a_rollout_undo_has_not_lasted(user) -> None
     assert "Deployment default/web over an earlier version" in event
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_why_does_not_advise_a_reconcile_that_a_template_error_prevents(user) -> None:
     await user.install(deployment("web", ready_after="1s"), **HISTORY)
     await user.set_manifests("{{ broken")

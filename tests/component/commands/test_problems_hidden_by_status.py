@@ -107,7 +107,7 @@ async def test_why_names_a_rolled_back_child_of_a_ready_parent_until_the_next_co
         assert "No action is needed" in await pipeline.run("component why root")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("spec", "missing"),
     [

@@ -26,7 +26,7 @@ def test_the_error_is_at_the_line_of_the_mistake_and_not_at_the_lookup(run_check
     assert error.startswith("chart/templates/m.yaml:5: ")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("expression", "needed", "stand_in"),
     [

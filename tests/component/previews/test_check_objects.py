@@ -124,7 +124,7 @@ time: {{ now | date "2006-01-02T15:04:05.000000" | quote }}
     assert first == print_objects(files)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("spec", "expected"),
     [

@@ -12,8 +12,6 @@ from tests.support.component.user import config_map, secret
 from tests.support.rendering import chart, config_map_template, in_folder
 from tests.support.sops import age_key, encrypted
 
-pytestmark = pytest.mark.quick
-
 ONLY_DATA = "--encrypted-regex=^(data|stringData)$"
 VARIABLES = {"postBuild": {"substituteFrom": [{"name": "vars"}]}}
 
@@ -38,6 +36,7 @@ def with_config(secret):
     return component_file("config", decryption={"secretRef": {"name": "keys"}}) | {"config/vars.yaml": secret}
 
 
+@pytest.mark.quick
 def test_the_schemas_for_editors_can_be_committed(run_check, capsys):
     assert main(["manifests", "schemas", "--to", "."]) == 0
     capsys.readouterr()
@@ -46,6 +45,7 @@ def test_the_schemas_for_editors_can_be_committed(run_check, capsys):
     assert error.startswith("cluster/b.json")
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("secret", [("stringData", "3"), ("data", b64encode(b"3").decode())])
 def test_a_number_from_an_encrypted_variable_is_not_checked(run_check, secret):
     errors, unchecked = run_check(with_config(encrypted_variables(*secret)) | web_files(), ".")
@@ -53,16 +53,19 @@ def test_a_number_from_an_encrypted_variable_is_not_checked(run_check, secret):
     assert any("the value of spec.replicas is encrypted" in note for note in unchecked)
 
 
+@pytest.mark.quick
 def test_a_misspelt_field_is_an_error_also_if_its_value_is_encrypted(run_check):
     [error], _ = run_check(with_config(encrypted_variables()) | web_files("replica"), ".")
     assert "spec.replica" in error
 
 
+@pytest.mark.quick
 def test_an_encrypted_secret_that_no_component_decrypts_is_not_called_missing(run_check):
     _, unchecked = run_check({"cluster/vars.yaml": encrypted_variables()} | web_files(), ".")
     assert any("Secret default/vars is encrypted, so it is not rendered" in note for note in unchecked)
 
 
+@pytest.mark.quick
 def test_a_whole_encrypted_file_in_a_secret_can_have_the_values_of_another_component(run_check):
     values = encrypted("values.yaml", "word: example", age_key()).decode()
     files = with_config(json.dumps(secret("values", **{"values.yaml": values})))
@@ -71,6 +74,7 @@ def test_a_whole_encrypted_file_in_a_secret_can_have_the_values_of_another_compo
     assert run_check(files, ".")[0] == []
 
 
+@pytest.mark.quick
 def test_a_chart_gets_the_way_to_render_it(tmp_path: Path, capsys):
     (tmp_path / "Chart.yaml").write_text("{apiVersion: v2, name: web, version: 1.0.0}")
     assert main(["check", str(tmp_path)]) == 2

@@ -109,7 +109,6 @@ async def test_a_folder_of_a_child_with_another_source_is_still_loose(tmp_path):
         assert [item["name"] for item in json.loads(output.json)["component"]["objects"]] == ["settings"]
 
 
-@pytest.mark.quick
 async def test_the_root_is_planned_although_its_child_renders_its_manifest(tmp_path):
     files = children_for('list "default"', ".", "boot") | folder("boot", child("new", "apps"))
     async with git_team(tmp_path, folder("first", SETTINGS) | folder("apps", config_map("first"))) as team:
@@ -122,7 +121,6 @@ ROOT = {"cluster.yaml": child("root", "apps")}
 SOURCE = source("GitRepository", "repo", url="https://git.example/repo", interval="1m")
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize(
     "files",
     [
@@ -160,7 +158,6 @@ def test_check_accepts_a_root_that_applies_its_own_file(run_check, files):
     assert run_check(files) == ([], [])
 
 
-@pytest.mark.quick
 async def test_a_new_folder_may_have_objects_of_any_kind(tmp_path):
     async with git_team(tmp_path, for_folders()) as team:
         files = for_folders("default") | {"shops/default/all.yaml": claim("data")}

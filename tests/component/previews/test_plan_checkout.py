@@ -309,7 +309,7 @@ async def test_a_root_takes_its_own_manifest_over_from_a_child(tmp_path):
         assert output.text.endswith("2 of 2 Components would be Ready")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_removed_admission_rule_does_not_wait_for_a_stuck_workload(tmp_path):
     rule = "{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: rule}}"
     stuck = deployment("web")

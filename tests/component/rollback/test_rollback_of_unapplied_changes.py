@@ -111,7 +111,7 @@ async def test_a_failed_fix_after_a_rollback_does_not_lead_further_back(user) ->
         await kubectl("component rollback app")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_failed_pre_upgrade_hook_is_rolled_back_to_the_revision_in_use_as_why_advises(user) -> None:
     for number in (1, 2):
         await user.install_files(chart(a=config_map("a", text=str(number))), as_revision=number, **HISTORY)
@@ -151,7 +151,7 @@ async def test_a_suspension_is_no_failed_change(user) -> None:
     assert "A rollback to revision 1" in await kubectl("component rollback app --dry-run")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_dependency_that_fails_later_is_no_failed_change(user) -> None:
     await user.apply(blueprint("base", config_map("base")), component("base"))
     kubectl = await install_versions(user, dependencies=[{"name": "base"}], requeueInterval="20s")
@@ -160,7 +160,7 @@ async def test_a_dependency_that_fails_later_is_no_failed_change(user) -> None:
     assert "A rollback to revision 1" in await kubectl("component rollback app --dry-run")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_revision_that_breaks_later_is_rolled_back_also_after_an_edit_of_the_spec(user) -> None:
     kubectl = await install_versions(user, deployment("web", ready_after="0s"))
     await user.annotate("Deployment", "web", {"simulated/ready-after": "never"})

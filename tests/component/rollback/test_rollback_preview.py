@@ -185,7 +185,7 @@ async def test_the_preview_hides_the_secret_values_of_both_versions(user, ready_
     assert "-word" not in text
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_read_only_user_sees_that_a_shared_crd_is_kept(cluster, user) -> None:
     await upgrade(user, new=(crd_manifest("example.org", "Gadget"),))
     await user.annotate("CustomResourceDefinition", "gadgets.example.org", {f"{SHARED_WITH_PREFIX}x": "c/default/x"})

@@ -59,7 +59,7 @@ async def read_files(spec):
     return await blueprints.read_all_files("default", "app", spec, "default", None, Unpacker(LoopClock()))
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_blueprint_changes_between_plain_files_and_an_archive_and_can_be_rolled_back(user):
     assert await deploy(user, bundle("small", extra_files={})) == "small"
     large = bundle("large")

@@ -74,7 +74,7 @@ async def applied_text(user):
     return (await user.live("ConfigMap", "shop"))["data"]["text"]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_new_artifact_wakes_its_component():
     async with running_shop() as pipeline:
         assert await applied_text(pipeline.user) == "one"

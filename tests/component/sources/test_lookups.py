@@ -96,7 +96,6 @@ async def test_lookups_need_no_permission_to_list(cluster, user):
     await until_summary(user, "abaaa")
 
 
-@pytest.mark.quick
 async def test_a_template_that_needs_an_object_continues_soon_after_it_exists(user):
     await user.deploy('{{ $_ := mustLookup "v1" "Secret" "default" "db" }}\n' + config_map("settings"))
     await user.until_status("Error")

@@ -72,7 +72,7 @@ async def test_a_takeover_asks_for_the_order_also_in_a_chart_and_a_failed_migrat
     assert await data_of(user, "a") == {"release": "1"}
 
 
-@pytest.mark.parametrize("kind", [pytest.param("Job", marks=pytest.mark.quick), "Pod"])
+@pytest.mark.parametrize("kind", [pytest.param("Job", marks=pytest.mark.core), "Pod"])
 async def test_a_hook_with_its_own_wave_runs_once_for_each_version_of_its_manifest(user, runs, kind) -> None:
     await deploy(user, "app", config_map("a"))
     for image in IMAGES:
@@ -90,7 +90,7 @@ async def test_a_hook_with_a_purge_order_in_place_of_its_delete_policy_runs_once
         assert (runs.take_started(), await user.get("Job", "migrate")) == (["migrate"], None)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_job_that_argo_replaces_by_force_is_taken_over_and_runs_for_each_new_version(user, runs) -> None:
     def migration(image: str) -> str:
         return with_metadata(job("migrate", image), **{f"{ARGO}/sync-options": "Replace=true,Force=true"})

@@ -12,6 +12,8 @@ from tests.manifests.schemas import schema_errors
 from tools.charts import NAMESPACE
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("kind", "image"), [("Deployment", "aruba:1"), ("StatefulSet", "metacontroller/metacontroller:v4.22.8")]
 )

@@ -144,6 +144,8 @@ def test_the_network_policy_allows_metacontroller_and_only_named_readers_of_metr
     assert second == {"from": peers, "ports": [{"port": "metrics", "protocol": "TCP"}]}
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("replicas", [1, 2])
 def test_the_disruption_budget_never_blocks_a_drain(replicas):
     budget = only("PodDisruptionBudget", render(minimal_values_with("controller.replicas", replicas)))
@@ -151,6 +153,8 @@ def test_the_disruption_budget_never_blocks_a_drain(replicas):
     assert "minAvailable" not in budget["spec"]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_the_image_follows_the_charts_version_by_default():
     def image(values):
         return pod_spec(render(values))["containers"][0]["image"]
@@ -164,6 +168,8 @@ def test_the_image_follows_the_charts_version_by_default():
     assert image(merged(MINIMAL_VALUES, go_operator_values)) == f"registry.example/team/aruba:{chart['appVersion']}"
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_helm_lint_reports_nothing():
     report = helm_python.lint(
         str(CHART), merged(MINIMAL_VALUES, {"tls": {"existingSecret": "t", "ca": PEM}}), strict=True

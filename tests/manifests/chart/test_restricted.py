@@ -69,6 +69,8 @@ def test_probes_and_metrics_need_no_token():
         assert container[probe]["httpGet"] == {"path": path, "port": "metrics"}
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(("kind", "section"), [("Deployment", "controller"), ("StatefulSet", "metacontroller")])
 def test_the_startup_probe_allows_ten_minutes_and_values_can_override_the_other_probes(kind, section):
     values = merged(MINIMAL_VALUES, {"metacontroller": {"enabled": True}})

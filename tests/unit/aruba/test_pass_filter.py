@@ -56,6 +56,8 @@ async def test_a_first_plan_needs_five_passes_for_each_object():
     assert len(account.passes) <= 5.5 * len(stack)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("missing", ["", "VPC", "KeyPair"])
 async def test_the_result_is_that_of_all_passes_also_if_objects_wait_for_ever(monkeypatch, missing):
     manifests = [item for item in stack_of("full") if item["kind"] != missing]
@@ -68,6 +70,8 @@ async def test_the_result_is_that_of_all_passes_also_if_objects_wait_for_ever(mo
     assert len(filtered.passes) < len(unfiltered.passes)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_a_server_far_behind_in_the_queue_of_replacements_does_not_poll(monkeypatch):
     def with_flavor(sent, convert=shadow_cloud._to_response):
         return convert(sent) | {"flavor": {"name": sent.get("flavorName")}}

@@ -10,6 +10,8 @@ from hooks.common.timetables.times import longest_span, parse_timetable
 parse_time = datetime.fromisoformat
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("expression", "start", "expected"),  # `expected` has the next three times as "DAY HH:MM" in UTC
     [

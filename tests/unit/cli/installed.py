@@ -16,6 +16,7 @@ from hooks.cli.commands.doctor.aruba import check_operator
 from hooks.cli.connection.cluster import CommandClient
 from hooks.cli.inspection.finding import Finding, Level
 from hooks.common.http import AsyncBaseTransport, AsyncClient, ConnectError, Request, Response
+from hooks.fakes.lean_client import LeanClient
 from hooks.manifests import composite_controllers
 from hooks.manifests.access import probe_message
 from tests.support.time import LoopClock
@@ -73,7 +74,7 @@ class InstalledCluster(AsyncBaseTransport):
         return Response(found[0], json=found[1], request=request)
 
     def http_client(self) -> AsyncClient:
-        return AsyncClient(transport=self, base_url="http://kube.test")
+        return LeanClient(transport=self, base_url="http://kube.test")
 
     async def run_doctor(self, namespace: str = "") -> list[Finding]:
         async with self.http_client() as client, AsyncClient(transport=self) as direct:

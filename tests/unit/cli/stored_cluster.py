@@ -15,12 +15,13 @@ from hooks.aruba.kinds import discover
 from hooks.cli.connection.cluster import CommandClient, resource_path
 from hooks.cli.objects.object_client import ObjectClient
 from hooks.cli.usage import usage_of
-from hooks.common.http import AsyncBaseTransport, AsyncClient, ConnectError, Response
+from hooks.common.http import AsyncBaseTransport, ConnectError, Response
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.owners import owner_id
 from hooks.fakes.kubernetes.registry.errors import ApiError
 from hooks.fakes.kubernetes.registry.patch import json_patch, merge_patch
+from hooks.fakes.lean_client import LeanClient
 from hooks.kube.transport import JSON, JSON_PATCH, MERGE_PATCH
 from tests.support.cloud_commands import entry_point
 from tests.support.time import LoopClock
@@ -116,7 +117,7 @@ class StoredCluster(AsyncBaseTransport):
         self.unavailable_groups = set()
         self.reconcile = lambda obj: None
         """Stands in for an operator: it may change an object in place, each time before a request reads it."""
-        self.http = AsyncClient(transport=self, base_url=SERVER, trust_env=False)
+        self.http = LeanClient(transport=self, base_url=SERVER, trust_env=False)
         self.api = CommandClient(self.http, LoopClock())
         self.objects = ObjectClient(self.api, discover().only(set()), timeout=2)
         self._stored = {}

@@ -92,6 +92,8 @@ async def test_frequent_events_do_not_displace_a_warning_and_only_normal_ones_ar
         ]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(("forbidden", "of_missing"), [("nothing", "now deleted"), ("/projects", None)])
 async def test_a_warning_is_marked_as_past_if_its_object_is_ready_or_known_to_be_deleted(forbidden, of_missing):
     async with running_board(forbidden) as (board, _, user):
@@ -163,6 +165,8 @@ async def test_the_informer_lists_again_after_its_watch_has_expired():
     assert (list(informer.items), informer.problem) == (["uid-1"], "")
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("forbidden", "is_reported"), [("/projects", True), ("events", True), ("/components", False), ("dbaas", False)]
 )

@@ -65,6 +65,8 @@ def is_old_by_name(board: Board) -> dict[str, bool]:
     return {row["name"]: "asOf" in row for row in board.build_state()["objects"]}
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(("fault", "value"), [("hangs", True), ("status", 401), ("status", 503)])
 async def test_the_rows_of_a_lost_cluster_are_old_and_what_was_deleted_meanwhile_disappears(fault, value):
     clock = LoopClock()

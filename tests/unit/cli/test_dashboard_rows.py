@@ -89,6 +89,8 @@ def test_the_filter_takes_a_reason_and_a_short_name_of_kubectl():
     assert Filter("DeletionBlocked", KEYS).matches(DISK, row_of(volume("DeletionBlocked")).searchable)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_a_filtered_list_has_the_matches_but_the_header_counts_all_objects():
     async with running_board() as (board, _, user):
         await install_project_crd(user)
@@ -100,6 +102,8 @@ async def test_a_filtered_list_has_the_matches_but_the_header_counts_all_objects
             assert (state["found"], state["attention"]) == (found, 2), query
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_a_filtered_list_is_flat_and_begins_with_the_most_urgent_object():
     async with running_board() as (board, _, user):
         await install_project_crd(user)

@@ -156,6 +156,8 @@ async def test_a_short_webhook_timeout_is_a_warning(installation) -> None:
     assert "timeout of 10s" in found.what
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("workload", "level", "words"),
     [
@@ -321,6 +323,8 @@ async def test_a_sealed_vault_is_reported_although_the_operator_still_has_the_ke
         assert any("Vault is sealed" in finding.what for finding in found) == is_sealed
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("reason", ["CredentialsUnavailable", "Forbidden"])
 async def test_stalled_objects_and_rejected_credentials_are_reported(installation, reason) -> None:
     stalled = installed.custom_object("VPC", "a", Stalled={"status": "True"})  # keywords are conditions
@@ -350,6 +354,8 @@ async def test_missing_and_invalid_settings_are_named_without_secrets(installati
     assert "hush" not in text
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(("state", "level"), [("ok", Level.WARN), ("unknown", Level.FAIL)])
 async def test_addresses_that_cannot_be_reached_from_here(installation, state: str, level: Level) -> None:
     """A URL that `doctor` cannot reach is a failure only if the webhooks have not reached it either."""
@@ -380,6 +386,8 @@ async def test_settings_are_read_from_the_sources_of_the_deployment(installation
     assert problems(await installation.run_doctor()) == []
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_only_the_mounted_keys_of_a_projected_secret_count(installation) -> None:
     """The chart mounts `token` of one Secret as `hook-token`, and only two keys of another."""
     del installation.paths[installed.SECRET]
@@ -432,6 +440,8 @@ async def test_the_age_of_a_connection_state_is_left_out_if_readyz_omits_it(inst
     assert {"connection from the operator to cloud: works", "connection from the operator to vault: failing"} <= output
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_settings_are_not_called_missing_in_a_namespace_that_is_not_the_operators(installation) -> None:
     volumes = [{"configMap": {"name": "operator-config"}}, {"secret": {"secretName": "operator-config"}}]
     installation.paths[installed.DEPLOYMENTS] = {"items": [installed.hooks_deployment(volumes=volumes)]}

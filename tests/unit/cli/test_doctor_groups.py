@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from hooks.aruba.kinds import discover
 from hooks.cli.commands.doctor.kind_groups import (
     SECRET_ACCESS_OBJECTS,  # a ClusterRole, an admission policy and its binding
@@ -29,6 +31,8 @@ def installation_with(controllers: str, setting: str) -> InstalledCluster:
     return installation
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_permissions_and_crds_are_checked_for_the_kinds_of_an_enabled_group() -> None:
     installation = installation_with(controllers="containers", setting="containers")
     assert problems(await installation.run_doctor()) == []  # all findings are OK
@@ -46,6 +50,8 @@ async def test_the_composite_controllers_and_the_setting_kind_groups_must_agree(
     assert "has no CompositeControllers" in (await only_problem(installation_with("", "containers"))).what
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_the_crds_of_a_group_that_is_off_matter_only_with_objects() -> None:
     installation = installation_with(controllers="", setting="")
     installation.paths[ARUBA_API] = {"resources": [{"kind": str(kind)} for kind in discover(["containers"])]}

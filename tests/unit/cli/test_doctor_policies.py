@@ -30,6 +30,8 @@ async def test_a_missing_part_fails(path, text):
     assert str(await only_problem(cluster)).startswith(f"fail  {text} access.arubacloud.com is missing")
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("path", "field", "narrow"),
     [

@@ -33,6 +33,8 @@ def run(code, *arguments, folder=None):
     return done.returncode, output + done.stderr, set(modules.split())
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_check_of_cloud_objects_needs_neither_the_component_operator_nor_its_extra(tmp_path):
     files = {"stack.yaml": yaml.safe_dump_all(stack_of("full")), ".gitignore": "old.yaml", "old.yaml": "{"}
     write_files(tmp_path, files)
@@ -51,6 +53,8 @@ def test_check_names_the_extra_if_it_must_render(tmp_path, files):
     assert "the component operator needs helm_python" in output
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_the_daily_commands_import_no_operator_until_their_input_needs_it():
     commands = ("plan", "why", "tree", "confirm", "deploy", "remove", "history", "import_")
     code, output, modules = run("\n".join(f"import hooks.cli.commands.{name}" for name in commands))
@@ -58,6 +62,8 @@ def test_the_daily_commands_import_no_operator_until_their_input_needs_it():
     assert modules & UNNEEDED == set()
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_deploy_packs_a_chart_without_helm_and_without_the_modules_that_follow_the_result(tmp_path):
     chart = {"Chart.yaml": "{apiVersion: v2, name: web, version: 1.0.0}", "templates/empty.yaml": ""}
     write_files(tmp_path, chart)
@@ -67,6 +73,8 @@ def test_deploy_packs_a_chart_without_helm_and_without_the_modules_that_follow_t
     assert modules & {"hooks.aruba.engine", "hooks.component.engine.decide", "hooks.component.stored"} == set()
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_a_short_command_keeps_its_modules_from_the_garbage_collector_and_searches_for_no_plugins(tmp_path):
     write_files(tmp_path, {"stack.yaml": yaml.safe_dump_all(stack_of("full"))})
     script = """

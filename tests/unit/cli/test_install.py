@@ -237,6 +237,8 @@ def test_a_sufficient_memory_limit_is_kept():  # `effective` values include the 
     assert raise_memory(effective, chosen={}, estimate=MemoryEstimate({})) == {}
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_values_that_both_charts_have_need_no_name_of_an_operator():
     values = {"controller": {"replicas": 3}, "component": {"controller": {"replicas": 1}}}
     aruba, component = await plan_installation(FakeCluster(NO_WORKLOADS), FakeHelm(), Choices(values))
@@ -345,6 +347,8 @@ async def test_the_option_databases_in_is_refused_for_an_operators_namespace_and
         await plan_installation(cluster, FakeHelm(release), Choices({}, databases_in=("shop",)))
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_the_operator_is_added_to_the_rolebinding_of_an_earlier_installation():
     live = {"subjects": [earlier := OPERATOR_SUBJECT | {"namespace": "ops"}]}
 
@@ -411,6 +415,8 @@ def test_the_export_has_only_the_metacontroller_that_the_values_choose(capsys):
     assert [item["metadata"]["namespace"] for item in servers] == [COMPONENT.namespace]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("chart", [ARUBA, COMPONENT], ids=["aruba", "component"])
 @pytest.mark.parametrize("pin", [{}, {"tag": "build-1"}, {"digest": "sha256:" + "0" * 64}])
 def test_an_upgrade_with_an_image_tag_changes_the_image_of_the_pods(chart, pin):
@@ -450,6 +456,8 @@ async def plan_installation(cluster, helm, choices):
     return await Installer(cluster, helm, request, print)._plan()
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_the_operator_with_the_chosen_metacontroller_is_installed_first_and_shares_it():
     choices = Choices({"component": {"metacontroller": {"enabled": True}}})
     targets = await plan_installation(FakeCluster(NO_WORKLOADS), FakeHelm(), choices)

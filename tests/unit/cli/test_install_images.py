@@ -32,6 +32,8 @@ async def test_repeating_the_first_command_changes_no_image():
     assert await announced(registry="r.example") == []
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("options", "new"),
     [
@@ -45,6 +47,8 @@ async def test_a_requested_change_is_announced_with_both_images(options, new):
     assert await announced(**options) == [f"{IMAGE}:build-2 to {new}"]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_a_build_that_the_values_do_not_name_is_replaced_only_on_request():
     running = f"{IMAGE}:build-3"  # as after an interrupted upgrade
     with pytest.raises(CommandError, match=r"To keep the running build, add --set-string component.image.tag=build-3"):
@@ -53,6 +57,8 @@ async def test_a_build_that_the_values_do_not_name_is_replaced_only_on_request()
     assert await announced(running, force_conflicts=True) == [f"{running} to {IMAGE}:build-2"]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("running", ["mirror.example:5000/a:build-2", f"{IMAGE}:build-2@sha256:0"])
 async def test_an_image_that_admission_has_rewritten_is_the_same_build(running):
     assert await announced(running) == []

@@ -34,6 +34,8 @@ async def report(capsys, spec, *rbac, paths=(), values=None):
     return [line.strip() for line in capsys.readouterr().out.splitlines() if "read by" in line or "printf" in line]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("spec", "writer", "namespace", "named"),
     [

@@ -120,6 +120,8 @@ async def test_a_kind_counts_as_writable_if_the_role_admin_has_it_or_the_same_ru
     assert "rbac.aggregate=true" in await refusal(cluster_with("core.cs.sap.com", "Blueprint"), (COMPONENT,), **blog)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_a_dry_run_lists_all_objects_that_strict_would_stop():
     elsewhere = component("blog", spec={"sourceRef": {"fluxBucket": {"name": "files"}}})
     elsewhere["status"]["sourceRef"] = {"artifact": {"url": "http://flux.example:9090/bucket/blog/files/1.tgz"}}
@@ -152,6 +154,8 @@ async def test_a_new_aruba_operator_gives_the_cloud_role_only_to_the_named_teams
     assert installer._cloud_accounts == [(team, "deployer") for team in named]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_strict_names_the_binding_for_a_default_account_without_the_cloud_kinds():
     objects = {**TEAM_OBJECTS, "/components": [component("blog", entry("arubacloud.com", "Project"))]}
     text = await refusal(Cluster(objects), helm=Releases(KEY, {}), **STRICT)
@@ -184,6 +188,8 @@ async def test_a_reinstallation_keeps_the_groups_whose_crds_exist():
     assert values[ARUBA]["enableGroups"] == {"databases": True, "keys": False}
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_all_users_of_the_api_key_are_named(capsys):
     teams = [f"team-{number}" for number in range(7)]
     assert main([*EXPORT, "--strict", *(f"--restrict-to={team}" for team in teams)]) == 0

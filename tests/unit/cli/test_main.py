@@ -131,6 +131,8 @@ def test_serve_reports_each_invalid_setting_and_does_not_start(capsys, monkeypat
     assert [line.split(":")[0] for line in lines] == ["api-gateway", "phase-timeout", "client-id"]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("name", COMMANDS)
 def test_examples_use_only_options_that_exist(name, capsys):
     with pytest.raises(SystemExit):

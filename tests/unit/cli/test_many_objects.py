@@ -96,6 +96,8 @@ async def test_list_items_drops_the_field_sets_of_managed_fields_only_with_the_o
     assert api.progress.text == "Objects read: 2"
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_why_follows_a_chain_that_is_longer_than_the_stack_of_python():
     # Python's recursion limit is 1000.
     chain = [component(f"app-{number}", dependencies=[{"name": f"app-{number + 1}"}]) for number in range(1100)]
@@ -120,6 +122,8 @@ class EmptyCloud:
         return Listing((), complete=True, started=LoopClock().now())
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_the_passes_and_name_reads_of_a_plan_grow_linearly_with_the_children_of_a_project(monkeypatch):
     """`rows` counts reads of a cloud resource's name. A plan runs the engine on `Shadow…` stand-ins for its I/O."""
     counts = Counter()

@@ -51,6 +51,8 @@ async def advise(cluster, line, as_user=""):
     return str(with_cluster_flags(Advice("example", "To continue, run", tuple(line.split())), args))
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     "line",
     [

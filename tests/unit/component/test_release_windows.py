@@ -38,6 +38,8 @@ def test_a_window_is_open_once_and_for_its_duration(schedule, day, first, last):
     assert (times[0], times[-1], len(times)) == (first, last, 4)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("zone", ["Europe/Rome", "America/New_York", "Australia/Lord_Howe", "America/Santiago"])
 def test_the_announced_opening_is_the_first_time_at_which_the_window_is_open(zone):
     for schedule in ("0 0 * * *", "30 1 * * *", "0 2 * * *", "45 23 * * *"):

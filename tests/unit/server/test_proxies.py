@@ -83,6 +83,8 @@ async def test_an_invalid_proxy_is_named(value):
             await http.get("https://api.example")
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.real_time
 async def test_a_proxy_that_does_not_use_socks_is_named(monkeypatch, failed_socks_handshake):
     """The fixture `failed_socks_handshake` ignores the warning about a socket that the HTTP library leaves open."""

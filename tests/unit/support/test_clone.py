@@ -107,6 +107,8 @@ def make_calls(done: subprocess.CompletedProcess[str]) -> list[str]:
     return [line for line in done.stdout.splitlines() if line.startswith("make ")]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_the_jobs_of_the_workflow_together_run_each_stage_once(ci_run):
     install, *stages = make_calls(ci_run())
     jobs = [make_calls(ci_run(group)) for group in json.loads(ci_run("--groups").stdout.removeprefix("groups="))]

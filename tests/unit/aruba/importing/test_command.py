@@ -99,6 +99,8 @@ def test_resources_that_cannot_be_imported_are_named_on_stdout_and_stderr_with_e
     assert not [item for item in yaml.safe_load_all(out) if item and item["kind"] == "KeyPair"]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_each_object_gets_its_own_file(cloud, capsys, tmp_path):
     folder = tmp_path / "made" / "here"
     code, out, err = run_import(capsys, "--project", cloud.project, "--output", str(folder))
@@ -110,6 +112,8 @@ def test_each_object_gets_its_own_file(cloud, capsys, tmp_path):
     assert yaml.safe_load((folder / "vpc-shop-net.yaml").read_text())["kind"] == "VPC"
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_in_a_folder_with_other_manifests_the_commands_name_only_the_imported_files(cloud, capsys, tmp_path):
     (tmp_path / "cluster.yaml").write_text("mine")
     code, _, err = run_import(capsys, "--project", cloud.project, "--output", str(tmp_path))
@@ -255,6 +259,8 @@ def test_the_printed_steps_create_the_namespace_before_the_apply(cloud, capsys, 
     assert printed_commands(err)[:2] == ["kubectl create namespace shop", "kubectl apply -f imp"]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_the_printed_steps_do_not_create_a_namespace_that_exists(cloud, capsys, monkeypatch, tmp_path):
     add_database_server(cloud)
     cluster = InstalledCluster(("databases",))  # the only enabled group of kinds
@@ -268,6 +274,8 @@ def test_the_printed_steps_do_not_create_a_namespace_that_exists(cloud, capsys, 
     assert "disabled in the cluster: connectivity, containers, keys, operations" in err
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_an_import_that_yields_no_manifests_prints_no_kubectl_command(cloud, capsys, tmp_path):
     cloud.admin("POST", f"resources/{cloud.project}", {"metadata": {"tags": [owner_tag("another-object")]}})
     code, _, err = run_import(capsys, "--project", cloud.project, "--output", str(tmp_path))

@@ -64,6 +64,8 @@ def marked_lines(output: str) -> list[str]:
     return [line.strip() for line in output.splitlines() if "$imagepolicy" in line]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("values", "line"),
     [
@@ -157,6 +159,8 @@ def test_only_the_marker_of_the_overlay_that_sets_the_value_is_kept(run):
     assert "prod-web: the entry of patches in cluster/kustomization.yaml, line 3, selects it" in messages
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("values", "place", "cause"),
     [
@@ -175,6 +179,8 @@ def test_a_marker_that_cannot_be_kept_is_named_with_its_file_and_line(run, value
     assert cause in messages
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_a_marker_that_flux_ignores_in_an_inline_patch_is_named_but_not_activated(run):
     patches = f"resources: [web.yaml]\npatches:\n- patch: |\n{indent(release(f'tag: v2 {TAG}'), '    ')}"
     output, messages = run({"cluster/web.yaml": release("tag: v1"), "cluster/kustomization.yaml": patches})
@@ -188,6 +194,8 @@ def test_markers_that_cannot_be_traced_are_named(run):
     assert "default/web: its markers cannot be traced: copy those that it needs from apps/web.yaml" in messages
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("path", "options", "is_named"),
     [
@@ -204,6 +212,8 @@ def test_an_automation_that_may_not_cover_the_output_is_named(run, path, options
     assert ("ImageUpdateAutomation default/other updates only the folder cluster" in messages) == is_named
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(("kind", "field"), [("Alert", "eventSources"), ("Receiver", "resources")])
 @pytest.mark.parametrize(
     ("reference", "is_named"),
@@ -241,6 +251,8 @@ def test_the_health_check_and_the_dependency_of_an_object_that_stays_are_named(r
     assert "has it in spec.healthChecks" not in run(files)[1]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("target", "is_named"),
     [
@@ -264,6 +276,8 @@ def test_a_patch_that_will_not_select_the_component_is_named(run, target, is_nam
     assert ("patches in apps/kustomization.yaml, line 2, selects it" in messages) == is_named
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("name", ["renovate.json", ".github/renovate.json5", ".renovaterc"])
 def test_a_renovate_configuration_is_named_until_it_reads_components(run, name):
     assert "Renovate" not in run({"cluster/web.yaml": release("tag: v1")})[1]
@@ -272,6 +286,8 @@ def test_a_renovate_configuration_is_named_until_it_reads_components(run, name):
     assert "Renovate" not in run({"cluster/web.yaml": release("tag: v1"), name: '["spec.postBuild.images"]'})[1]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("metadata", "is_named"),
     [({"name": "charts"}, True), ({"name": "charts", "namespace": "default"}, False), ({"name": "unused"}, False)],

@@ -273,6 +273,8 @@ def test_files_that_only_mention_sops_pass_untouched(encrypted_samples):
     assert {name: decrypt_file(name, content, {}) for name, content in files.items()} == files
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_unencrypted_files_import_no_parser_or_cryptography_library():
     code = (
         "import sys; from hooks.component.render import pipeline, sops, worker;"

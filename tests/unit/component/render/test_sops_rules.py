@@ -135,6 +135,8 @@ def test_a_whole_file_stays_encrypted_elsewhere(field, spec):
     assert render({"a.yaml": holder(field, "a.yaml", value)}, **spec)[0][field] == {"a.yaml": value.decode()}
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("field", ["resources", "components", "spec.postBuild.components"])
 def test_inputs_of_a_secret_generator_are_decrypted_before_its_name_gets_their_hash(field):
     inner = {"secretGenerator": [{"name": "a", "files": ["b.yaml=../b.enc", "c"], "envs": ["vars"]}]}
@@ -247,6 +249,8 @@ def test_a_file_in_a_secret_has_the_bytes_that_sops_writes(source, text, target,
 # Each syntax
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @EACH_SYNTAX
 def test_a_label_may_be_added_with_an_editor(spec):
     [obj] = render({"a.yaml": secret().replace(b"metadata:\n", b"metadata:\n    labels: {team: shop}\n")}, **spec)

@@ -90,6 +90,8 @@ def test_a_template_that_provides_for_missing_values_gets_no_warning(text, resul
     assert render_text(text + "{{ if .set }}{{ end }}", values=VALUES) == (result, ())
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_a_loop_reports_its_missing_value_once():
     assert render_text("{{ range 50000 }}{{ $.x }}{{ end }}") == ("", (MISSING,))  # each report takes a millisecond
 
@@ -231,6 +233,8 @@ def test_a_loop_names_only_the_object_whose_value_is_missing():
     assert places({"a.yaml": loop}, values={"users": users}) == [("bob", "a.yaml:7")]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_a_patch_and_a_generator_pass_the_text_on_but_a_hash_does_not():
     user = "{apiVersion: v1, kind: Pod, metadata: {name: user}, spec: {volumes: [{secret: {secretName: db}}]}}"
     checksum = 'checksum: {{ include "db.env" . | sha256sum }}'
