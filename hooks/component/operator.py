@@ -24,7 +24,7 @@ from hooks.component.controllers.search import ComponentSearch
 from hooks.component.controllers.stores.cascade import CascadeDetector
 from hooks.component.controllers.stores.random_key import RandomKey
 from hooks.component.controllers.stores.releases import ReleaseStore
-from hooks.component.controllers.stores.revisions import HistoryStore
+from hooks.component.controllers.stores.revision_secrets import RevisionSecrets
 from hooks.component.controllers.wake_labels import LabelWriter
 from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME, VERSION
 from hooks.component.monitoring.collectors import RemoteMonitor, RenderMonitor, StateCollector, sandbox_warning
@@ -124,13 +124,10 @@ def assemble(  # noqa: PLR0913 - tests replace each part
     search = ComponentSearch(client, own_kinds, current)
     dependencies = DependencyChecker(search)
     key = RandomKey(client, current().namespace)
-    history = HistoryStore(client, key)
     ports = Ports(
         client,
         own_kinds,
-        PassSteps(
-            dependencies.read, clusters.resolve, sources.resolve, renderer.render, history.write, recorder.listener
-        ),
+        PassSteps(dependencies.read, clusters.resolve, sources.resolve, renderer.render, recorder.listener),
         sources,
         clusters,
         search,
@@ -139,7 +136,7 @@ def assemble(  # noqa: PLR0913 - tests replace each part
         current,
         CascadeDetector(client),
         ReleaseStore(client, key),
-        history,
+        RevisionSecrets(client, key),
         HealthChecker(renderer.pool, clock),
         LRUCache(ABSENT_CACHE_SIZE),
         LRUCache(LOOKUP_CACHE_BYTES, lookup_reader.size_of),

@@ -105,5 +105,7 @@ def recorded_writes(*, nonsense: bool) -> Iterator[list[str]]:
         if nonsense:
             stack.enter_context(patch.object(WebhookClient, "call", call_with_nonsense))
             stack.enter_context(patch("hooks.aruba.engine.reconcile.build_reply", cipher.build_reply))
-            stack.enter_context(patch("hooks.component.controllers.stores.revisions.pack_json", cipher.pack_json))
+            stack.enter_context(
+                patch("hooks.component.controllers.stores.revision_secrets.pack_json", cipher.pack_json)
+            )
         yield writes

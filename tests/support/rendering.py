@@ -9,8 +9,8 @@ from functools import cache
 from typing import Any
 
 from hooks.common.kube_types.api_resources import ApiResource
+from hooks.component.controllers.desired.job import build_job
 from hooks.component.controllers.desired.lookups import api_resources
-from hooks.component.controllers.desired.rendering import build_job
 from hooks.component.render import pipeline
 from hooks.component.render.files import select_files, select_path
 from hooks.component.render.helm.engine import HelmEngine

@@ -27,7 +27,7 @@ def choose_rollback(requested: Raw | None, live: Raw | None, *, has_profile: boo
     if requested is None:
         return current if live or has_profile else {"history": DEFAULT_REVISIONS, "automatic": False}
     if requested.get("history") == 0:
-        return {"history": 0} if has_profile else None
+        return {"history": 0}
     if dig(current, "history") == 0:
         current = None
     if current and dig(live, "metadata", "labels", DEFAULT_LABEL):

@@ -38,7 +38,7 @@ from hooks.component.model.kinds import HPA, JOB, has_ttl, is_custom
 from hooks.component.model.names import DIGEST, LOCAL, MOVED, SAP_OPERATOR_NAME
 from hooks.component.model.owners import owner_of
 from hooks.component.model.status import Item, Phase
-from hooks.component.stored import StoredManifests
+from hooks.component.stored import StoredRevision
 from hooks.kube import KubeClient
 
 MAX_SHOWN = 20
@@ -181,7 +181,7 @@ class LiveEditFinder:
         if (entry := current_revision(component)) is None:
             return "an upgrade is in progress"
         stored = await read_revision(self._cluster, component, entry)
-        if not isinstance(stored, StoredManifests):
+        if not isinstance(stored, StoredRevision):
             return f"revision {entry.revision} cannot be read from its Secret"
         return stored.bodies({item.key[:2] for item in component.status.inventory if not item.namespace})
 

@@ -8,7 +8,7 @@ from datetime import timedelta
 from hooks.common.kube_types.results import RequestRefused
 from hooks.common.text import capitalize, one_line
 from hooks.component.controllers.desired.damaged_text import refuse_damaged_text
-from hooks.component.controllers.desired.rendering import Desired
+from hooks.component.controllers.desired.revision import Desired
 from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.release.hook_steps import HookEvent
 from hooks.component.engine.decide.steps import Plan
@@ -36,7 +36,7 @@ async def handle_test_request(component: Component, desired: Desired, outcome: O
     if desired.operation.rollback or (outcome.state is not State.READY and not has_started):
         return _with_result(outcome, last, HookResult.FAILED, "tests run only while the Component is Ready")
     if desired.is_held:
-        return _with_result(outcome, last, HookResult.FAILED, "tests do not run while a release waits")
+        return _with_result(outcome, last, HookResult.FAILED, "tests do not run while a release waits or cannot start")
     tests = (test.key for test in desired.tests)
     if not has_started and (fault := refuse_damaged_text(desired.rendered.warnings, tests, desired.namespace)):
         return _with_result(outcome, last, HookResult.FAILED, fault.text)

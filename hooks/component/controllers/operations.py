@@ -8,13 +8,13 @@ from functools import partial
 from typing import Any, NamedTuple
 
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, RequestRefused
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.dependencies import LiveDependencies, check_dependencies
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.own_objects import needs_polling
 from hooks.component.controllers.desired.passwords import Question
-from hooks.component.controllers.desired.rendering import Desired
+from hooks.component.controllers.desired.revision import Desired
 from hooks.component.controllers.desired.state import render_or_ask
 from hooks.component.controllers.gate.gatekeeper import Gatekeeper
 from hooks.component.controllers.handover.offers import check_handed_over
@@ -22,17 +22,23 @@ from hooks.component.controllers.handover.takers import TakerReader
 from hooks.component.controllers.parents import has_waited_long, wait_for_parent, wake_parent_after_handover
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.release import ask_about_values, roll_out
-from hooks.component.controllers.repair import repair_running_version
 from hooks.component.controllers.restore import restore_status
-from hooks.component.controllers.rollback.history import record_revision
 from hooks.component.controllers.rollback.remediation import remediate
 from hooks.component.controllers.rollback.roll_back import FetchResult, RollbackRunner
-from hooks.component.controllers.rollback.summary import describe_origin
+from hooks.component.controllers.running import StoredRollout
 from hooks.component.controllers.slots import WorkResult, run_in_cluster
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.handover.offers import find_pending_change, without_offers
 from hooks.component.engine.decide.rollback.history import pending_rollback
-from hooks.component.engine.report.outcome import RESTARTING, Attempt, NextPass, Outcome, StatusChanges, not_started
+from hooks.component.engine.report.outcome import (
+    RESTARTING,
+    Attempt,
+    NextPass,
+    Outcome,
+    StatusChanges,
+    not_permitted,
+    not_started,
+)
 from hooks.component.model.component import Component
 from hooks.component.model.dependencies import is_held_by_dependency
 from hooks.component.model.digest import component_digest
@@ -70,15 +76,17 @@ class Operations(NamedTuple):
         """Rebuilds the status from the release that an earlier Component of this name has stored."""
         return await self._run(restore_status(self.component, self.stored, self.target, self.ports))
 
-    async def roll_back(self, inputs: FetchResult) -> Outcome | None:
+    async def roll_back(self, inputs: FetchResult, *, were_inputs_shown: bool) -> Outcome | None:
         """Applies a revision of the history. Returns None if a newer change supersedes the rollback."""
         component, status = self.component, self.component.status
         if isinstance(inputs, Inputs):
             if inputs.digest != status.processingDigest:
                 return RESTARTING
         elif pending_rollback(component) and (digest := component_digest(component.raw, {})) != status.processingDigest:
-            return RESTARTING.merge(StatusChanges(attempt=Attempt(digest, status.sourceRef or SourceStatus())))
-        return await self._run(RollbackRunner(component, self.stored, self.target, self.ports).run(inputs))
+            attempt = Attempt(digest, status.sourceRef or SourceStatus(), self.ports.clock.now())
+            return RESTARTING.merge(StatusChanges(attempt=attempt))
+        runner = RollbackRunner(component, self.stored, self.target, self.ports)
+        return await self._run(runner.run(inputs, were_inputs_shown=were_inputs_shown))
 
     async def wait(self, inputs: Inputs, dependencies: LiveDependencies) -> Outcome | Key | None:
         """Waits until the status has noted changed inputs, and then for the dependencies and for the parent.
@@ -112,7 +120,7 @@ class Operations(NamedTuple):
         return announced if announced.changes.pending_change else waiting
 
     async def release(self, inputs: Inputs, holder: Key | None) -> Outcome:
-        """Installs or upgrades: renders the manifests, rolls them out, records the revision, and remediates a failure.
+        """Installs or upgrades: renders the manifests, rolls them out, and remediates a failure.
 
         `holder` is the Component whose waiting release must begin first.
         Lookups are polled also if the manifests are refused, because the cause may be an object that is still missing.
@@ -130,13 +138,12 @@ class Operations(NamedTuple):
         return outcome.merge(NextPass(follows_config=polls_lookups))
 
     async def repair(self, blocked: Outcome) -> Outcome:
-        """Creates the missing objects of the running version. If that fails, the `blocked` outcome remains."""
-        work = repair_running_version(self.component, blocked, self.stored, self.target, self.ports)
+        """Repairs the running revision. If that fails, the `blocked` outcome remains."""
         try:
-            repaired = await self._run(work)
+            repaired = await self._run(StoredRollout(*self).repair(blocked))
         except RequestFailed:
             return blocked
-        return repaired if repaired.progress.cannot_start else blocked
+        return repaired if repaired.progress.cannot_start or repaired.progress.is_repair else blocked
 
     async def _run(self, work: Coroutine[Any, Any, WorkResult]) -> WorkResult | Outcome:
         return await run_in_cluster(work, self.component, self.target, self.ports)
@@ -151,6 +158,8 @@ class Operations(NamedTuple):
                 rendered = await render_or_ask(component, inputs, self.stored, self.target, ports)
             except FaultError as error:
                 rendered = error.fault
+            except RequestRefused as error:
+                return not_permitted(error.failure, component.namespace)
         apply = partial(self._apply_render, rendered, inputs, ports)
         if not (component.has_gate or component.status.gate or holder):
             return await apply()
@@ -158,27 +167,21 @@ class Operations(NamedTuple):
 
     async def _apply_render(self, desired: Desired | Question | Fault, inputs: Inputs, ports: Ports) -> Outcome:
         component = self.component
-        assert component.spec is not None, "the pass has checked the spec"
         # Marks the rollback annotation as handled. With a pending request, this pass would have rolled back instead.
         handled = StatusChanges(handled_rollback=component.annotations.get(ROLLBACK, ""))
         if isinstance(desired, Fault):
-            return await remediate(component, not_started(desired).merge(handled), ports)
+            return not_started(desired).merge(handled)
         if isinstance(desired, Question):
             result = await ask_about_values(component, desired, self.target, ports)
         else:
             takers = TakerReader(component, inputs.source, ports)
             result = await roll_out(component, desired, self.stored, self.target, ports, takers.read)
             await takers.wake_claimants()
-            find_origin = partial(describe_origin, component.spec, inputs)
-            result = await record_revision(component, desired, find_origin, result, ports)
             if desired.operation.parentRollback and component.parent_is_rolled_back:
                 result = result.without_advice(*MANIFEST_EDITS)
+            result = await remediate(component, result, self.stored, ports)
         change = find_pending_change(desired.objects, result.inventory_of(component), inputs.digest)
-        result = result.merge(StatusChanges(pending_change=change), handled)
-        has_received = any(item.received and item.is_unwritten for item in component.status.inventory)
-        if isinstance(desired, Question) and has_received:  # a rollback would prune what the question is about
-            return result
-        return await remediate(component, result, ports)
+        return result.merge(StatusChanges(pending_change=change), handled)
 
     async def _announce_change(self, waiting: Outcome, inputs: Inputs) -> Outcome:
         """Says what the manifests add and drop, because a hand-over must not wait for a dependency or for the parent.

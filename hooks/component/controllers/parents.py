@@ -103,6 +103,7 @@ def with_advice_for_root(outcome: Outcome, component: Component) -> Outcome:
     If a child applies that manifest, the child still follows the source, so a commit is enough.
     """
     applies_itself = owner_of(component.raw).endswith(f"/{component.namespace}/{component.name}")
-    if not applies_itself or outcome.state is not State.ERROR or outcome.changes.inventory is not None:
+    has_applied_source = outcome.changes.inventory is not None and not outcome.progress.is_repair
+    if not applies_itself or outcome.state is not State.ERROR or has_applied_source:
         return outcome
     return outcome.with_sentences(after=component.advisor.for_component(remedies.REPAIR_ROOT))

@@ -13,7 +13,7 @@ from hooks.component.controllers.health_checks import HealthChecker
 from hooks.component.controllers.search import ComponentSearch
 from hooks.component.controllers.stores.cascade import CascadeDetector
 from hooks.component.controllers.stores.releases import ReleaseStore
-from hooks.component.controllers.stores.revisions import HistoryStore
+from hooks.component.controllers.stores.revision_secrets import RevisionSecrets
 from hooks.component.controllers.wake_labels import LabelWriter
 from hooks.component.engine.observe.readiness import ReadinessCheck
 from hooks.component.engine.report.outcome import Outcome
@@ -21,19 +21,18 @@ from hooks.component.model.component import Component
 from hooks.component.model.options import Options
 from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.spec import ComponentSpec
-from hooks.component.model.status import Revision, SourceStatus
+from hooks.component.model.status import SourceStatus
 from hooks.component.monitoring.dependent_events import PassListener
 from hooks.component.render.job import RenderJob
 from hooks.component.render.process import RenderResult
 from hooks.component.render.renderer import ResolveQuery
 from hooks.component.sources.resolve import SourceResolver
 from hooks.component.sources.source import ResolveResult
-from hooks.component.stored.manifests import StoredManifests
+from hooks.component.stored.revision import StoredRevision
 from hooks.kube.interface import ClusterClient
 
 ReadDependencies = Callable[[Component, Subscribe | None], Awaitable[LiveDependencies | Outcome]]
-StoredRevision = tuple[str, str]
-PrepareStored = Callable[[], Awaitable[StoredManifests]]
+PrepareStored = Callable[[], Awaitable[StoredRevision]]
 
 
 class PassSteps(NamedTuple):
@@ -43,7 +42,6 @@ class PassSteps(NamedTuple):
     resolve_cluster: Callable[[Component], Awaitable[TargetCluster]]
     resolve_source: Callable[[str, ComponentSpec, SourceStatus | None, SourceStatus | None], Awaitable[ResolveResult]]
     render: Callable[[str, RenderJob, ResolveQuery], Awaitable[RenderResult]]
-    store_revision: Callable[[Component, StoredManifests, dict[str, str], Revision], Awaitable[StoredRevision]]
     new_listener: Callable[[Component, TargetCluster], PassListener | None]
 
 
@@ -61,7 +59,7 @@ class Ports(NamedTuple):
     options: Callable[[], Options]
     cascade: CascadeDetector
     releases: ReleaseStore
-    history: HistoryStore
+    revisions: RevisionSecrets
     health: HealthChecker
     absent_cache: LRUCache[str, set[Key]]
     """`Rollout.absent` of each Component, by its UID."""

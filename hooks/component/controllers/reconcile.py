@@ -1,15 +1,15 @@
 """One pass over a Component. It reads what it needs, and runs the first of these operations that applies.
 
+recover    The status lacks the operation that an earlier pass has begun, so it is stored first (`recovery`).
 delete     The Component is being deleted (`deletion`). Otherwise, an invalid or suspended Component stops here.
 hand over  Its parent has dropped it, and another Component has taken over its objects (`handover`).
 restore    The stored release is that of an earlier Component, so the status is rebuilt from it (`restore`).
-roll back  A rollback is requested or in effect. It applies stored manifests, and needs no source (`rollback`).
+roll back  A rollback is requested or in effect. It applies a revision of the history, without a source (`rollback`).
 wait       The inputs have changed, or a dependency or the parent is not ready (`dependencies`, `parents`).
-release    Renders the source (`desired`), looks for a Helm release (`takeover`), stores the release (`storing`), and
-           applies hooks and waves and prunes (`release`). A failed upgrade is retried or rolled back (`rollback`).
-           While a new release waits for an approval or a window, the running one is applied instead (`gate`).
-repair     A release or rollback has failed before its first object, so the missing objects of the running version are
-           created (`repair`).
+release    Renders the source into a revision (`desired`), looks for a Helm release (`takeover`), and rolls the revision
+           out (`release`). A failed upgrade is retried or rolled back (`rollback`). While the revision waits for an
+           approval or a window, the running one is rolled out instead (`gate`).
+repair     The release cannot start, so the running revision is rolled out (`running`).
 
 A pass does not wait for objects to become ready. It returns an outcome, from which `webhook` builds the reply. All
 progress is stored in the status, so that any replica can continue with the next pass.
@@ -19,33 +19,38 @@ failed request is a `RequestFailed`: `backoff` retries a temporary failure, and 
 """
 
 from hooks.common.advice import Message
-from hooks.common.kube_types.results import RequestFailed, RequestRefused
+from hooks.common.kube_types.keys import Key
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.controllers.consents import withdraw_consents
 from hooks.component.controllers.deletion.finalize import delete_component
 from hooks.component.controllers.dependencies import LiveDependencies, Subscribe, check_dependencies
 from hooks.component.controllers.desired.inputs import Inputs, fetch_inputs
+from hooks.component.controllers.history import trim_history
 from hooks.component.controllers.operations import Operations, hand_over
 from hooks.component.controllers.parents import explain_dropped
 from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.recovery import recover_status
 from hooks.component.controllers.restore import needs_restore, with_former_cluster
-from hooks.component.controllers.rollback.history import trim_history
-from hooks.component.controllers.rollback.roll_back import FetchResult, wants_rollback
+from hooks.component.controllers.rollback.roll_back import has_shown_inputs, wants_rollback
 from hooks.component.engine.decide.handover.progress import is_dropped
+from hooks.component.engine.decide.rollback.history import pending_rollback
 from hooks.component.engine.report.outcome import (
     SUSPENDED,
     Attempt,
     Outcome,
-    Progress,
     StatusChanges,
     failed,
     fault_result,
+    not_permitted,
     not_started,
-    request_refused,
     with_reported_state,
     with_stale_source,
 )
+from hooks.component.engine.report.status import has_new_reconcile_request, with_attempt
 from hooks.component.model.component import Component
 from hooks.component.model.faults import FaultError
+from hooks.component.model.parents import parent_of
+from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import State
 from hooks.component.sources.registry import source_objects
 from hooks.component.sources.source import Fetch
@@ -75,6 +80,9 @@ async def apply_component(component: Component, ports: Ports, subscribe: Subscri
 
 
 async def _run_operations(component: Component, ports: Ports, subscribe: Subscribe | None) -> Outcome:
+    stored = await ports.releases.load(component)
+    if recovered := await recover_status(component, stored, ports):
+        return recovered
     dependencies = await ports.steps.read_dependencies(component, subscribe)
     if not isinstance(dependencies, dict):
         return dependencies
@@ -88,17 +96,13 @@ async def _run_operations(component: Component, ports: Ports, subscribe: Subscri
     if is_dropped(component.raw) and (handed_over := await hand_over(component, target, ports)):
         return handed_over
 
-    stored = await ports.releases.load(component)
     component = with_former_cluster(component, stored, target)
     operations = Operations(component, stored, target, ports)
     if needs_restore(component, stored):
         return explain_dropped(component, await operations.restore())
 
-    try:
-        outcome = await _roll_back_or_release(operations, dependencies)
-    except RequestRefused as error:
-        outcome = request_refused(error.failure, component.namespace).merge(Progress(cannot_start=True))
-    if outcome.progress.cannot_start and outcome.state is not State.PROCESSING:  # such a pass is repeated in a moment
+    outcome = await _roll_back_or_release(operations, dependencies)
+    if outcome.progress.cannot_start:
         outcome = await operations.repair(outcome)
     return explain_dropped(component, outcome)
 
@@ -106,40 +110,61 @@ async def _run_operations(component: Component, ports: Ports, subscribe: Subscri
 async def _roll_back_or_release(operations: Operations, dependencies: LiveDependencies) -> Outcome:
     """Fetches the source, and runs the operations that depend on what it contains."""
     component = operations.component
-    inputs: FetchResult
     try:
         # While the source fails, these are the files of the last version, as long as they are available.
         inputs = await fetch_inputs(component, operations.target, operations.ports)
     except (FaultError, RequestFailed) as error:
-        inputs = error
+        return await _without_inputs(operations, error)
 
-    # A rollback continues while the source is unavailable. An edit of the spec or of the annotation ends it, and so do
-    # new inputs that render something other than the rejected manifests (`is_superseded`).
+    attempt = Attempt(inputs.digest, inputs.source.status, operations.ports.clock.now())
+    if await _begins_at_once(component, inputs, operations.ports):
+        operations = operations._replace(component=with_attempt(component, attempt))
+    outcome: Outcome | Key | None = None
     if wants_rollback(component):
-        rolled_back = await operations.roll_back(inputs)
-        if rolled_back is not None:
-            return _with_source(rolled_back, component, inputs) if isinstance(inputs, Inputs) else rolled_back
-    if isinstance(inputs, RequestFailed):
-        raise inputs
-    if isinstance(inputs, FaultError):
-        return not_started(inputs.fault)
+        outcome = await operations.roll_back(inputs, were_inputs_shown=has_shown_inputs(component, inputs))
+    if outcome is None:
+        outcome = await operations.wait(inputs, dependencies)
+    if not isinstance(outcome, Outcome):
+        outcome = await operations.release(inputs, holder=outcome)
+    return _with_stale_source(outcome, component, inputs).merge(StatusChanges(attempt=attempt))
 
-    awaited = await operations.wait(inputs, dependencies)
-    if isinstance(awaited, Outcome):
-        return _with_source(awaited, component, inputs)
-    outcome = await operations.release(inputs, awaited)
-    return _with_source(outcome, component, inputs)
+
+async def _without_inputs(operations: Operations, error: FaultError | RequestFailed) -> Outcome:
+    """A rollback continues while the source is unavailable."""
+    if wants_rollback(operations.component) and (outcome := await operations.roll_back(error, were_inputs_shown=False)):
+        return outcome
+    if isinstance(error, FaultError):
+        return not_started(error.fault)
+    if not error.failure.permanent:
+        raise error
+    return not_permitted(error.failure, operations.component.namespace)
+
+
+async def _begins_at_once(component: Component, inputs: Inputs, ports: Ports) -> bool:
+    """Says whether the inputs are new, and need no pass that only stores them."""
+    status = component.status
+    if status.processingDigest == inputs.digest:
+        return False
+    if status.processingDigest is None or pending_rollback(component):
+        return True
+    if status.state is not State.READY or has_new_reconcile_request(component.raw):
+        return False
+    if parent_of(component.raw) is None or ports.client.is_preview:
+        return True
+    # A parent that is rolled back labels its children before it reverts their inputs.
+    live = await ports.client.get(COMPONENT, component.namespace, component.name)
+    return live is not None and component._replace(raw=live).parent_is_rolled_back == component.parent_is_rolled_back
 
 
 def _with_settings(component: Component, ports: Ports) -> Component:
     return component._replace(default_prune=ports.options().prune)
 
 
-def _with_source(outcome: Outcome, component: Component, inputs: Inputs) -> Outcome:
-    """Adds which revision of the source the pass has seen, and why that may be outdated."""
+def _with_stale_source(outcome: Outcome, component: Component, inputs: Inputs) -> Outcome:
+    """Adds why the revision of the source that the pass has seen may be outdated."""
     assert component.spec is not None, "the pass has checked the spec"
     stale = inputs.source.stale
-    if stale and stale.fetch is not Fetch.ROUTINE:
-        cause = Message(stale.text, objects=source_objects(component.namespace, component.spec.sourceRef))
-        outcome = with_stale_source(outcome, cause, stale.revision, stale.outdated, stale.fetch is Fetch.FAILED)
-    return outcome.merge(StatusChanges(attempt=Attempt(inputs.digest, inputs.source.status)))
+    if stale is None or stale.fetch is Fetch.ROUTINE:
+        return outcome
+    cause = Message(stale.text, objects=source_objects(component.namespace, component.spec.sourceRef))
+    return with_stale_source(outcome, cause, stale.revision, stale.outdated, stale.fetch is Fetch.FAILED)

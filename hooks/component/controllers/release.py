@@ -1,36 +1,40 @@
-"""The sequence of a release, which is an installation, an upgrade or a rollback. `roll_out` runs these steps.
+"""The rollout of a revision, in an installation, an upgrade, a rollback or a repair. `roll_out` runs these steps.
 
 admit   Checks the new objects against those that exist, before anything is written.
-store   Stores what is about to be applied, so that any replica can continue.
+store   Stores the revision as the running one, so that any replica can continue.
 run     Runs the hooks, applies the waves and prunes, as far as this pass can (`release_stages`).
-finish  Marks the stored release as applied, and runs the requested tests.
+finish  Adds the revision to the history, marks it as applied, and runs the requested tests.
 
 Each step can end the pass with an outcome. The next pass begins with the first step again.
 """
 
 from collections.abc import Mapping
+from contextlib import suppress
 from functools import partial
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import RequestFailed
+from hooks.common.kube_types.results import RequestFailed, RequestRefused
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.chart_tests import handle_test_request
 from hooks.component.controllers.config_users import wake_config_users
 from hooks.component.controllers.desired.passwords import Question
-from hooks.component.controllers.desired.rendering import Desired
+from hooks.component.controllers.desired.revision import Desired, knows_delete_hooks
 from hooks.component.controllers.handover.offers import OfferReader
+from hooks.component.controllers.history import record_revision
 from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.release_stages import StageRunner
+from hooks.component.controllers.release_stages import BEFORE_HOOKS, StageRunner
+from hooks.component.controllers.stalled import create_missing, is_stalled
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.controllers.storing import ReleaseWriter
 from hooks.component.controllers.takeover.check import check_takeover
 from hooks.component.controllers.takeover.replaced import ReplacedReader
-from hooks.component.engine.act.rollout import ReadTakers, Rollout
+from hooks.component.engine.act.rollout import NewDependents, ReadTakers, Rollout
 from hooks.component.engine.conversion.hook_records import convert_hook_records
 from hooks.component.engine.decide.applying.reapply import mark_for_reapply
 from hooks.component.engine.decide.release.hook_steps import is_settled
 from hooks.component.engine.decide.rules import Guard, Take, find_rules
+from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.report.outcome import (
@@ -39,17 +43,18 @@ from hooks.component.engine.report.outcome import (
     Outcome,
     Progress,
     StatusChanges,
+    not_permitted,
     not_started,
     rollout_outcome,
 )
+from hooks.component.engine.report.repairs import with_repairs
 from hooks.component.model.component import Component
-from hooks.component.model.digest import digest
 from hooks.component.model.faults import FaultError
 from hooks.component.model.helm import DELETE_EVENTS
 from hooks.component.model.owners import is_foreign
-from hooks.component.model.status import HOOKS_PENDING, HookResult, Operation, OperationStage, State
+from hooks.component.model.status import HookResult, Operation, OperationStage, State
 from hooks.component.render.text_warnings import describe_warnings
-from hooks.component.stored.release import digest_of, pack_hooks
+from hooks.component.stored.release import BegunOperation
 
 
 async def roll_out(
@@ -62,12 +67,9 @@ async def roll_out(
 ) -> Outcome:
     """Runs the steps of a release, and wakes the Components that its writes concern."""
     component = component._replace(is_chart=desired.rendered.crds is not None)
-    try:
-        await _build_readiness(component, ports, {})  # validates the health checks before a hook runs
-    except FaultError as error:
-        return not_started(error.fault)
     ports.note_manifests(desired.prepare_stored)
     offers = OfferReader(component, ports)
+    created: set[Key] = set()
     rollout = Rollout(
         target.client,
         ports.kube,
@@ -79,18 +81,10 @@ async def roll_out(
         sees_other_namespaces=ports.options().cross_namespace_dependencies,
         read_offers=offers.read,
         read_takers=read_takers,
+        note_created=created.update,
     )
-
-    admitted = await _admit_new_objects(component, desired, rollout, ReplacedReader(component, target, ports))
-    if isinstance(admitted, Outcome):
-        return admitted.merge(Progress(cannot_start=True))
-    component, desired = admitted
-
-    writer = ReleaseWriter(component, desired, release, ports)
     try:
-        outcome = await _store_run_and_finish(component, desired, rollout, writer)
-    except FaultError as error:
-        outcome = not_started(error.fault)
+        outcome = await _Steps(component, desired, release, rollout, target, ports).run()
     except RequestFailed:
         await offers.wake_givers()  # objects may have been taken over before the failure
         raise
@@ -101,8 +95,135 @@ async def roll_out(
 
     if component.spec and not component.spec.kubeConfig:
         await wake_config_users(component.status.inventory, inventory, desired.objects, ports)
-    changes = StatusChanges(release=writer.status, location=target.location, fingerprint=desired.seed_fingerprint)
-    return outcome.merge(changes, _watch_objects(desired)).with_sentences(after=writer.status.problem or "")
+    recreated = frozenset(item.key for item in component.status.inventory if item.lastAppliedAt and item.key in created)
+    changes = StatusChanges(location=target.location, fingerprint=desired.seed_fingerprint)
+    outcome = outcome.merge(changes, _watch_objects(desired), Progress(recreated=recreated))
+    return with_repairs(outcome, component) if is_stalled(outcome) and not desired.is_held else outcome
+
+
+class _Steps:
+    """The steps of one rollout. Each may replace the Component's records and the desired state for the next one."""
+
+    def __init__(
+        self,
+        component: Component,
+        desired: Desired,
+        release: Release,
+        rollout: Rollout,
+        target: TargetCluster,
+        ports: Ports,
+    ) -> None:
+        self._component = component
+        self._desired = desired
+        self._release = release
+        self._rollout = rollout
+        self._target = target
+        self._ports = ports
+        self._are_new_absent = True
+        """No new object exists, or has a record that says otherwise."""
+
+    async def run(self) -> Outcome:
+        try:
+            plan = await self._admit()
+            if isinstance(plan, Outcome):
+                return plan.merge(Progress(cannot_start=plan.state is State.ERROR))
+            writer = ReleaseWriter(self._component, self._desired, self._release, self._ports)
+            operation = await self._store(plan, writer)
+        except FaultError as error:
+            return not_started(error.fault)
+        except RequestRefused as error:
+            return not_permitted(error.failure, self._component.namespace)
+        outcome = await self._apply(operation, plan, writer)
+        changes = StatusChanges(release=writer.status)
+        if writer.history != self._component.status.history:
+            changes = changes._replace(history=writer.history)
+        return outcome.merge(changes).with_sentences(after=writer.status.problem or "")
+
+    async def _admit(self) -> Plan | Outcome | None:
+        """Returns the plan that records the new objects, or None if there are none."""
+        component, desired = self._component, self._desired
+        await _build_readiness(component, self._ports, {})  # validates the health checks before a hook runs
+        if new := _find_new_objects(component, desired):
+            existing = await self._rollout.find_existing(component, new)
+            self._are_new_absent = not existing.live and new.keys().isdisjoint(
+                item.key for item in component.status.inventory
+            )
+            self._desired = desired = _without_foreign(desired, existing)
+            replaced = ReplacedReader(component, self._target, self._ports)
+            is_first = not component.status.inventory
+            losses = await replaced.find_losses(desired.objects, existing.live, component.is_chart) if is_first else []
+            admitted = await check_takeover(
+                component, desired.operation, desired.rendered, existing, self._rollout, losses
+            )
+            if isinstance(admitted, Outcome):
+                return admitted
+            component = admitted
+        component = convert_hook_records(component, desired.hook_names, desired.objects)
+        if _is_reversal(component.status.operation) and not _is_reversal(desired.operation):
+            # The rollback may have kept live values, so even objects with unchanged manifests are applied again.
+            component = component.with_inventory(mark_for_reapply(component.status.inventory))
+        self._component = component
+        if not _find_new_objects(component, desired):
+            return None
+        plan = await self._plan_records()
+        if plan.faults or plan.retry_at:  # another owner has an object, and the delete hooks would harm that one
+            return rollout_outcome(plan)._replace(changes=StatusChanges())
+        return plan
+
+    async def _plan_records(self) -> Plan:
+        """Updates the records for the revision, and writes nothing."""
+        component = self._component.with_operation(self._desired.operation)
+        return await self._rollout.apply_waves(component, self._desired.objects, BEFORE_HOOKS, dry=True)
+
+    async def _store(self, plan: Plan | None, writer: ReleaseWriter) -> Operation:
+        """Returns the operation with which the stages run."""
+        component, desired, operation = self._component, self._desired, self._desired.operation
+        assert component.spec is not None, "the pass has checked the spec"
+        if component.spec.skipHooks or not knows_delete_hooks(operation):
+            namespaces = {hook.key.namespace for event in DELETE_EVENTS for hook in desired.hooks.get(event, ())}
+            operation = operation.model_copy(update={"deleteHooksIn": tuple(sorted(namespaces))})
+        has_simple_records = plan is None or (plan.must_store and self._are_new_absent)
+        is_plain = not (desired.is_held or _is_reversal(operation) or _is_reversal(component.status.operation))
+        if not (self._begins and is_plain and has_simple_records and component.status.sourceRef):
+            return await writer.store(operation)
+        begun = BegunOperation(operation=operation, source=component.status.sourceRef, location=self._target.location)
+        return await writer.store(operation, begun)
+
+    @property
+    def _begins(self) -> bool:
+        last = self._component.status.operation
+        return last is None or last.revision != self._desired.operation.revision
+
+    async def _apply(self, operation: Operation, plan: Plan | None, writer: ReleaseWriter) -> Outcome:
+        """Writes objects only if the status or the signed record has operation and records (inventory §3.2)."""
+        component, desired, rollout = self._component, self._desired, self._rollout
+        if not writer.is_recoverable and (self._begins or (plan and plan.must_store)):
+            inventory = (plan or await self._plan_records()).inventory
+            return MUST_STORE.merge(StatusChanges(inventory, component.hooks, operation))
+        if plan:
+            component = component.with_inventory(plan.inventory)
+        outcome = await StageRunner(component, desired, operation, rollout).run()
+        operation = outcome.changes.operation or operation
+        if operation.stage is OperationStage.DONE:
+            return await self._finish(operation, outcome, writer)
+        if is_stalled(outcome):
+            with suppress(FaultError, RequestFailed):  # the records of this pass must still be stored
+                return await create_missing(
+                    component, desired, outcome, self._release, rollout, self._target, self._ports
+                )
+        return outcome
+
+    async def _finish(self, operation: Operation, outcome: Outcome, writer: ReleaseWriter) -> Outcome:
+        """Also drops the records of hooks that no pass needs. A converted revision may lack its hooks."""
+        component, desired = self._component, self._desired
+        outcome = await record_revision(component, desired, outcome, writer, self._ports)
+        await writer.store_finished(operation, outcome.changes.history or writer.history)
+        records = outcome.hooks_of(component)
+        known = (item for item in records if desired.is_held or (item.kind, item.name) in desired.hook_names)
+        hooks = {item.key: item for item in (*filter(is_settled, known), *(item for item in records if item.is_test))}
+        outcome = outcome.merge(StatusChanges(hooks=tuple(hooks.values())))
+        component = component.with_inventory(outcome.inventory_of(component)).with_operation(operation)
+        return await handle_test_request(component, desired, outcome, self._rollout)
 
 
 async def ask_about_values(component: Component, question: Question, target: TargetCluster, ports: Ports) -> Outcome:
@@ -126,108 +247,18 @@ def _find_new_objects(component: Component, desired: Desired) -> dict[Key, Depen
     return {key: obj for key, obj in desired.objects.items() if key not in recorded and not obj.unmanaged}
 
 
-async def _admit_new_objects(
-    component: Component, desired: Desired, rollout: Rollout, replaced: ReplacedReader
-) -> tuple[Component, Desired] | Outcome:
-    """Checks the objects that are new to the inventory against those that exist, before anything is written."""
-    if not (new := _find_new_objects(component, desired)):
-        return component, desired
-    existing = await rollout.find_existing(component, new)
-    if Take.SKIP_FOREIGN in find_rules(desired.operation).take:
-        # Another Component has got these objects since that revision, and a stored revision cannot be edited.
-        foreign = (key for key, live in existing.live.items() if is_foreign(live, existing.owner))
-        unmanaged = {key: new[key]._replace(unmanaged=True) for key in foreign if not new[key].is_chart_crd}
-        desired = desired._replace(objects=desired.objects | unmanaged)
-    is_new = not component.status.inventory
-    losses = await replaced.find_losses(desired.objects, existing.live, component.is_chart) if is_new else []
-    admitted = await check_takeover(component, desired.operation, desired.rendered, existing, rollout, losses)
-    return (admitted, desired) if isinstance(admitted, Component) else admitted
+def _is_reversal(operation: Operation | None) -> bool:
+    """Says whether it is a rollback of the Component or of its parent."""
+    return Guard.IRREVERSIBLE in find_rules(operation).guard
 
 
-async def _store_run_and_finish(
-    component: Component, desired: Desired, rollout: Rollout, writer: ReleaseWriter
-) -> Outcome:
-    component = convert_hook_records(component, desired.hook_names, desired.objects)
-    has_new = bool(_find_new_objects(component, desired))
-    operation = await _store_release(component, desired, rollout, writer, has_new=has_new)
-    if isinstance(operation, Outcome):
-        return operation
-
-    last = component.status.operation
-    had_guard = Guard.IRREVERSIBLE in find_rules(last).guard
-    if had_guard and Guard.IRREVERSIBLE not in find_rules(operation).guard:
-        # The rollback may have kept live values, so even the objects whose manifests are unchanged are applied again.
-        component = component.with_inventory(mark_for_reapply(component.status.inventory))
-    outcome = await StageRunner(component, desired, operation, rollout).run()
-
-    reached = outcome.changes.operation or operation
-    if reached.stage is OperationStage.DONE and not has_new:
-        return await _finish(component, desired, reached, outcome, rollout, writer)
-    is_at_start = has_new or reached.stage is OperationStage.PRE_HOOKS
-    is_refused = reached.nothingWritten and not outcome.progress.waits_for_objects
-    return outcome.merge(Progress(cannot_start=outcome.state is State.ERROR and (is_at_start or is_refused)))
-
-
-async def _store_release(
-    component: Component, desired: Desired, rollout: Rollout, writer: ReleaseWriter, *, has_new: bool
-) -> Operation | Outcome:
-    """Stores the release if this pass may apply it. Returns the operation with which the stages run.
-
-    A pass with new objects only records them, and may still find that they have another owner. So the next pass stores
-    the release, unless it has delete hooks. Those are stored at once, but only after a dry pass has found no other
-    owner, whose objects they would harm.
-    """
-    last = component.status.operation
-    if has_new:
-        if not (any(map(desired.hooks.get, DELETE_EVENTS)) or (last and last.deleteHooksIn)):
-            return desired.operation
-        plan = await rollout.apply_waves(component, desired.objects, dry=True)
-        if plan.faults or plan.retry_at:
-            conflict = rollout_outcome(plan).merge(Progress(cannot_start=bool(plan.faults)))
-            return conflict._replace(changes=conflict.changes._replace(inventory=None))
-    return await _store_with_hooks(component, desired, writer)
-
-
-async def _store_with_hooks(component: Component, desired: Desired, writer: ReleaseWriter) -> Operation | Outcome:
-    """Stores the release. It has the Helm hooks only if there are delete hooks, or if a lookup could change them."""
-    operation = desired.operation
-    if desired.hooks_from_store:
-        await writer.store(operation)
-        return operation
-    # In their final Namespace, which a later edit of the spec must not change.
-    hooks = list({digest(hook.body): hook.body for group in desired.hooks.values() for hook in group}.values())
-    delete_namespaces = sorted({hook.key.namespace for event in DELETE_EVENTS for hook in desired.hooks.get(event, ())})
-    uses_lookup = any(query[0] in ("object", "list") for query in desired.rendered.queries)
-    packed = pack_hooks(hooks) if delete_namespaces or (hooks and uses_lookup) else None
-    is_unnamed = operation.storedHooks in (None, HOOKS_PENDING)
-    changes = {"storedHooks": packed and digest_of(packed), "deleteHooksIn": tuple(delete_namespaces)}
-    operation = operation.model_copy(update=changes)
-    await writer.store(operation, packed)
-    if packed and uses_lookup and is_unnamed:
-        # Until the status names the stored hooks, a pass after a crash would render them again and see this pass's
-        # writes. The records of hooks that were migrated from the last operation are stored in the same write.
-        return MUST_STORE.merge(StatusChanges(component.status.inventory, component.hooks, operation))
-    return operation
-
-
-async def _finish(
-    component: Component,
-    desired: Desired,
-    operation: Operation,
-    outcome: Outcome,
-    rollout: Rollout,
-    writer: ReleaseWriter,
-) -> Outcome:
-    """Marks the release as applied, drops the records of hooks that no pass needs, and runs the requested tests."""
-    records = outcome.hooks_of(component)
-    settled = (item for item in records if is_settled(item) and (item.kind, item.name) in desired.hook_names)
-    hooks = {item.key: item for item in (*settled, *(item for item in records if item.is_test))}
-    await writer.store_finished(operation)
-    if not operation.deleteHooksIn:  # the next pass removes them from the release
-        operation = operation.model_copy(update={"storedHooks": None})
-    outcome = outcome.merge(StatusChanges(hooks=tuple(hooks.values()), operation=operation))
-    component = component.with_inventory(outcome.inventory_of(component)).with_operation(operation)
-    return await handle_test_request(component, desired, outcome, rollout)
+def _without_foreign(desired: Desired, existing: NewDependents) -> Desired:
+    """Leaves out what another Component has got since the revision of a rollback, which cannot be edited."""
+    if Take.SKIP_FOREIGN not in find_rules(desired.operation).take:
+        return desired
+    foreign = (existing.new[key] for key, live in existing.live.items() if is_foreign(live, existing.owner))
+    unmanaged = {obj.key: obj._replace(unmanaged=True) for obj in foreign if not obj.is_chart_crd}
+    return desired._replace(objects=desired.objects | unmanaged)
 
 
 def _watch_objects(desired: Desired) -> NextPass:

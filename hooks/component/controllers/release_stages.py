@@ -4,7 +4,7 @@ from collections.abc import Mapping
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.text import list_first
-from hooks.component.controllers.desired.rendering import Desired
+from hooks.component.controllers.desired.revision import Desired
 from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.applying.records import has_applied_changes
 from hooks.component.engine.decide.release.hook_steps import HookEvent, is_unfinished_post_hook
@@ -26,6 +26,9 @@ from hooks.component.model.helm import TEST, annotations_of
 from hooks.component.model.messages import explain, sentences
 from hooks.component.model.names import MOVED
 from hooks.component.model.status import Operation, OperationStage
+
+BEFORE_HOOKS = -HOOK_WAVE - 1
+"""The last wave that comes before the pre hooks."""
 
 
 class StageRunner:
@@ -67,7 +70,7 @@ class StageRunner:
     async def _run_pre_hooks(self) -> Outcome | None:
         """Applies the early waves, then runs the pre hooks. So ownership conflicts are found before any hook runs."""
         if self._pre.hooks:
-            plan = await self._apply_waves(-HOOK_WAVE - 1)  # the waves that come before the pre hooks
+            plan = await self._apply_waves(BEFORE_HOOKS)
             if not _are_waves_ready(plan):
                 return rollout_outcome(plan)
         elif self._has_earlier_post_hook():

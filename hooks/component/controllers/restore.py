@@ -1,7 +1,7 @@
 """Rebuilds the status of a Component that finds the release of an earlier one with its name, as after a restore.
 
-With the same seeds, times and numbers, its source renders the same manifests, so nothing restarts. The manifests of the
-release are never applied here, because no status vouches for them. Those of the history have a sealed index.
+With the same seeds, times and numbers, its source renders the same manifests, so nothing restarts. Anybody who can
+write Secrets could have planted the release, so its revisions count only if its record is signed.
 """
 
 from collections.abc import Mapping, Sequence
@@ -69,7 +69,8 @@ async def restore_status(component: Component, release: Release, target: TargetC
     if component.former_cluster == record.cluster:
         await _take_objects(live, owner, resources, target)
         inventory += [_restored_item(item, live[item.key], ports) for item in items if item.key in live]
-    history = await restore_history(component, record, ports)
+    is_signed = await ports.releases.is_signed(component, release)
+    history = await restore_history(component, release, ports, is_signed=is_signed)
     rollback = record.operation.rollback
     continues = is_installed or bool(rollback and find_revision(history, rollback.to))
     # A new installation must not reuse the numbers of the history.
@@ -84,9 +85,10 @@ async def restore_status(component: Component, release: Release, target: TargetC
     changes = StatusChanges(
         inventory=tuple(inventory),
         operation=record.operation if continues else None,
+        release=record.release if continues and is_signed else None,
         history=history,
         handled_rollback=component.annotations.get(ROLLBACK, ""),
-        restored=fields,
+        fields=fields,
     )
     message = Message("Continuing the stored release of an earlier Component with this name")
     return RESTARTING._replace(message=message, changes=changes)

@@ -1,49 +1,45 @@
-"""Rebuilds the history of a restored Component from the Secrets of its revisions.
+"""Rebuilds the history of a restored Component from the signed record of its release."""
 
-Anybody who can write Secrets could have planted those, and the record of the release too. So a revision counts only if
-the sealed index has the digest of its manifests.
-"""
-
-from collections.abc import Mapping
-
-from hooks.common.kube_types.objects import Raw
 from hooks.component.controllers.ports import Ports
-from hooks.component.engine.decide.rollback.history import add_revision, kept_revisions
+from hooks.component.controllers.stores.conversion import read_history_names, read_index
+from hooks.component.controllers.stores.releases import Release
+from hooks.component.engine.decide.rollback.history import kept_revisions
 from hooks.component.engine.observe.concurrency import run_concurrently
-from hooks.component.model.component import Component
+from hooks.component.model.component import Component, history_size
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.revisions import valid_entries
 from hooks.component.model.status import OperationStage, OperationType, Revision
-from hooks.component.stored.manifests import verified_content
-from hooks.component.stored.release import ReleaseRecord
+from hooks.component.stored.release import ReleaseRecord, release_secret_name
+from hooks.component.stored.revision import find_revision_key
 
 
-async def restore_history(component: Component, record: ReleaseRecord, ports: Ports) -> tuple[Revision, ...]:
-    """Returns the revisions that are intact, deletes the other Secrets, and reports a loss as an Event."""
-    policy = component.spec.rollback if component.spec else None
-    if policy is None and not record.history:
+async def restore_history(
+    component: Component, release: Release, ports: Ports, *, is_signed: bool
+) -> tuple[Revision, ...]:
+    """Returns the revisions that are intact, deletes the other Secrets, and reports a loss as an Event.
+
+    An entry that never had a Secret is kept, so that no rollback skips it.
+    """
+    record = release.record
+    assert record is not None, "`needs_restore` has checked that"
+    names = [*(entry.secret or "" for entry in record.revisions), *read_history_names(release.secret).values()]
+    if not names and not (component.spec and component.spec.rollback):
         return ()
-    secrets = await ports.history.find_secrets(component, record.uid, record.history.values())
-    index = await ports.history.read_index(component, secrets.values())
-    recorded = valid_entries(add_revision(index[:-1], index[-1])) if index else []
-    expected = kept_revisions(_in_order_of_use(recorded, record), policy.history if policy else 1)
-    history = tuple(entry for entry in expected if _is_intact(entry, secrets))
+    secrets = await ports.revisions.find_secrets(component, record.uid, filter(None, names))
+    recorded = list(record.revisions)
+    if not is_signed:
+        recorded = await read_index(component, secrets.values(), release.secret, ports.releases.key)
+    expected = kept_revisions(recorded, history_size(component.raw) or 1)
+    holders = secrets | {release_secret_name(component.name): release.secret}
+    history = tuple(
+        entry
+        for entry in expected
+        if entry.secret is None or find_revision_key(holders.get(entry.secret), entry.digest)
+    )
     unused = secrets.keys() - {entry.secret for entry in history}
-    await run_concurrently(ports.history.remove(component, name) for name in sorted(unused))
+    await run_concurrently(ports.revisions.remove(component, name) for name in sorted(unused))
     if loss := _describe_loss(expected, history, record):
         ports.kube.record_event(component.raw, COMPONENT.kind, True, "HistoryLost", loss)
     return history
-
-
-def _in_order_of_use(entries: list[Revision], record: ReleaseRecord) -> list[Revision]:
-    """A rollback changes the order without writing an index. A revision that the record lacks is the newest."""
-    positions = {revision: position for position, revision in enumerate(record.history)}
-    return sorted(entries, key=lambda entry: positions.get(entry.revision, len(positions)))
-
-
-def _is_intact(entry: Revision, secrets: Mapping[str, Raw]) -> bool:
-    """An entry that never had a Secret is kept, so that no rollback skips it."""
-    return entry.secret is None or isinstance(verified_content(secrets.get(entry.secret), entry), bytes)
 
 
 def _describe_loss(expected: list[Revision], history: tuple[Revision, ...], record: ReleaseRecord) -> str:

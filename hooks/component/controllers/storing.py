@@ -1,40 +1,39 @@
-"""Stores what a pass is about to apply: its manifests, its Helm hooks, the seeds of its values, and its operation.
+"""Stores what a pass is about to apply: its revision, the seeds of its values, and its operation.
 
 If Kubernetes refuses the Secret, the Component continues without it and says so. Only Helm hooks that must be stored
 make it stop. A pass that changes none of this writes nothing.
 """
 
 import asyncio
-from collections.abc import Iterable
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
+from functools import cached_property
 
 from hooks.common.kube_types.results import RequestFailed, RequestRefused
-from hooks.component.controllers.desired.notes import may_store_notes
-from hooks.component.controllers.desired.own_objects import looks_up_own_secret
-from hooks.component.controllers.desired.rendering import Desired
+from hooks.component.controllers.desired.own_objects import looks_up_own_secret, lookups_of
+from hooks.component.controllers.desired.revision import Desired
 from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.stores.releases import SEALED_PREFIX, Release
-from hooks.component.engine.decide.applying.reapply import reapply_time
+from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.applying.records import build_record
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.helm_hooks import split_hooks
 from hooks.component.model.component import Component
 from hooks.component.model.digest import digest, short_digest
 from hooks.component.model.policies import ReconcilePolicy
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.revisions import valid_entries
-from hooks.component.model.status import Operation, OperationStage, Phase, StoredRelease
-from hooks.component.stored.manifests import pack_manifests
+from hooks.component.model.status import HOOKS_PENDING, Operation, OperationStage, Phase, Revision, StoredRelease
 from hooks.component.stored.release import (
     MAX_SECRET_BYTES,
     NOTES_KEY,
     OBJECTS_KEY,
     RECORD_KEY,
-    SEALED_HOOKS_PREFIX,
     SEALED_KEY,
+    SIGNATURE_KEY,
     VALUES_KEY,
+    BegunOperation,
     PrivateState,
     ReleaseRecord,
+    check_hook_size,
     digest_of,
     pack_json,
     read_by_digest,
@@ -42,122 +41,130 @@ from hooks.component.stored.release import (
     read_record,
     release_secret_name,
 )
+from hooks.component.stored.revision import SEALED_PREFIX, StoredRevision, pack_revision
 
 _NO_REPAIR = "so nothing is repaired while an upgrade cannot start"
 
 
 class ReleaseWriter:
-    """Stores the release of one pass. `status` is what the Component's status must say about it afterwards."""
+    """Stores the release of one pass. Afterwards, `status` and `history` are what the Component's status must say."""
 
     def __init__(self, component: Component, desired: Desired, release: Release, ports: Ports) -> None:
         self._component = component
         self._desired = desired
-        self._release = release
         self._ports = ports
-        self._hooks: bytes | None = None
-        self._stored_operation: Operation | None = None
-        self.status = component.status.release or StoredRelease()
+        self._name = release_secret_name(component.name)
+        self._before = component.status.release or StoredRelease()
+        self._stored: tuple[Operation, Sequence[Revision]] | None = None
+        self._begun: BegunOperation | None = None
+        self.release = release
+        self.status = self._before.model_copy(update={"repaired": ()})
+        self.history = component.status.history
+        self.is_recoverable = False
+        """The Secret has the begun operation with a signature, so a lost reply loses nothing."""
 
-    async def store(self, operation: Operation, hooks: bytes | None = None) -> None:
-        """`hooks` are packed Helm hooks that must be stored. Raises `RequestFailed` if the pass must not continue."""
-        self._hooks, self._stored_operation = hooks or self._hooks, operation
-        if hooks is None and (self._waits_for_reapply(operation) or self._is_finished_and_held()):
-            return
+    async def store(self, operation: Operation, begun: BegunOperation | None = None) -> Operation:
+        """Returns the operation with which the pass continues. Raises `RequestFailed` if it must not continue."""
+        self._begun, self._stored = begun, (operation, self.history)
+        if self._desired.is_held and self._desired.operation.stage is OperationStage.DONE:
+            return operation
         try:
             await self._store(operation)
         except RequestRefused as error:
-            name, failure = release_secret_name(self._component.name), error.failure
-            if hooks:
-                text = f"cannot store the hooks in the Secret {name}: {failure.text}"
+            failure = error.failure
+            has_hooks = self._is_stored(operation) or operation.storedHooks not in (None, HOOKS_PENDING)
+            if self._needs_hooks(operation) and not has_hooks:
+                text = f"cannot store the hooks in the Secret {self._name}: {failure.text}"
                 raise RequestFailed(failure._replace(text=text)) from None
-            problem = f"The Secret {name} cannot be written, {_NO_REPAIR}: {failure.text}"
-            self.status = self.status.model_copy(update={"problem": problem})
+            status = self.status if self._is_stored(operation) else StoredRelease(applied=self._find_applied(operation))
+            problem = f"The Secret {self._name} cannot be written, {_NO_REPAIR}: {failure.text}"
+            self.status = status.model_copy(update={"problem": problem})
+            return operation
+        return operation.model_copy(update={"storedHooks": None})
 
-    def _is_finished_and_held(self) -> bool:
-        """Says whether the manifests come from this Secret, so that there is nothing to add."""
-        return self._desired.is_held and self._desired.operation.stage is OperationStage.DONE
-
-    def _waits_for_reapply(self, operation: Operation) -> bool:
-        """Says whether the release is deferred until the next reapply. Values that cannot be derived do not wait."""
-        status, desired, now = self._component.status, self._desired, self._ports.clock.now()
-        is_unstored = status.release is None and self._release.secret is None
-        is_deferred = operation.facts.defersRelease and is_unstored
-        if not is_deferred or not desired.rendered.generated.follows_positions:
-            return False
-        written = [item for item in status.inventory if item.lastAppliedAt and item.key in desired.objects]
-        times = [reapply_time(item, desired.objects[item.key].reapply_interval, now) for item in written]
-        return bool(times) and all(times)
-
-    async def store_finished(self, operation: Operation) -> None:
-        """Notes that the operation has finished. If that fails, the next pass does it."""
-        if self._stored_operation != operation:
+    async def store_finished(self, operation: Operation, history: tuple[Revision, ...]) -> None:
+        """Notes that the operation has finished, and its entry in the history. If that fails, the next pass does it."""
+        self.history = history
+        if self._stored != (operation, history):
             with suppress(RequestFailed):
-                await self.store(operation)
+                await self.store(operation, self._begun)
+
+    def _needs_hooks(self, operation: Operation) -> bool:
+        """Says whether a later pass cannot get the Helm hooks from a render: for a deletion, or because of lookups."""
+        return bool(operation.deleteHooksIn or (self._desired.hooks and lookups_of(self._desired.rendered)))
 
     async def _store(self, operation: Operation) -> None:
-        component, release, last = self._component, self._release, self._component.status.operation
+        component, desired, old = self._component, self._desired, self.release.record
         # If the reply of the finishing pass was lost, going back would make two passes undo each other's writes.
         finished = operation.with_stage(OperationStage.DONE)
-        if release.record and release.record.operation == _lasting_operation(finished):
+        if old and old.operation == _lasting_operation(finished):
             operation = finished
-        parts = {RECORD_KEY: await self._pack_record(operation)} | await self._pack_private()
-        if self._desired.rendered.notes and may_store_notes(component, self._desired):
-            parts[NOTES_KEY] = pack_json([self._desired.rendered.notes])
-        elif self._desired.is_held and (notes := read_part(release.secret, NOTES_KEY)):
-            parts[NOTES_KEY] = notes
-        # The hooks of the last operation stay until the status names the new ones.
-        digests = [operation.storedHooks, last.storedHooks if last and operation.storedHooks else None]
-        for hooks_digest in filter(None, digests):
-            parts |= await self._pack_hooks(hooks_digest)
-        is_stored = operation.storedHooks in parts or f"{SEALED_HOOKS_PREFIX}{operation.storedHooks}" in parts
-        if operation.storedHooks and not is_stored:
-            parts |= await self._ports.releases.find_missing_hooks(component, operation.storedHooks)
-        status = await self._add_manifests(parts, operation)
-        secret = await self._ports.releases.write(component, release, parts)
-        if release.record is None and self.status.target:
-            name = release_secret_name(component.name)
-            text = f"The Secret {name} was missing, damaged or outdated, and was written again"
+        parts = await self._pack_private()
+        if desired.revision.notes:
+            parts[NOTES_KEY] = pack_json([desired.revision.notes])
+        is_stored = self._is_stored(operation) and self._begun is None
+        parts[OBJECTS_KEY] = read_part(self.release.secret, OBJECTS_KEY) if is_stored else _pack_records(desired)
+        status = await self._add_revisions(parts, operation)
+        history = tuple(self._without_lost(entry, parts) for entry in self.history)
+        await self._write(parts, await self._build_record(operation, status, history))
+        if old is None and self.status.target:
+            text = f"The Secret {self._name} was missing, damaged or outdated, and was written again"
             self._ports.kube.record_event(component.raw, COMPONENT.kind, True, "ReleaseLost", text)
-        self._release, self.status = Release(secret, read_record(secret), self._desired.private), status
+        self.status, self.history = status, history
 
-    async def _pack_hooks(self, hooks_digest: str) -> dict[str, bytes]:
-        """Returns the part with these hooks: the new one, or else the one that is stored."""
-        secret, sealed_key = self._release.secret, SEALED_HOOKS_PREFIX + hooks_digest
-        if self._hooks is None or digest_of(self._hooks) != hooks_digest:
-            stored = {hooks_digest: read_by_digest(secret, hooks_digest), sealed_key: read_part(secret, sealed_key)}
-            return {key: part for key, part in stored.items() if part}
-        # Hooks that are already stored without encryption are not worth a write.
-        if self._desired.has_foreign_secrets and not read_by_digest(secret, hooks_digest):
-            return {sealed_key: await self._ports.releases.seal(self._component, self._hooks)}
-        return {hooks_digest: self._hooks}
+    async def _write(self, parts: dict[str, bytes], record: ReleaseRecord) -> None:
+        """Neither the signature nor an operation that the status has by now is worth a write of its own."""
+        component, store, old = self._component, self._ports.releases, self.release.record
+        stored = {key: read_part(self.release.secret, key) for key in (self.release.secret or {}).get("data") or ()}
+        contents = {key: part for key, part in stored.items() if key not in (RECORD_KEY, SIGNATURE_KEY)}
+        if old and contents == parts and old.model_copy(update={"begun": None}) == record:
+            return
+        parts[RECORD_KEY] = record.pack()
+        if signature := await store.sign(component, parts):
+            parts[SIGNATURE_KEY] = signature
+        secret = await store.write(component, self.release, parts)
+        self.release = Release(secret, read_record(secret), self._desired.private)
+        self.is_recoverable = bool(signature and record.begun)
 
-    async def _pack_record(self, operation: Operation) -> bytes:
-        component, desired, old = self._component, self._desired, self._release.record
-        cluster = await self._ports.kube.cluster_id()
+    async def _build_record(
+        self, operation: Operation, status: StoredRelease, history: Sequence[Revision]
+    ) -> ReleaseRecord:
+        component, desired, old = self._component, self._desired, self.release.record
         lasting = _lasting_operation(operation)
         # Many revisions change nothing that is rendered, and are not worth a write.
         is_same = old is not None and (old.uid, old.operation) == (component.uid, lasting)
-        # Learning this about an operation that is already stored is not worth a write either.
-        is_unknown = operation.rollback or desired.is_held or (old and is_same and old.looks_up_secrets is None)
-        looks_up_secrets = None if is_unknown else looks_up_own_secret(desired.rendered, component)
-        history = {entry.revision: entry.secret for entry in valid_entries(component.status.history) if entry.secret}
-        record = ReleaseRecord(
+        return ReleaseRecord(
             uid=component.uid,
-            cluster=cluster,
+            cluster=await self._ports.kube.cluster_id(),
             former_cluster=component.former_cluster,
             revision=old.revision if old and is_same else max(component.status.revision or 1, operation.revision),
             created=component.created,
             service=component.status.releaseService,
             fingerprint=desired.seed_fingerprint or component.status.keyFingerprint,
             operation=lasting,
-            withholds_notes=bool(desired.rendered.notes) and not may_store_notes(component, desired),
-            looks_up_secrets=looks_up_secrets,
-            history=old.history if old and is_same else history,
+            withholds_notes=bool(desired.rendered.notes) and not desired.revision.notes,
+            looks_up_secrets=self._looks_up_secrets(operation),
+            release=status,
+            revisions=tuple(valid_entries(history)),
+            begun=self._begun,
         )
-        return record.pack()
+
+    def _looks_up_secrets(self, operation: Operation) -> bool | None:
+        """Only a render knows that. Learning it about an operation that is already stored is not worth a write."""
+        old = self.release.record
+        if operation.rollback:
+            return None
+        if old and old.operation.revision == operation.revision and self._desired.is_held:
+            return old.looks_up_secrets
+        is_unknown = old and old.looks_up_secrets is None and old.operation == _lasting_operation(operation)
+        return (
+            None
+            if is_unknown or self._desired.is_held
+            else looks_up_own_secret(self._desired.rendered, self._component)
+        )
 
     async def _pack_private(self) -> dict[str, bytes]:
-        desired, release = self._desired, self._release
+        desired, release = self._desired, self.release
         if desired.private == PrivateState():
             return {}
         stored = {key: part for key in (VALUES_KEY, SEALED_KEY) if (part := read_part(release.secret, key))}
@@ -168,42 +175,83 @@ class ReleaseWriter:
         sealed = {SEALED_KEY: await self._ports.releases.seal(self._component, packed)}
         return sealed | ({VALUES_KEY: packed} if desired.stays_in_namespace else {})
 
-    async def _add_manifests(self, parts: dict[str, bytes], operation: Operation) -> StoredRelease:
-        """Adds the manifests as far as they fit, first those of the running version. Returns their digests."""
-        secret, before, last = self._release.secret, self.status, self._component.status.operation
-        render = _identify(self._desired.objects.values(), self._desired.stays_in_namespace)
-        is_same = before.render == render and self._release.record is not None
-        target = read_by_digest(secret, before.target) if is_same else None
-        if target is None and not (is_same and before.target is None):  # otherwise it was too large last time
-            target = await self._pack_manifests()
-        parts[OBJECTS_KEY] = read_part(secret, OBJECTS_KEY) if is_same else _pack_records(self._desired)
-        begins = last is not None and last.stage is OperationStage.DONE and before == self._component.status.release
-        # With new objects, the status has the new operation one pass before its release is stored.
-        running = before.target if begins or not (before.applied or is_same) else before.applied
-        applied = None if operation.stage is OperationStage.DONE else read_by_digest(secret, running)
-        stored = []
-        for part in (applied, target):
-            fits = part is not None and _size(parts | {digest_of(part): part}) <= MAX_SECRET_BYTES
-            parts |= {digest_of(part): part} if part and fits else {}
-            stored.append(digest_of(part) if part and fits else None)
-        # Next to the running version there may be no room yet. The manifests are then packed again at the end.
-        is_final = stored[1] is not None or stored[0] is None
+    async def _add_revisions(self, parts: dict[str, bytes], operation: Operation) -> StoredRelease:
+        """Adds the revisions as far as they fit, the running one first. Returns their digests."""
+        if self._is_stored(operation):
+            target, hooks = (_add_part(parts, self._read(digest)) for digest in (self.status.target, self.status.hooks))
+        else:
+            revision = (await self._desired.prepare_stored()).with_hooks(self._desired.kept_hooks)
+            target, hooks = _add_part(parts, await self._pack_revision(revision._replace(operation=None))), None
+            if target is None and self._needs_hooks(operation):
+                check_hook_size(revision.parts.hooks)
+                only_hooks = StoredRevision(revision.parts.hooks, (), revision.namespace)
+                hooks = _add_part(parts, await self._pack_revision(only_hooks))
+        applied = _add_part(parts, self._read(self._find_applied(operation)))
+        in_history = (entry.digest for entry in reversed(self.history) if entry.secret == self._name)
+        # If the reply is lost, the status still points at the revision before this one.
+        for other in (*in_history, self._before.target, self._before.hooks):
+            _add_part(parts, self._read(other))
         problem = f"The manifests take more than {MAX_SECRET_BYTES >> 10} KiB when compressed, {_NO_REPAIR}"
         return StoredRelease(
-            render=render if is_final else None,
-            applied=stored[0],
-            target=stored[1],
-            problem=problem if is_final and stored[1] is None else None,
+            revision=operation.revision,
+            render=self._render,
+            target=target,
+            applied=applied,
+            hooks=hooks,
+            problem=None if target else problem,
         )
 
-    async def _pack_manifests(self) -> bytes:
-        component, rendered = self._component, self._desired.rendered
-        objects = split_hooks(rendered.objects, chart=rendered.crds is not None).objects
-        manifests = (await self._desired.prepare_stored())._replace(objects=objects)
-        packed = await asyncio.to_thread(pack_manifests, manifests, component.redactor)
-        if self._desired.stays_in_namespace and not self._desired.has_foreign_secrets:
+    @cached_property
+    def _render(self) -> str:
+        """Identifies the manifests. That costs little, because most objects have a digest of their own."""
+        desired = self._desired
+        if desired.is_held and self._before.render and self._before.revision == desired.operation.revision:
+            return self._before.render
+        hooks = desired.kept_hooks or desired.revision.parts.hooks
+        return short_digest(sorted(map(_identify, desired.objects.values())), hooks, desired.stays_in_namespace)
+
+    def _is_stored(self, operation: Operation) -> bool:
+        """Says whether the Secret has this revision already, or has been found too small for it."""
+        status = self.status
+        is_same = (status.revision, status.render) == (operation.revision, self._render)
+        is_intact = all(map(self._read, filter(None, (status.target, status.hooks))))
+        return is_same and is_intact and self.release.record is not None
+
+    def _find_applied(self, operation: Operation) -> str | None:
+        """Returns the digest of the revision that finished last, while this operation is unfinished."""
+        before, last = self._before, self._component.status.operation
+        if operation.stage is OperationStage.DONE or last is None:
+            return None
+        is_other = (before.revision, before.render) != (operation.revision, self._render)
+        return (
+            before.target if last.stage is OperationStage.DONE or (is_other and not before.applied) else before.applied
+        )
+
+    def _without_lost(self, entry: Revision, parts: Mapping[str, bytes]) -> Revision:
+        if entry.secret != self._name or entry.digest in parts:
+            return entry
+        message = f"the Secret {self._name} was lost, or has no room for it"
+        return entry.model_copy(update={"secret": None, "digest": None, "message": message})
+
+    def _read(self, digest: str | None) -> bytes | None:
+        return read_by_digest(self.release.secret, digest)
+
+    async def _pack_revision(self, revision: StoredRevision) -> bytes:
+        packed = await asyncio.to_thread(pack_revision, revision, self._component.redactor)
+        if self._desired.stays_in_namespace and not self._desired.revision.has_foreign_secrets:
             return packed
-        return SEALED_PREFIX + await self._ports.releases.seal(component, packed)
+        return SEALED_PREFIX + await self._ports.releases.seal(self._component, packed)
+
+
+def _add_part(parts: dict[str, bytes], part: bytes | None) -> str | None:
+    """Adds the part under its digest if there is room for it, and returns that digest."""
+    if part is None:
+        return None
+    name = digest_of(part)
+    if sum(map(len, (parts | {name: part}).values())) > MAX_SECRET_BYTES:
+        return None
+    parts[name] = part
+    return name
 
 
 def _lasting_operation(operation: Operation) -> Operation:
@@ -217,14 +265,9 @@ def _lasting_operation(operation: Operation) -> Operation:
     return operation.model_copy(update=forgotten | progress | {"rollback": rollback})
 
 
-def _identify(dependents: Iterable[Dependent], stays_in_namespace: bool) -> str:
-    """Returns a digest of the manifests. It costs little, because most objects have a digest of their own."""
-
-    def content(obj: Dependent) -> str:
-        follows_manifest = obj.reconcile is ReconcilePolicy.ON_OBJECT_CHANGE and not obj.stands_for
-        return obj.digest if follows_manifest else digest(obj.body)
-
-    return short_digest(sorted(map(content, dependents)), stays_in_namespace)
+def _identify(obj: Dependent) -> str:
+    follows_manifest = obj.reconcile is ReconcilePolicy.ON_OBJECT_CHANGE and not obj.stands_for
+    return obj.digest if follows_manifest else digest(obj.body)
 
 
 def _pack_records(desired: Desired) -> bytes:
@@ -235,7 +278,3 @@ def _pack_records(desired: Desired) -> bytes:
         changes = {"phase": Phase.COMPLETED} if runs_once else {"digest": "", "phase": Phase.READY}
         records.append(build_record(obj).model_copy(update=changes).model_dump(mode="json", exclude_defaults=True))
     return pack_json(records)
-
-
-def _size(parts: dict[str, bytes]) -> int:
-    return sum(map(len, parts.values()))

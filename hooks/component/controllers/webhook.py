@@ -55,7 +55,7 @@ async def _run_pass(
 ) -> Reply:
     """Runs the pass, and keeps the Leases and labels up to date that start the next one."""
     leases = LeaseStore(component, ports.client)
-    if warning := await ports.cascade.ensure_orphan_markers(component, leases):
+    if warning := await ports.cascade.ensure_lease(component, leases):
         ports.kube.record_event(component.raw, COMPONENT.kind, True, "NoLease", warning)
     ports.sources.throttles.restore(component.namespace, component.status.sourceWait)
     watch = DependencyWatch(component, ports)
@@ -70,6 +70,10 @@ async def _run_pass(
     outcome = _to_outcome(call.parent, result, recorder, backoff)
     if isinstance(outcome, RetryLater):
         return outcome
+    after = component.with_inventory(outcome.inventory_of(component))
+    await ports.cascade.ensure_marker_entry(
+        after.with_operation(outcome.changes.operation or component.status.operation)
+    )
     outcome = with_advice_for_root(outcome, component)
     polls = [RETRY_DELAY] if watch.must_poll else []
     if not await ensure_watch_leases(outcome, leases, ports):

@@ -5,6 +5,7 @@ from typing import Any
 from hooks.common.kube_types.objects import Raw
 from hooks.component.manifests import samples
 from hooks.component.model.blueprint import BlueprintSpec, BlueprintStatus, BlueprintVersionSpec
+from hooks.component.model.conversion.gate import GatedRelease
 from hooks.component.model.names import GROUP, VERSION
 from hooks.component.model.spec import SELECTABLE_NAMES, SELECTABLE_NAMESPACES, ComponentSpec
 from hooks.component.model.status import ComponentStatus
@@ -69,5 +70,7 @@ def _component_status() -> Schema:
     """
     schema = strip_keyword(structural_schema(ComponentStatus), "default")
     fields = schema["properties"]
+    gate, converted = fields["gate"]["properties"], strip_keyword(structural_schema(GatedRelease), "default")
+    gate["running"] = gate["waiting"]["properties"]["release"] = converted
     fields = fields | {name: strip_keyword(fields[name], "enum") for name in ("inventory", "operation", "gate")}
     return {**schema, "properties": fields, "default": {"observedGeneration": -1}}

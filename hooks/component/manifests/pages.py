@@ -57,6 +57,7 @@ _PARTS_FOR_USERS = {
     "operation": ("type", "stage", "revision", "startedAt", "retries"),
     "history": ("revision", "readyAt", "sourceRevision", "chart", "changes", "objects", "secret", "message"),
     "inventory": ("group", "version", "kind", "namespace", "name", "phase", "status", "lastAppliedAt", "keptFor"),
+    "release": ("render", "target", "applied", "problem", "repaired"),
     "gate": ("rules", "waitsFor", "waiting", "loosening"),
     "conditions": (),
     "details": (),

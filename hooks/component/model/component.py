@@ -35,6 +35,8 @@ from hooks.component.model.windows import window_faults
 MAX_REQUEST_LENGTH = 256
 """This much of an annotation that requests something is repeated in the status."""
 DEFAULT_REQUEUE = timedelta(minutes=10)
+DEFAULT_HISTORY = 2
+"""The running revision and the one before it. Nobody can turn a history on when the rollback is already needed."""
 MIN_INTERVAL = timedelta(seconds=1)
 """Shorter intervals would let one Component keep the operator busy."""
 
@@ -61,7 +63,7 @@ class Component(NamedTuple):
     def with_inventory(self, inventory: tuple[Item, ...]) -> Component:
         return self._replace(status=self.status.model_copy(update={"inventory": inventory}))
 
-    def with_operation(self, operation: Operation) -> Component:
+    def with_operation(self, operation: Operation | None) -> Component:
         return self._replace(status=self.status.model_copy(update={"operation": operation}))
 
     @property
@@ -189,9 +191,14 @@ def confirms_pruning(raw: Raw, default: str) -> bool:
     return effective_prune_policy(raw, default) not in (None, PrunePolicy.AUTOMATIC)
 
 
+def history_size(raw: Raw) -> int:
+    """Returns how many revisions the history has, including the running one, even if the spec is invalid."""
+    size = dig(expand_profile(raw.get("spec")), "rollback", "history")
+    return size if isinstance(size, int) else DEFAULT_HISTORY
+
+
 def keeps_history(raw: Raw) -> bool:
-    """Says whether the spec asks for a history, even if its other fields are invalid."""
-    return bool(dig(expand_profile(raw.get("spec")), "rollback", "history"))
+    return history_size(raw) > 0
 
 
 def waits_for_readiness(raw: Raw) -> bool:

@@ -29,11 +29,11 @@ def find_consents(component: Component) -> tuple[frozenset[str], ConfirmedData |
 def _approved_tokens(component: Component) -> tuple[str, ...]:
     """The approval of a release counts for the operation of that release, while it has something left to delete."""
     gate, operation = component.status.gate, component.status.operation
-    if not (gate and gate.consent and gate.running and operation) or operation.rollback or component.deleting:
+    if not (gate and gate.consent and gate.passed and operation) or operation.rollback or component.deleting:
         return ()
     named = {Identity.parse(token).key for token in gate.consent}
     has_data = any(item.key._replace(group="") in named for item in component.status.inventory)
-    return gate.consent if has_data and gate.running.operation.revision == operation.revision else ()
+    return gate.consent if has_data and gate.passed.revision == operation.revision else ()
 
 
 class Confirmation(NamedTuple):

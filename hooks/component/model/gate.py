@@ -6,6 +6,7 @@ from hooks.common.kube_types.confirmed_data import is_entry, is_list
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.tool_keys import ARGO_MANAGERS, FLUX_KEPT_MANAGER, KEPT_MANAGER, SERVER_MANAGERS
 from hooks.component.model.advisor import split_tokens
+from hooks.component.model.conversion.gate import convert_gate
 from hooks.component.model.names import APPROVE, SAP_OPERATOR_NAME
 from hooks.component.model.status import WaitingRelease
 
@@ -61,7 +62,7 @@ def _is_annotation_by_hand(entry: Raw) -> bool:
 
 def waiting_release(component: Raw) -> WaitingRelease | None:
     """Returns the release that is held back, if it is that of the inputs which the Component has read last."""
-    waiting = dig(component, "status", "gate", "waiting")
+    waiting = dig(convert_gate(component), "status", "gate", "waiting")
     if not waiting or waiting.get("processingDigest") != dig(component, "status", "processingDigest"):
         return None
     return WaitingRelease.model_validate(waiting)

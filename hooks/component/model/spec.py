@@ -276,7 +276,7 @@ class RollbackSpec(ApiModel):
     """Keeps the last revisions that were ready, and goes back to one if an upgrade fails."""
 
     history: Annotated[int, Field(ge=0, le=10)]
-    """Number of revisions to keep, each in a Secret. With 0, there is no history and no rollback."""
+    """Number of revisions to keep, including the running one. With 0, there is no history and no rollback."""
     retries: Annotated[int, Field(ge=0, le=100)] = 0
     """How often the operator retries a failed upgrade before it rolls back. Default: 0."""
     automatic: bool = True

@@ -11,6 +11,7 @@ from pydantic import Field
 
 from hooks.common.advice.details import Details, StoredObject
 from hooks.common.kube_types.keys import Key
+from hooks.component.model.digest import short_digest
 from hooks.component.model.helm import TEST
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy
 from hooks.component.model.spec import ApiModel, ReleaseRules, TypeSelector
@@ -200,7 +201,7 @@ class Item(ApiModel):
     due: bool = False
     """The reconcile-at annotation changed or a rollback ended, and the object has not been reapplied yet."""
     adopted: bool = False
-    """The object existed before the Component adopted it. Without spec.rollback, only for Namespaces, hooks and handovers."""  # noqa: E501 - one text, shown whole by kubectl explain
+    """The object existed before the Component adopted it. Without a history, only for Namespaces, hooks and handovers."""  # noqa: E501 - one text, shown whole by kubectl explain
     since: datetime | None = None
     """When the object stopped being needed."""
     settled: bool = False
@@ -227,7 +228,7 @@ class Item(ApiModel):
     readyWith: str | None = None
     """Unless the phase is Ready: short digest of the last manifest with which the object was ready."""
     wasUnready: bool = False
-    """With spec.rollback: the object was already not ready before an upgrade wrote anything."""
+    """With a history: the object was already not ready before an upgrade wrote anything."""
     failedBefore: bool = False
     """The object had failed its health check before the last change was written, and may still recover."""
     carried: CarriedFields | None = None
@@ -329,17 +330,28 @@ class Takeover(ApiModel):
     """Templates get the integer of a targetPath as an integer, as from Flux."""
 
 
-class Revision(ApiModel):
-    """A revision that was ready."""
+class RevisionPointer(ApiModel):
+    """Says where a revision is stored. The operator applies it only if it has this digest."""
 
     revision: int
     """Value of status.revision when the installation or upgrade began."""
+    secret: str | None = None
+    """Secret with the manifests, if they could be stored."""
+    digest: str | None = None
+    """Digest of the revision in that Secret."""
+    message: str | None = None
+    """Why the manifests could not be stored."""
+    sourceRevision: str | None = None
+    """Source revision."""
+
+
+class Revision(RevisionPointer):
+    """A revision that was ready."""
+
     sameAs: tuple[int, ...] = ()
     """The revisions directly before this revision that had the same objects. They share this entry."""
     readyAt: datetime | None = None
     """When these objects first became ready."""
-    sourceRevision: str | None = None
-    """Source revision."""
     chart: str | None = None
     """Name and version of the chart."""
     changes: str | None = None
@@ -350,14 +362,8 @@ class Revision(ApiModel):
     """Short digest of the objects' digests."""
     content: str | None = None
     """Short digest of the rendered objects, without the Helm hooks."""
-    secret: str | None = None
-    """Secret with the manifests, if they could be stored."""
-    digest: str | None = None
-    """Digest of that Secret's content."""
-    message: str | None = None
-    """Why the manifests could not be stored."""
     encrypted: bool | None = None
-    """True if the manifests are encrypted with the operator's key, because they have Secrets of other Namespaces."""
+    """True if the manifests are encrypted with the operator's key, because they concern other Namespaces."""
 
 
 class Rollback(ApiModel):
@@ -397,8 +403,13 @@ class OperationResult(ApiModel):
     hooks: str
     """Short digest of the Helm hooks."""
 
+    @property
+    def manifests(self) -> str:
+        """Identifies the objects together with the Helm hooks."""
+        return short_digest(self.objects, self.hooks)
+
     def has_manifests_of(self, other: OperationResult | None) -> bool:
-        return other is not None and (self.objects, self.hooks) == (other.objects, other.hooks)
+        return other is not None and self.manifests == other.manifests
 
 
 class ConvertedOperation(ApiModel):
@@ -411,7 +422,7 @@ class ConvertedOperation(ApiModel):
     ignoresArgoHooks: bool = False
     """Helm hooks do not get the phases of Argo CD, even with spec.argoOrder."""
     defersRelease: bool = False
-    """The Secret with the release is written only when the objects are next applied."""
+    """A rollback does not list the objects that the source has removed."""
     gated: bool = False
     """Nothing new is pruned or taken over until all objects are ready. Open questions remain open."""
 
@@ -441,7 +452,7 @@ class Operation(ApiModel):
     processingDigest: str | None = None
     """Last version of the Component known to belong to this operation."""
     storedHooks: str | None = None
-    """Digest of the hook manifests in the stored release."""
+    """Only read, to convert the Helm hooks that an earlier version of the operator has stored separately."""
     deleteHooksIn: tuple[str, ...] = ()
     """Namespaces of the chart's delete hooks; an empty string for cluster-scoped hooks."""
     takeover: Takeover | None = None
@@ -487,44 +498,40 @@ class Operation(ApiModel):
 
 
 class StoredRelease(ApiModel):
-    """The manifests in the Secret component-release-NAME. The operator applies them only if they have these digests."""
+    """The revisions in the Secret component-release-NAME. The operator applies them only if they have these digests."""
 
+    revision: int | None = None
+    """The revision of the operation to which status.release.target belongs."""
     render: str | None = None
-    """Short digest of the rendered objects. It describes the same manifests as status.release.target."""
+    """Short digest of the rendered objects and Helm hooks. It describes the same manifests as status.release.target."""
     target: str | None = None
     """Digest of the manifests that are being applied, or were applied last."""
     applied: str | None = None
     """During an upgrade: digest of the manifests of the last finished operation."""
+    hooks: str | None = None
+    """If the manifests are too large: digest of the Helm hooks that must run later."""
     problem: str | None = None
     """Why the manifests are not stored."""
     repaired: tuple[str, ...] = ()
     """The objects that the operator most recently re-created from these manifests while an upgrade could not start."""
 
 
-class GatedRelease(ApiModel):
-    """A rendered release that waits at the gate, or has passed it."""
+class GatedRevision(RevisionPointer):
+    """A revision that has reached the gate."""
 
-    operation: Operation
-    """The operation that applies it, as it begins."""
-    source: Artifact | None = None
-    """The version of the source."""
     inputs: str = ""
     """Short digest of the approved templates and values, except Secrets and lookups. Only these may rotate a Secret."""
+
+
+class PassedRevision(GatedRevision):
+    """A revision that has passed the gate."""
+
+    manifests: str
+    """Short digest of its objects and Helm hooks."""
+    sourceDigest: str | None = None
+    """Digest of the source."""
     inputSecrets: dict[str, str] | None = None
     """Short digest of each Secret of valuesFrom, substituteFrom and lookups, by its Namespace and name."""
-    chart: str | None = None
-    """Name and version of the chart."""
-    secret: str | None = None
-    """Secret with the manifests, if they could be stored."""
-    digest: str | None = None
-    """Digest of that Secret's content."""
-    message: str | None = None
-    """Why the manifests could not be stored."""
-
-    @property
-    def as_revision(self) -> Revision:
-        """The entry by which the store of the history reads the manifests."""
-        return Revision(revision=self.operation.revision, secret=self.secret, digest=self.digest, message=self.message)
 
 
 class WaitingRelease(ApiModel):
@@ -532,8 +539,8 @@ class WaitingRelease(ApiModel):
 
     processingDigest: str
     """Version of the Component that asks for it."""
-    release: GatedRelease | None = None
-    """Not set if the source cannot be rendered before another Component has released."""
+    next: GatedRevision | None = None
+    """Its revision. Not set if the source cannot be rendered before another Component has released."""
     token: str | None = None
     """The value of the approve annotation that approves exactly this release."""
     needsApproval: bool = False
@@ -563,12 +570,14 @@ class Gate(ApiModel):
     """The release that is held back."""
     loosening: str | None = None
     """The value of the approve annotation that lets the looser rules of spec.release take effect."""
-    running: GatedRelease | None = None
-    """The last release that has passed."""
+    passed: PassedRevision | None = None
+    """The revision of the last release that has passed."""
     consent: tuple[str, ...] = ()
     """The data that the approval of that release allows to delete."""
     earlier: tuple[str, ...] = ()
     """Short digests of the values and files of the last releases, to which a parent's rollback may return."""
+    convertedRevision: int | None = None
+    """The revision that waited during an upgrade of the operator. It keeps the earlier rules, and so its approval."""
 
 
 class RequestedTests(ApiModel):
@@ -716,11 +725,11 @@ class ComponentStatus(ApiModel):
     operation: Operation | None = None
     """The last installation, upgrade, rollback or deletion."""
     release: StoredRelease | None = None
-    """Identifies the stored manifests that the operator uses to repair the running version."""
+    """Identifies the stored manifests of the running revision."""
     gate: Gate | None = None
     """Set if spec.release holds releases back, or if the Component waits for the release of another one."""
     history: tuple[Revision, ...] = ()
-    """The revisions that became ready, if spec.rollback is set. The most recently used revision is last."""
+    """The last revisions that became ready. The most recently used revision is last."""
     rollbackRequest: str | None = None
     """Last handled value of the rollback annotation."""
     tests: RequestedTests | None = None

@@ -7,31 +7,31 @@ release, because the commit may have removed the very input. A text that no know
 from collections.abc import Iterator, Sequence
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.controllers.stores.releases import Release, ReleaseStore
+from hooks.component.controllers.stores.releases import Release, ReleaseStore, point_at
 from hooks.component.model.component import Component
 from hooks.component.model.diff import HiddenFields
 from hooks.component.model.field_paths import differences
 from hooks.component.model.secret_fields import SecretFields, find_unknown_texts, object_id
 from hooks.component.planning.changes import ObjectChange
 from hooks.component.sources.secrets import SECRET, referenced_objects
-from hooks.component.stored.manifests import StoredManifests
+from hooks.component.stored.revision import StoredRevision
 
 _MIN_COPY_LENGTH = 8
 _NO_DECOY = "all values are hidden, because it cannot be rendered without its secret inputs"
 
 
-async def read_versions(live: Component, store: ReleaseStore) -> list[StoredManifests]:
+async def read_versions(live: Component, store: ReleaseStore) -> list[StoredRevision]:
     """Returns the versions that the live objects can have, as far as the user can read them."""
     stored = live.status.release
     if stored is None:
         return []
     release = Release(await store.get_secret(live))
-    found = [await store.read_manifests(live, release, digest) for digest in (stored.target, stored.applied)]
+    found = [await store.find(live, release, point_at(live, digest)) for digest in (stored.target, stored.applied)]
     return list(filter(None, found))
 
 
 def hide_secret_fields(
-    changes: Sequence[ObjectChange], live: Component, stored: Sequence[StoredManifests], new: StoredManifests | None
+    changes: Sequence[ObjectChange], live: Component, stored: Sequence[StoredRevision], new: StoredRevision | None
 ) -> list[ObjectChange]:
     """`stored` are the versions in the release of the `live` Component."""
     versions = [*stored, *filter(None, [new])]
@@ -41,7 +41,7 @@ def hide_secret_fields(
     return [_with_hidden(change, stored, new) for change in changes]
 
 
-def find_secret_texts(new: StoredManifests) -> Iterator[str]:
+def find_secret_texts(new: StoredRevision) -> Iterator[str]:
     """Yields the secret one-line values, so that they are hidden where a message or another object repeats them."""
     for obj in new.objects:
         fields = (new.secret_fields or {}).get(object_id(obj))
@@ -51,7 +51,7 @@ def find_secret_texts(new: StoredManifests) -> Iterator[str]:
                 yield value
 
 
-def _has_secret_inputs(version: StoredManifests) -> bool:
+def _has_secret_inputs(version: StoredRevision) -> bool:
     """If only the secret fields are unknown, a decoy render was needed and took too long."""
     if version.secret_fields is None:
         return version.passwords is not None
@@ -63,7 +63,7 @@ def _names_secret_inputs(component: Component) -> bool:
     return bool(component.status.keyFingerprint) or any(kind == SECRET.kind for kind, _ in references)
 
 
-def _with_hidden(change: ObjectChange, stored: Sequence[StoredManifests], new: StoredManifests | None) -> ObjectChange:
+def _with_hidden(change: ObjectChange, stored: Sequence[StoredRevision], new: StoredRevision | None) -> ObjectChange:
     if not change.after:
         return change
     if new is None or new.secret_fields is None:
@@ -78,7 +78,7 @@ def _with_hidden(change: ObjectChange, stored: Sequence[StoredManifests], new: S
     return change._replace(hidden=HiddenFields(old_fields, new_fields), remarks=remarks)
 
 
-def _find_old_fields(live: Raw, stored: Sequence[StoredManifests]) -> Iterator[tuple[int, SecretFields]]:
+def _find_old_fields(live: Raw, stored: Sequence[StoredRevision]) -> Iterator[tuple[int, SecretFields]]:
     """Yields the secret fields by each stored manifest of the object, after the number of texts that it lacks."""
     name = object_id(live)
     for version in stored:

@@ -17,7 +17,7 @@ from hooks.common.times import format_time
 from hooks.component.clusters.target import check_service_account
 from hooks.component.controllers.desired.completeness import refuse_unread_files
 from hooks.component.controllers.desired.damaged_text import refuse_damaged_text, refuse_skipped_files
-from hooks.component.controllers.desired.rendering import build_job, wants_tests
+from hooks.component.controllers.desired.job import build_job, wants_tests
 from hooks.component.engine.decide.order import is_within_waves
 from hooks.component.engine.decide.release.operation import next_operation
 from hooks.component.engine.read.dependent import Dependent
@@ -29,7 +29,7 @@ from hooks.component.engine.report.outcome import Attempt
 from hooks.component.engine.report.status import attempt_fields
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.blueprint import BlueprintSpec
-from hooks.component.model.component import Component, read_component
+from hooks.component.model.component import Component, keeps_history, read_component
 from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.digest import component_digest
 from hooks.component.model.faults import Fault, FaultCause, FaultError, invalid, refused
@@ -60,7 +60,7 @@ from hooks.component.sources.http import check_repository
 from hooks.component.sources.secrets import ReferencedData, check_provider, read_secrets
 from hooks.component.sources.source import source_status
 from hooks.component.sources.unpacker import Unpacker
-from hooks.component.stored.release import pack_hooks
+from hooks.component.stored.release import check_hook_size
 
 _OFFLINE_SOURCE = source_status(Artifact(url="offline", digest="offline", revision="offline"))
 
@@ -133,7 +133,7 @@ class OfflineComponent(NamedTuple):
             if fault := self._check_objects(result, dependents, hooks, defaults):
                 return fault
             if any(map(hooks.get, DELETE_EVENTS)):  # then a Secret must have room for the hooks
-                pack_hooks([hook.body for hook in _by_key(hooks).values()])
+                check_hook_size([hook.body for hook in _by_key(hooks).values()])
         except FaultError as error:
             return error.fault
         advice = "is unknown, and is assumed to be namespaced: add its CRD with -f"
@@ -151,7 +151,7 @@ class OfflineComponent(NamedTuple):
 
     def _later_events(self) -> list[str]:
         events = ["pre-upgrade", "post-upgrade"]
-        if self.spec.rollback is not None:
+        if keeps_history(self.component):
             events += sorted(ROLLBACK_EVENTS)
         if wants_tests(self.component):
             events.append(TEST)
@@ -216,8 +216,8 @@ async def load_offline(manifests: Sequence[Manifest], files: Files | None, facts
     if not isinstance(secrets, ReferencedData):
         absent = secrets.cause is FaultCause.MISSING
         raise BadInput(secrets.text + " (this command reads Secrets only from -f)" * absent)
-    attempt = Attempt(component_digest(raw, secrets.digests), _OFFLINE_SOURCE)
-    raw["status"] = attempt_fields({"revision": facts.revision - 1}, attempt, facts.now)
+    attempt = Attempt(component_digest(raw, secrets.digests), _OFFLINE_SOURCE, facts.now)
+    raw["status"] = attempt_fields({"revision": facts.revision - 1}, attempt)
     if facts.revision > 1:
         raw["status"]["operation"] = {"type": "Install", "stage": "Done", "revision": 1}
     source = await _blueprint_files(spec, namespace, cluster) if files is None else files

@@ -27,7 +27,7 @@ from hooks.component.controllers.ports import PassSteps, Ports
 from hooks.component.controllers.search import ComponentSearch
 from hooks.component.controllers.stores.cascade import CascadeDetector
 from hooks.component.controllers.stores.random_key import RandomKey
-from hooks.component.controllers.stores.releases import ReleaseStore
+from hooks.component.controllers.stores.revision_secrets import RevisionSecrets
 from hooks.component.controllers.wake_labels import LabelWriter
 from hooks.component.engine.observe.kinds import read_kinds
 from hooks.component.engine.read.manifest import Manifest
@@ -46,13 +46,12 @@ from hooks.component.planning.ports import (
     GraphCache,
     NoPlanError,
     OperatorObjects,
-    PlannedHistory,
     PlannedKube,
+    PlannedReleases,
     PlannedSteps,
     RefusedError,
     ReleaseSecrets,
     needed_for_plan,
-    skip_storing_revision,
 )
 from hooks.component.planning.remote_charts import DownloadChart
 from hooks.component.planning.schedule import ProgressCallback, Schedule
@@ -62,7 +61,7 @@ from hooks.component.render.pool import WorkerPool
 from hooks.component.render.renderer import Renderer
 from hooks.component.settings import Settings
 from hooks.component.sources.resolve import SourceResolver
-from hooks.component.stored.manifests import StoredManifests
+from hooks.component.stored.revision import StoredRevision
 from hooks.kube import KubeClient
 from hooks.kube.interface import ClusterClient
 from hooks.kube.own_kinds import OwnKinds
@@ -106,10 +105,11 @@ class ComponentPlanner:
         steps = PlannedSteps(client, clusters, sources, self._sources, Renderer(workers))
         unrecorded = ShadowCluster(client.real, ShadowState(), self.redactor)
         wrapped = steps.resolve_cluster, steps.resolve_source, steps.render
+        secrets, key = ReleaseSecrets(client), RandomKey(client, settings.namespace)
         self._ports = Ports(
             client=client,
             kube=self._kube,
-            steps=PassSteps(self._read_dependencies, *wrapped, skip_storing_revision, new_listener=lambda *_: None),
+            steps=PassSteps(self._read_dependencies, *wrapped, new_listener=lambda *_: None),
             sources=sources,
             clusters=clusters,
             search=search,
@@ -118,8 +118,8 @@ class ComponentPlanner:
             options=lambda: managing,
             has_random_key=lambda: not self._client.has_fake_key,
             cascade=CascadeDetector(self._client),
-            releases=ReleaseStore(ReleaseSecrets(client), RandomKey(client, settings.namespace)),
-            history=PlannedHistory(client, RandomKey(client, settings.namespace)),
+            releases=PlannedReleases(secrets, key, client),
+            revisions=RevisionSecrets(secrets, key),
             health=HealthChecker(workers, clock),
             absent_cache=LRUCache(1),
             lookup_cache=LRUCache(1),
@@ -183,13 +183,13 @@ class ComponentPlanner:
         self.notes += [*self._sources.notes, *self._schedule.notes]
         return [*refused, *(plan for plan in plans if all(plan.name != other.name for other in refused))]
 
-    async def plan_rollback(self, component: Component, revision: int, stored: StoredManifests) -> list[ComponentPlan]:
+    async def plan_rollback(self, component: Component, revision: int, stored: StoredRevision) -> list[ComponentPlan]:
         """Plans a rollback to the revision with these manifests. The first plan is that of `component`."""
         self._schedule.add_rollback(component.raw, revision, stored)
         return await self._run_stored(component)
 
     async def plan_release(
-        self, component: Component, stored: StoredManifests, consent: Sequence[str]
+        self, component: Component, stored: StoredRevision, consent: Sequence[str]
     ) -> list[ComponentPlan]:
         """Plans the waiting release, which has these manifests. The first plan is that of `component`."""
         self._schedule.add_release(component, stored, consent)

@@ -14,8 +14,8 @@ from hooks.common.kube_types.results import RequestFailed
 from hooks.component.clusters.target import ClusterResolver, TargetCluster
 from hooks.component.controllers.dependencies import ListGraph
 from hooks.component.controllers.ports import PrepareStored
-from hooks.component.controllers.stores.random_key import KEY_BYTES, RandomKey
-from hooks.component.controllers.stores.revisions import HistoryStore, next_secret_name
+from hooks.component.controllers.stores.random_key import KEY_BYTES
+from hooks.component.controllers.stores.releases import Release, ReleaseStore
 from hooks.component.engine.observe.kstatus import ReadinessResult, in_progress
 from hooks.component.engine.observe.readiness import ReadinessCheck
 from hooks.component.engine.read.status_hints import HintFault
@@ -29,7 +29,7 @@ from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.redaction import Redactor, is_secret
 from hooks.component.model.resources import BLUEPRINT_VERSION, COMPONENT
 from hooks.component.model.spec import ComponentSpec
-from hooks.component.model.status import Artifact, Readiness, Revision, SourceStatus
+from hooks.component.model.status import Artifact, Readiness, Revision, RevisionPointer, SourceStatus
 from hooks.component.names import KEY_SECRET
 from hooks.component.planning.remote_charts import ChartAddress, ChartDownloadError
 from hooks.component.planning.shadow import PLANNED, ShadowCluster, ShadowState
@@ -40,7 +40,7 @@ from hooks.component.render.renderer import Renderer, ResolveQuery
 from hooks.component.sources.blueprint_archive import STILL_UNPACKING
 from hooks.component.sources.resolve import SourceResolver
 from hooks.component.sources.source import ResolveResult, source_from_files
-from hooks.component.stored.manifests import StoredManifests
+from hooks.component.stored.revision import StoredRevision
 from hooks.kube.interface import ClusterClient, WriteResult
 
 CONNECT_ATTEMPTS = 3
@@ -217,19 +217,18 @@ class ReleaseSecrets(ShadowCluster):
         return None
 
 
-class PlannedHistory(HistoryStore):
-    """A revision that only the user cannot decrypt is no fault of the Component."""
+@dataclass(frozen=True)
+class PlannedReleases(ReleaseStore):
+    """A revision to roll back to that only the user cannot decrypt is no fault of the Component."""
 
-    def __init__(self, own: OperatorObjects, key: RandomKey) -> None:
-        super().__init__(ReleaseSecrets(own), key)
-        self._own = own
+    own: OperatorObjects
 
-    async def read(self, component: Component, entry: Revision) -> StoredManifests:
+    async def read(self, component: Component, release: Release, pointer: RevisionPointer) -> StoredRevision:
         try:
-            return await super().read(component, entry)
+            return await super().read(component, release, pointer)
         except FaultError:
-            if entry.encrypted and self._own.has_fake_key:
-                text = f"revision {entry.revision} is encrypted, and you may not read Secret {self._key}"
+            if isinstance(pointer, Revision) and pointer.encrypted and self.own.has_fake_key:
+                text = f"revision {pointer.revision} is encrypted, and you may not read Secret {self.key}"
                 raise NoPlanError(text) from None
             raise
 
@@ -324,7 +323,3 @@ class PlannedSteps:
             self.own.observed.uses_random |= ("seed",) in result.queries
             self.own.observed.rendered = result
         return result
-
-
-async def skip_storing_revision(component: Component, *_: object) -> tuple[str, str]:
-    return next_secret_name(component), ""

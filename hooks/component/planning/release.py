@@ -2,31 +2,30 @@
 
 from collections.abc import Sequence
 
-from hooks.component.controllers.gate.running import validate_held
+from hooks.component.controllers.desired.revision import validate_revision
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.release import roll_out
 from hooks.component.engine.report.outcome import Outcome, fault_result
 from hooks.component.model.component import Component
 from hooks.component.model.faults import FaultError
-from hooks.component.model.status import Gate, Item, State
+from hooks.component.model.status import Gate, Item, Operation, PassedRevision, State
 from hooks.component.planning.passes import RunContext
 from hooks.component.planning.rollback import ReachedRun
-from hooks.component.stored.manifests import StoredManifests
+from hooks.component.stored.revision import StoredRevision
 
 
 class ReleaseRun(ReachedRun):
     """It reads neither the source nor the Secrets of the spec. `consent` is the data that the approval lists."""
 
     def __init__(
-        self, component: Component, context: RunContext, stored: StoredManifests, consent: Sequence[str]
+        self, component: Component, context: RunContext, stored: StoredRevision, consent: Sequence[str]
     ) -> None:
         gate = component.status.gate or Gate()
-        release = gate.waiting.release if gate.waiting else None
-        assert release is not None, "the caller has read the manifests of that release"
-        passed = Gate(rules=gate.rules, running=release, consent=tuple(consent))
+        self._operation = Operation.model_validate(stored.operation)
+        revision = PassedRevision(revision=self._operation.revision, manifests="")
+        passed = Gate(rules=gate.rules, passed=revision, consent=tuple(consent))
         status = component.raw["status"] | {"gate": passed.model_dump(mode="json", exclude_defaults=True)}
         super().__init__(component.raw | {"status": status}, context, is_requested=True)
-        self._operation = release.operation
         self._stored = stored
 
     async def _apply(self, component: Component, ports: Ports) -> Outcome:
@@ -36,8 +35,8 @@ class ReleaseRun(ReachedRun):
         try:
             target = await ports.steps.resolve_cluster(component)
             release = await ports.releases.load(component)
-            desired = await validate_held(component, operation, self._stored, release, target)
-            return await roll_out(component, desired, release, target, ports)
+            desired = await validate_revision(component, operation, self._stored, release.private, target)
+            return await roll_out(component, desired._replace(is_held=True), release, target, ports)
         except FaultError as error:
             return fault_result(error.fault)
 

@@ -11,7 +11,7 @@ from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import list_first
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.inputs import load_secrets
-from hooks.component.controllers.desired.rendering import validate_stored
+from hooks.component.controllers.desired.revision import validate_revision
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.rollback.messages import describe_unusable_source
 from hooks.component.engine.report.outcome import Outcome
@@ -29,8 +29,8 @@ from hooks.component.planning.ports import NoPlanError
 from hooks.component.planning.run import OWN_LOGIN, ComponentRun
 from hooks.component.planning.suspension import resume_component
 from hooks.component.planning.user_shadow import UserShadow
-from hooks.component.stored.manifests import StoredManifests
 from hooks.component.stored.release import PrivateState
+from hooks.component.stored.revision import StoredRevision
 
 _SOURCE_NOT_READ = missing("the plan of a rollback does not read the source")
 _INVALID_CODES = (400, 422, 500)
@@ -93,7 +93,7 @@ class RollbackRun(ReachedRun):
     It reads neither the source nor the dependencies, because they decide only when the rollback ends.
     """
 
-    def __init__(self, raw: Raw, context: RunContext, revision: int, stored: StoredManifests) -> None:
+    def __init__(self, raw: Raw, context: RunContext, revision: int, stored: StoredRevision) -> None:
         requested = with_annotations(resume_component(raw), {ROLLBACK: f"{revision}@plan"})
         super().__init__(requested, context, is_requested=True)
         self._revision = revision
@@ -208,7 +208,7 @@ class RollbackRun(ReachedRun):
             return None
         try:
             with suppress(RequestFailed):
-                await validate_stored(component, operation, self._stored, PrivateState(), self._target)
+                await validate_revision(component, operation, self._stored, PrivateState(), self._target)
         except FaultError as error:
             if error.fault.cause is FaultCause.REFUSED:
                 return error.fault.message

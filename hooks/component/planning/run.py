@@ -8,6 +8,7 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.component.controllers.desired.own_objects import lookups_of
+from hooks.component.controllers.stores.releases import ReleaseStore
 from hooks.component.engine.act.deletion_preview import PreviewAccess, preview_snapshot
 from hooks.component.engine.act.forecast import RemovalForecast
 from hooks.component.engine.decide.handover.progress import is_dropped
@@ -32,7 +33,7 @@ from hooks.component.planning.shadow import ShadowCluster
 from hooks.component.planning.waiting_removals import mark_waiting_removals
 from hooks.component.render.process import RenderResult
 from hooks.component.render.text_warnings import describe_warnings
-from hooks.component.stored.manifests import StoredManifests
+from hooks.component.stored.revision import StoredRevision
 
 OWN_LOGIN = "previewed with your login (the operator may have other permissions)"
 
@@ -93,7 +94,7 @@ class ComponentRun(ComponentPasses):
         with own_deadline(context.kube, PASS_TIMEOUT):
             new = await prepare() if prepare else None
         context.own.redactor.learn_texts(find_secret_texts(new) if new else ())
-        unplanned = context.ports.releases._replace(client=ReleaseSecrets(context.own))
+        unplanned = ReleaseStore(ReleaseSecrets(context.own), context.ports.releases.key)
         return hide_secret_fields(changes, live, await read_versions(live, unplanned), new)
 
     def _report_progress(self, planned: ComponentPlan, outcome: Outcome, deletions: Mapping[Key, Deletion]) -> None:
@@ -231,7 +232,7 @@ class ComponentRun(ComponentPasses):
         same = {item.key for item in stored if planned[item.key].digest == item.digest}
         same -= {write.key for write in self.writes}
         namespace = self.raw["spec"].get("namespace") or self.name.namespace
-        manifests = StoredManifests(rendered.objects, rendered.crds, namespace)
+        manifests = StoredRevision(rendered.objects, rendered.crds, namespace)
         bodies = manifests.bodies({key[:2] for key in planned if not key.namespace})
         return {key: body for key, body in bodies.items() if key in same}
 

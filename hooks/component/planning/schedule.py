@@ -33,7 +33,7 @@ from hooks.component.planning.run import ComponentRun
 from hooks.component.planning.shadow import ShadowWrite
 from hooks.component.planning.sources import PlannedSources
 from hooks.component.sources.flux_origins import FLUX_GROUPS
-from hooks.component.stored.manifests import StoredManifests
+from hooks.component.stored.revision import StoredRevision
 
 ProgressCallback = Callable[[str, int, int], None]
 """Is called with a label, the number of newly finished items, and their total."""
@@ -97,11 +97,11 @@ class Schedule:
                 self._runs[name].begin_resuming()
         self._queue[name] = None
 
-    def add_rollback(self, raw: Raw, revision: int, stored: StoredManifests) -> None:
+    def add_rollback(self, raw: Raw, revision: int, stored: StoredRevision) -> None:
         """Plans the rollback of a Component. `stored` has the manifests of the revision."""
         self._add_stored(RollbackRun(raw, self._context, revision, stored))
 
-    def add_release(self, component: Component, stored: StoredManifests, consent: Sequence[str]) -> None:
+    def add_release(self, component: Component, stored: StoredRevision, consent: Sequence[str]) -> None:
         """Plans the release that waits at the gate of a Component, as it would run after an approval."""
         self._add_stored(ReleaseRun(component, self._context, stored, consent))
 

@@ -6,20 +6,19 @@
 | `objects` | the records of the objects, for a restore |
 | `values`, `sealed-values` | `PrivateState`. The plain copy exists only if all objects are in this Namespace |
 | `notes` | the chart's notes, compressed |
-| a digest | compressed manifests: of the running version, of the version being applied, or of the Helm hooks |
-| `sealed-` and a digest | the Helm hooks, if they may contain the Secrets of another Namespace |
+| a digest | a revision (`revision`) at which the status points |
+| `signature` | proves that the operator has written `release` and `objects` |
 
-Anybody who can write Secrets can change all of this. So manifests count only if the status has their digest, and plain
-values only for objects in the Secret's own Namespace. The history is protected likewise: such a writer can remove
-revisions from a backup, or substitute an older backup of the same Component, but cannot add other manifests.
+Anybody who can write Secrets can change all of this. So a revision counts only if the status or a signed record has its
+digest, and plain values only for objects in the Secret's own Namespace. Such a writer can remove revisions from a
+backup, or substitute an older backup of the same Component, but cannot add other manifests.
 
-The operator stores a version here before it applies any of it. The release also records which fields depend on secret
-inputs, which costs one more render for each change of such a Component.
+A revision also records which fields depend on secret inputs, which costs one more render for each change of such a
+Component.
 
 If the Secret is deleted or damaged, the operator writes it again, and records the Warning `ReleaseLost`. If it cannot
 write the Secret, for example because of a quota or its size, the Component's message says so. Neither problem causes an
-object to be pruned, or an existing password to change without a confirmation. If the operator's key is lost, the
-running revision and its hooks are stored again with a new key.
+object to be pruned, or an existing password to change without a confirmation.
 """
 
 import json
@@ -34,21 +33,29 @@ from typing import Any, NamedTuple
 from pydantic import BaseModel
 
 from hooks.common.kube_types.objects import Raw, dict_at
+from hooks.component.engine.read.location import ClusterLocation
 from hooks.component.model.faults import FaultError, invalid
 from hooks.component.model.names import SAP_OPERATOR_NAME
-from hooks.component.model.status import Item, Operation
+from hooks.component.model.status import Item, Operation, Revision, SourceStatus, StoredRelease
 from hooks.component.render.generated.calls import NO_CALLS, CallTable, plain_table, read_table
 from hooks.component.stored.own_writes import OwnWrites, read_own_writes
 
 SECRET_TYPE = f"{SAP_OPERATOR_NAME}/release"
 RECORD_KEY, OBJECTS_KEY, VALUES_KEY, SEALED_KEY = "release", "objects", "values", "sealed-values"
-NOTES_KEY = "notes"
-SEALED_HOOKS_PREFIX = "sealed-"
+NOTES_KEY, SIGNATURE_KEY = "notes", "signature"
 MAX_SECRET_BYTES = 1000 * 2**10
 MAX_HOOK_BYTES = 500 * 2**10
 MAX_UNPACKED_BYTES = 16 * 2**20
 """Limits the parts that no digest in the status covers."""
 _MAX_NAME_LENGTH = 253
+
+
+class BegunOperation(BaseModel):
+    """What the reply of the pass that has begun an operation says, in case that this reply is lost."""
+
+    operation: Operation
+    source: SourceStatus
+    location: ClusterLocation
 
 
 class ReleaseRecord(BaseModel):
@@ -70,8 +77,11 @@ class ReleaseRecord(BaseModel):
     """The chart has notes, but the Secret's readers must not see them."""
     looks_up_secrets: bool | None = None
     """The templates look up one of their own Secrets, and so may keep its values. None means that this is unknown."""
-    history: dict[int, str] = {}
-    """The Secret of each revision, in the order of their use. It only helps a restore to find the sealed index."""
+    release: StoredRelease | None = None
+    """`status.release`. This field and the following ones count only with a valid signature."""
+    revisions: tuple[Revision, ...] = ()
+    """`status.history`."""
+    begun: BegunOperation | None = None
 
     def pack(self) -> bytes:
         return self.model_dump_json(exclude_defaults=True).encode()
@@ -142,19 +152,15 @@ def digest_of(part: bytes) -> str:
     return sha256(part).hexdigest()
 
 
-def pack_hooks(hooks: Sequence[Raw]) -> bytes:
-    packed = zlib.compress(json.dumps(hooks).encode())
+def check_hook_size(hooks: Sequence[Raw]) -> None:
+    """Raises `FaultError` unless these Helm hooks fit into the Secret, even if the other manifests do not."""
+    packed = pack_json(hooks)
     if len(packed) > MAX_HOOK_BYTES:
         text = (
             f"the hooks take {len(packed) >> 10} KiB when compressed, but the limit is {MAX_HOOK_BYTES >> 10} KiB: "
             "disable some hooks in the values, or set spec.skipHooks"
         )
         raise FaultError(invalid(text))
-    return packed
-
-
-def unpack_hooks(packed: bytes) -> list[Raw]:
-    return list(json.loads(zlib.decompress(packed)))
 
 
 def pack_json(value: Mapping[str, Any] | Sequence[Any]) -> bytes:

@@ -1,18 +1,10 @@
 """The digests of a revision's values. They tell which values differ between revisions, without storing the values."""
 
-import json
-import zlib
-from base64 import b64decode
 from collections.abc import Iterator, Mapping
-from contextlib import suppress
 from typing import Any
 
-from hooks.common.kube_types.objects import Raw
 from hooks.component.model.digest import digest
-from hooks.component.stored.manifests import MAX_PACKED_BYTES
 
-VALUE_DIGESTS_KEY = "value-digests"
-"""An optional key in the Secret of a revision, beside the manifests."""
 _MAX_VALUE_DEPTH = 10
 
 
@@ -27,16 +19,3 @@ def flatten_values(values: Mapping[str, Any], path: tuple[str, ...] = ()) -> Ite
             yield from flatten_values(value, (*path, name))
         else:
             yield ".".join((*path, name)), value
-
-
-def pack_value_digests(digests: Mapping[str, str]) -> bytes:
-    return zlib.compress(json.dumps(digests).encode())
-
-
-def read_value_digests(secret: Raw) -> dict[str, str] | None:
-    """Reads the digests with a size limit, because the digest in the status does not cover them."""
-    with suppress(ValueError, zlib.error, RecursionError):
-        packed = b64decode(secret["data"].get(VALUE_DIGESTS_KEY, ""))
-        digests = json.loads(zlib.decompressobj().decompress(packed, 4 * MAX_PACKED_BYTES))
-        return digests if isinstance(digests, dict) else None
-    return None

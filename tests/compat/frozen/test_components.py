@@ -35,12 +35,15 @@ from tests.support.types import Object
 def lasting_status(component: Object) -> Object:
     """Returns the fields that change if an operation begins, if a record is lost, or if the history is."""
     status = component["status"]
+    kept = (
+        entry for entry in status.get("history", ()) if not entry.get("secret", "").startswith("component-release-")
+    )
     return {
         "revision": status.get("revision"),
         "processingDigest": status.get("processingDigest"),
         "lastAppliedRevision": status.get("lastAppliedRevision"),
         "inventory": {(item["kind"], item["name"]) for item in status.get("inventory", ()) if item["kind"] != "Job"},
-        "history": [entry["revision"] for entry in status.get("history", ())],
+        "history": [entry["revision"] for entry in kept],
     }
 
 

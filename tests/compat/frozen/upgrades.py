@@ -12,6 +12,7 @@ from datetime import timedelta
 import pytest
 
 from hooks.component.model.names import PRIVILEGED_INPUT
+from hooks.component.names import KEY_SECRET
 from hooks.fakes.aruba_cloud.quirks import Quirks
 from hooks.fakes.kubernetes import KubernetesApi
 from hooks.fakes.kubernetes.registry.store import StoreEvent
@@ -30,7 +31,7 @@ DOWNTIME = timedelta(seconds=20)
 """The time for which no operator runs."""
 _OWN_TABLES = ("events", "leases.coordination.k8s.io")
 _OWN_GROUPS = (".core.cs.sap.com", ".arubacloud.com")
-_RECORD_PREFIXES = ("component-release-", "component-history-", "component-hooks-")
+_RECORD_PREFIXES = ("component-release-", "component-history-", "component-hooks-", "component-gate-")
 
 
 def each_release(*states: State, quick: Iterable[str] = ()) -> pytest.MarkDecorator:
@@ -77,6 +78,7 @@ class Upgrade:
     def _record_write(self, table: str, change: StoreEvent) -> None:
         name = name_of(change.new)
         is_own = table in _OWN_TABLES or table.endswith(_OWN_GROUPS) or name.startswith(_RECORD_PREFIXES)
+        is_own |= (change.verb, name) == ("ADDED", KEY_SECRET)
         is_status = change.verb == "MODIFIED" and change.old.get("status") != change.new.get("status")
         write = f"{change.verb} {name}"
         if not (is_own or is_status or _only_labels_input(change) or write in self.ignored):

@@ -240,7 +240,7 @@ async def test_a_blueprint_wakes_only_its_own_components(cluster, user, selectab
     await user.apply(blueprint("a", config_map("a", text="new")))
     await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == "new", within=0.2)
     await asyncio.sleep(QUIET_AFTER)
-    assert count_passes(cluster) == before + 2  # two passes apply the new version of `a`, and `b` has none
+    assert count_passes(cluster) == before + 1  # one pass applies the new version of `a`, and `b` has none
 
 
 async def test_the_search_for_a_sources_components_skips_a_source_of_that_name_in_another_namespace(user) -> None:
@@ -259,7 +259,7 @@ async def test_a_source_of_flux_wakes_its_components_once_for_each_version() -> 
         assert (await flux.user.live("ConfigMap", "app"))["data"]["text"] == "v2"
         await until_applied(flux, "app", "v2", revision=2)
         await asyncio.sleep(QUIET_AFTER)
-        assert count_passes(cluster) == before + 2  # two passes apply the new version
+        assert count_passes(cluster) == before + 1  # one pass applies the new version
 
 
 async def test_a_component_that_is_suspended_is_woken_only_once_for_a_changed_blueprint(cluster, user) -> None:

@@ -16,7 +16,7 @@ from hooks.component.model.names import ROLLBACK
 from hooks.component.model.owners import owner_id
 from hooks.component.model.redaction import Redactor
 from hooks.component.names import KEY_SECRET
-from hooks.component.stored.manifests import StoredManifests, pack_manifests
+from hooks.component.stored.revision import StoredRevision, pack_revision
 from tests.support.component.app import AppUser, deployment, manifest
 from tests.support.component.backups import back_up, restore
 from tests.support.component.faults import refuse
@@ -100,7 +100,7 @@ async def test_manifests_without_the_digest_of_the_status_are_never_applied(user
     await user.install_files(chart(web=web(1)), **OFTEN)
     await user.deploy_files(chart(web=web(2), new=BROKEN), **OFTEN)
     await user.until_status("Error")
-    forged = pack_manifests(StoredManifests([yaml.safe_load(web(9))], (), "default"), Redactor())
+    forged = pack_revision(StoredRevision([yaml.safe_load(web(9))], (), "default"), Redactor())
     patch = {"data": {(await user.status())["release"]["target"]: b64encode(forged).decode()}}
     await (user.delete("Secret", RELEASE) if damage == "deleted" else user.patch("Secret", RELEASE, patch))
     await user.delete("Deployment", "web")

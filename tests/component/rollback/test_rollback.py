@@ -16,7 +16,7 @@ import pytest
 
 from hooks.cli.objects.object_client import CommandError
 from hooks.component.controllers.stores import revisions
-from hooks.component.controllers.stores.revisions import SECRET_TYPE  # of the Secrets that store revisions
+from hooks.component.controllers.stores.revision_secrets import SECRET_TYPE  # of the Secrets that store revisions
 from hooks.component.model.names import CONFIRM, DIGEST, PRUNE, ROLLBACK  # names of annotations
 from tests.support.component.app import AppUser, confirm_as_advised, deployment, manifest
 from tests.support.component.commands import Commands

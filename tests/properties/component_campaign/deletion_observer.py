@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.log_fields import CONTEXT_FIELDS
-from hooks.component.controllers.stores.revisions import SECRET_TYPE
+from hooks.component.controllers.stores.revision_secrets import SECRET_TYPE
 from hooks.component.model.names import MOVED, UPDATE_POLICY
 from hooks.component.stored.release import SECRET_TYPE as RELEASE_TYPE
 from hooks.fakes.kubernetes.registry.store import Store, StoreEvent

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections import defaultdict
 
 from hooks.common.kube_types.keys import Key
-from hooks.component.controllers.stores.revisions import SECRET_TYPE
+from hooks.component.controllers.stores.revision_secrets import SECRET_TYPE
 from hooks.component.model.names import DELETE_POLICY, OWNER_ID, RESOURCE_POLICY
 from hooks.component.model.owners import owner_id
 from hooks.component.model.policies import DeletePolicy

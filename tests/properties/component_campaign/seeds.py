@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from hooks.common.clock import Random, seeded_random
-from hooks.component.controllers.stores.revisions import SECRET_TYPE
+from hooks.component.controllers.stores.revision_secrets import SECRET_TYPE
 from hooks.component.names import NAMESPACE
 from tests.properties.component_campaign.careless_user import MAIN_ACTIONS, CarelessUser
 from tests.properties.component_campaign.chaos import ComponentChaos

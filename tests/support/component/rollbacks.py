@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from hooks.component.controllers.stores.revisions import SECRET_TYPE
+from hooks.component.controllers.stores.revision_secrets import SECRET_TYPE
 from hooks.component.model.names import ROLLBACK
 from tests.support.component.app import AppUser, deployment, manifest
 from tests.support.component.user import config_map

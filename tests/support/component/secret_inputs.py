@@ -4,7 +4,7 @@ from base64 import b64encode
 from collections.abc import Mapping
 from typing import Any
 
-from hooks.component.controllers.desired.rendering import build_job
+from hooks.component.controllers.desired.job import build_job
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.render.process import RenderResult
 from hooks.component.sources.secrets import KINDS, ReferencedData, decode_data

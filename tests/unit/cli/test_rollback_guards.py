@@ -14,7 +14,7 @@ from hooks.component.model.keys import component_key
 from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.planning.user_shadow import lacks_permission
-from hooks.component.stored import StoredManifests
+from hooks.component.stored import StoredRevision
 from tests.support.component.user import component
 from tests.unit.component.engine import deletions
 
@@ -71,14 +71,14 @@ DISK = body("BlockStorage", api_version="arubacloud.com/v1alpha1")
 )
 def test_a_created_object_says_which_data_it_has(created, in_cloud, remark) -> None:
     plan = plan_of(created)
-    warn_of_returning_data([plan], with_status(), StoredManifests([], None, "default"), default_kinds(), in_cloud)
+    warn_of_returning_data([plan], with_status(), StoredRevision([], None, "default"), default_kinds(), in_cloud)
     assert "".join(plan.changes[0].remarks) == remark
     assert bool(plan.returns_without_data) == ("data" in remark or "EMPTY" in remark)
 
 
 def test_a_changed_volume_gets_no_warning() -> None:
     plan = plan_of(body(PVC), verb=ChangeVerb.CHANGE)
-    warn_of_returning_data([plan], with_status(), StoredManifests([], None, "default"), default_kinds(), None)
+    warn_of_returning_data([plan], with_status(), StoredRevision([], None, "default"), default_kinds(), None)
     assert not plan.returns_without_data
 
 
@@ -87,9 +87,7 @@ def test_a_plan_that_stops_also_warns_of_the_volumes_that_it_has_not_reached(sto
     plan = plan_of(body(PVC, "planned"))
     plan.obstacles = [Message("Would stop")] if stops else []
     inventory = [record(PVC, "present", lastAppliedAt="2026-01-01T00:00:00Z"), record(PVC, "unwritten")]
-    stored = StoredManifests(
-        [body(PVC, name) for name in ("present", "planned", "unwritten", "later")], None, "default"
-    )
+    stored = StoredRevision([body(PVC, name) for name in ("present", "planned", "unwritten", "later")], None, "default")
     warn_of_returning_data([plan], with_status(inventory=inventory), stored, default_kinds(), None)
     assert [key.name for key in plan.returns_without_data] == warned
 

@@ -8,7 +8,7 @@ import pytest
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import RequestFailed
 from hooks.component.controllers import operations
-from hooks.component.controllers.desired.rendering import validate_stored
+from hooks.component.controllers.desired.revision import validate_revision
 from hooks.component.controllers.reconcile import apply_component
 from hooks.component.controllers.release import roll_out
 from hooks.component.controllers.stores.releases import Release
@@ -20,8 +20,8 @@ from hooks.component.model.keys import entry_of
 from hooks.component.model.names import DROPPED, HOOK
 from hooks.component.model.owners import owner_id
 from hooks.component.model.status import Reason
-from hooks.component.stored.manifests import StoredManifests
 from hooks.component.stored.release import OBJECTS_KEY, pack_json, read_by_digest
+from hooks.component.stored.revision import StoredRevision
 from tests.unit.component.engine.deletions import OTHER, PVC, component, live, record
 from tests.unit.component.engine.manifests import config_map
 from tests.unit.component.engine.prepared_cluster import UNAVAILABLE
@@ -60,8 +60,8 @@ class PassPorts(PreparedStores):
     async def roll_out(self, *manifests, owner=None, during=None, **render):
         owner = owner or component()
         during = during or operation("PreHooks")
-        chart = StoredManifests(list(manifests), (), "home")
-        desired = await validate_stored(owner, during, chart, VALUES, self.target)
+        chart = StoredRevision(list(manifests), (), "home")
+        desired = await validate_revision(owner, during, chart, VALUES, self.target)
         desired = desired._replace(rendered=desired.rendered._replace(**render))
         return await roll_out(owner, desired, await self.load(), self.target, self)
 

@@ -12,7 +12,7 @@ from hooks.component.model.secret_fields import SecretFields, find_secret_fields
 from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave
 from hooks.component.planning.hidden_fields import hide_secret_fields
 from hooks.component.render.decoy import disguise, disguise_files
-from hooks.component.stored import StoredManifests
+from hooks.component.stored import StoredRevision
 
 
 def widget(spec, name="a"):
@@ -107,7 +107,7 @@ def test_the_secret_fields_of_a_secret_have_their_live_paths_and_no_digests():
 
 
 def version(text, fields=None, **more):
-    return StoredManifests([widget(text), widget("old", "other")], None, "default", fields, **more)
+    return StoredRevision([widget(text), widget("old", "other")], None, "default", fields, **more)
 
 
 MARKED = {"Widget/a": SecretFields({"spec": ()})}

@@ -612,7 +612,8 @@ spec:
                   type: object
                   properties:
                     history:
-                      description: Number of revisions to keep, each in a Secret. With 0, there is no history and no rollback.
+                      description: Number of revisions to keep, including the running one. With 0, there is no history and
+                        no rollback.
                       type: integer
                       format: int32
                       minimum: 0
@@ -784,7 +785,8 @@ spec:
                       description: Last version of the Component known to belong to this operation.
                       type: string
                     storedHooks:
-                      description: Digest of the hook manifests in the stored release.
+                      description: Only read, to convert the Helm hooks that an earlier version of the operator has stored
+                        separately.
                       type: string
                     deleteHooksIn:
                       description: Namespaces of the chart's delete hooks; an empty string for cluster-scoped hooks.
@@ -925,17 +927,25 @@ spec:
                     - type
                     - revision
                 release:
-                  description: Identifies the stored manifests that the operator uses to repair the running version.
+                  description: Identifies the stored manifests of the running revision.
                   type: object
                   properties:
+                    revision:
+                      description: The revision of the operation to which status.release.target belongs.
+                      type: integer
+                      format: int64
                     render:
-                      description: Short digest of the rendered objects. It describes the same manifests as status.release.target.
+                      description: Short digest of the rendered objects and Helm hooks. It describes the same manifests
+                        as status.release.target.
                       type: string
                     target:
                       description: Digest of the manifests that are being applied, or were applied last.
                       type: string
                     applied:
                       description: 'During an upgrade: digest of the manifests of the last finished operation.'
+                      type: string
+                    hooks:
+                      description: 'If the manifests are too large: digest of the Helm hooks that must run later.'
                       type: string
                     problem:
                       description: Why the manifests are not stored.
@@ -998,12 +1008,73 @@ spec:
                         processingDigest:
                           description: Version of the Component that asks for it.
                           type: string
+                        next:
+                          description: Its revision. Not set if the source cannot be rendered before another Component has
+                            released.
+                          type: object
+                          properties:
+                            revision:
+                              description: Value of status.revision when the installation or upgrade began.
+                              type: integer
+                              format: int64
+                            secret:
+                              description: Secret with the manifests, if they could be stored.
+                              type: string
+                            digest:
+                              description: Digest of the revision in that Secret.
+                              type: string
+                            message:
+                              description: Why the manifests could not be stored.
+                              type: string
+                            sourceRevision:
+                              description: Source revision.
+                              type: string
+                            inputs:
+                              description: Short digest of the approved templates and values, except Secrets and lookups.
+                                Only these may rotate a Secret.
+                              type: string
+                          required:
+                            - revision
+                        token:
+                          description: The value of the approve annotation that approves exactly this release.
+                          type: string
+                        needsApproval:
+                          description: True until somebody has approved it, if the rules ask for that.
+                          type: boolean
+                        opensAt:
+                          description: When the next window opens. Not set if the release waits for no window.
+                          type: string
+                          format: date-time
+                        heldBy:
+                          description: The parent or dependency, as NAMESPACE/NAME, whose waiting release must begin first.
+                          type: string
+                        changes:
+                          description: The first objects that the release creates, changes or drops, with the names of the
+                            changed fields.
+                          type: array
+                          items:
+                            type: string
+                        dropped:
+                          description: All objects that it drops, each as its kind and a digest of its name.
+                          type: array
+                          items:
+                            type: string
+                        children:
+                          description: The child Components that it changes or drops, in the same form.
+                          type: array
+                          items:
+                            type: string
+                        secrets:
+                          description: The first Secrets whose new content waits with it, as NAMESPACE/NAME.
+                          type: array
+                          items:
+                            type: string
                         release:
-                          description: Not set if the source cannot be rendered before another Component has released.
+                          description: Only read, to convert the status of an earlier version of the operator.
                           type: object
                           properties:
                             operation:
-                              description: The operation that applies it, as it begins.
+                              description: The operation that applies the release, as it begins.
                               type: object
                               properties:
                                 type:
@@ -1048,7 +1119,8 @@ spec:
                                   description: Last version of the Component known to belong to this operation.
                                   type: string
                                 storedHooks:
-                                  description: Digest of the hook manifests in the stored release.
+                                  description: Only read, to convert the Helm hooks that an earlier version of the operator
+                                    has stored separately.
                                   type: string
                                 deleteHooksIn:
                                   description: Namespaces of the chart's delete hooks; an empty string for cluster-scoped
@@ -1209,12 +1281,10 @@ spec:
                                   description: Source revision.
                                   type: string
                             inputs:
-                              description: Short digest of the approved templates and values, except Secrets and lookups.
-                                Only these may rotate a Secret.
+                              description: Short digest of the approved templates and values.
                               type: string
                             inputSecrets:
-                              description: Short digest of each Secret of valuesFrom, substituteFrom and lookups, by its
-                                Namespace and name.
+                              description: Short digest of each Secret among the inputs.
                               type: object
                               additionalProperties:
                                 type: string
@@ -1222,7 +1292,7 @@ spec:
                               description: Name and version of the chart.
                               type: string
                             secret:
-                              description: Secret with the manifests, if they could be stored.
+                              description: Secret with the manifests.
                               type: string
                             digest:
                               description: Digest of that Secret's content.
@@ -1232,51 +1302,72 @@ spec:
                               type: string
                           required:
                             - operation
-                        token:
-                          description: The value of the approve annotation that approves exactly this release.
-                          type: string
-                        needsApproval:
-                          description: True until somebody has approved it, if the rules ask for that.
-                          type: boolean
-                        opensAt:
-                          description: When the next window opens. Not set if the release waits for no window.
-                          type: string
-                          format: date-time
-                        heldBy:
-                          description: The parent or dependency, as NAMESPACE/NAME, whose waiting release must begin first.
-                          type: string
-                        changes:
-                          description: The first objects that the release creates, changes or drops, with the names of the
-                            changed fields.
-                          type: array
-                          items:
-                            type: string
-                        dropped:
-                          description: All objects that it drops, each as its kind and a digest of its name.
-                          type: array
-                          items:
-                            type: string
-                        children:
-                          description: The child Components that it changes or drops, in the same form.
-                          type: array
-                          items:
-                            type: string
-                        secrets:
-                          description: The first Secrets whose new content waits with it, as NAMESPACE/NAME.
-                          type: array
-                          items:
-                            type: string
                       required:
                         - processingDigest
                     loosening:
                       description: The value of the approve annotation that lets the looser rules of spec.release take effect.
                       type: string
+                    passed:
+                      description: The revision of the last release that has passed.
+                      type: object
+                      properties:
+                        revision:
+                          description: Value of status.revision when the installation or upgrade began.
+                          type: integer
+                          format: int64
+                        secret:
+                          description: Secret with the manifests, if they could be stored.
+                          type: string
+                        digest:
+                          description: Digest of the revision in that Secret.
+                          type: string
+                        message:
+                          description: Why the manifests could not be stored.
+                          type: string
+                        sourceRevision:
+                          description: Source revision.
+                          type: string
+                        inputs:
+                          description: Short digest of the approved templates and values, except Secrets and lookups. Only
+                            these may rotate a Secret.
+                          type: string
+                        manifests:
+                          description: Short digest of its objects and Helm hooks.
+                          type: string
+                        sourceDigest:
+                          description: Digest of the source.
+                          type: string
+                        inputSecrets:
+                          description: Short digest of each Secret of valuesFrom, substituteFrom and lookups, by its Namespace
+                            and name.
+                          type: object
+                          additionalProperties:
+                            type: string
+                      required:
+                        - revision
+                        - manifests
+                    consent:
+                      description: The data that the approval of that release allows to delete.
+                      type: array
+                      items:
+                        type: string
+                    earlier:
+                      description: Short digests of the values and files of the last releases, to which a parent's rollback
+                        may return.
+                      type: array
+                      items:
+                        type: string
+                    convertedRevision:
+                      description: The revision that waited during an upgrade of the operator. It keeps the earlier rules,
+                        and so its approval.
+                      type: integer
+                      format: int64
                     running:
-                      description: The last release that has passed.
+                      description: Only read, to convert the status of an earlier version of the operator.
                       type: object
                       properties:
                         operation:
-                          description: The operation that applies it, as it begins.
+                          description: The operation that applies the release, as it begins.
                           type: object
                           properties:
                             type:
@@ -1321,7 +1412,8 @@ spec:
                               description: Last version of the Component known to belong to this operation.
                               type: string
                             storedHooks:
-                              description: Digest of the hook manifests in the stored release.
+                              description: Only read, to convert the Helm hooks that an earlier version of the operator
+                                has stored separately.
                               type: string
                             deleteHooksIn:
                               description: Namespaces of the chart's delete hooks; an empty string for cluster-scoped hooks.
@@ -1479,12 +1571,10 @@ spec:
                               description: Source revision.
                               type: string
                         inputs:
-                          description: Short digest of the approved templates and values, except Secrets and lookups. Only
-                            these may rotate a Secret.
+                          description: Short digest of the approved templates and values.
                           type: string
                         inputSecrets:
-                          description: Short digest of each Secret of valuesFrom, substituteFrom and lookups, by its Namespace
-                            and name.
+                          description: Short digest of each Secret among the inputs.
                           type: object
                           additionalProperties:
                             type: string
@@ -1492,7 +1582,7 @@ spec:
                           description: Name and version of the chart.
                           type: string
                         secret:
-                          description: Secret with the manifests, if they could be stored.
+                          description: Secret with the manifests.
                           type: string
                         digest:
                           description: Digest of that Secret's content.
@@ -1502,20 +1592,8 @@ spec:
                           type: string
                       required:
                         - operation
-                    consent:
-                      description: The data that the approval of that release allows to delete.
-                      type: array
-                      items:
-                        type: string
-                    earlier:
-                      description: Short digests of the values and files of the last releases, to which a parent's rollback
-                        may return.
-                      type: array
-                      items:
-                        type: string
                 history:
-                  description: The revisions that became ready, if spec.rollback is set. The most recently used revision
-                    is last.
+                  description: The last revisions that became ready. The most recently used revision is last.
                   type: array
                   items:
                     description: A revision that was ready.
@@ -1525,6 +1603,18 @@ spec:
                         description: Value of status.revision when the installation or upgrade began.
                         type: integer
                         format: int64
+                      secret:
+                        description: Secret with the manifests, if they could be stored.
+                        type: string
+                      digest:
+                        description: Digest of the revision in that Secret.
+                        type: string
+                      message:
+                        description: Why the manifests could not be stored.
+                        type: string
+                      sourceRevision:
+                        description: Source revision.
+                        type: string
                       sameAs:
                         description: The revisions directly before this revision that had the same objects. They share this
                           entry.
@@ -1536,9 +1626,6 @@ spec:
                         description: When these objects first became ready.
                         type: string
                         format: date-time
-                      sourceRevision:
-                        description: Source revision.
-                        type: string
                       chart:
                         description: Name and version of the chart.
                         type: string
@@ -1555,18 +1642,9 @@ spec:
                       content:
                         description: Short digest of the rendered objects, without the Helm hooks.
                         type: string
-                      secret:
-                        description: Secret with the manifests, if they could be stored.
-                        type: string
-                      digest:
-                        description: Digest of that Secret's content.
-                        type: string
-                      message:
-                        description: Why the manifests could not be stored.
-                        type: string
                       encrypted:
-                        description: True if the manifests are encrypted with the operator's key, because they have Secrets
-                          of other Namespaces.
+                        description: True if the manifests are encrypted with the operator's key, because they concern other
+                          Namespaces.
                         type: boolean
                     required:
                       - revision
@@ -1872,8 +1950,8 @@ spec:
                           reapplied yet.
                         type: boolean
                       adopted:
-                        description: The object existed before the Component adopted it. Without spec.rollback, only for
-                          Namespaces, hooks and handovers.
+                        description: The object existed before the Component adopted it. Without a history, only for Namespaces,
+                          hooks and handovers.
                         type: boolean
                       since:
                         description: When the object stopped being needed.
@@ -1945,7 +2023,7 @@ spec:
                           was ready.'
                         type: string
                       wasUnready:
-                        description: 'With spec.rollback: the object was already not ready before an upgrade wrote anything.'
+                        description: 'With a history: the object was already not ready before an upgrade wrote anything.'
                         type: boolean
                       failedBefore:
                         description: The object had failed its health check before the last change was written, and may

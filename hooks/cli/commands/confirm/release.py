@@ -15,6 +15,7 @@ from hooks.common.kube_types.objects import dig
 from hooks.common.text import list_first
 from hooks.common.times import format_time
 from hooks.component.engine.decide.applying.records import mark_unneeded
+from hooks.component.engine.decide.release.operation import next_operation
 from hooks.component.model.gate import NOW, waiting_release
 from hooks.component.model.keys import entry_of
 from hooks.component.model.names import APPROVE
@@ -70,8 +71,11 @@ async def _find_data(reader: CachedReader, obj: ObjectView, waiting: WaitingRele
     dropped = {item.key for item in component.status.inventory if entry_of(item.key) in waiting.dropped}
     inventory = [mark_unneeded(item, now) if item.key in dropped else item for item in component.status.inventory]
     status = obj.raw["status"] | {"inventory": [item.model_dump(mode="json") for item in inventory]}
-    if waiting.release:
-        status["operation"] = waiting.release.operation.with_stage(OperationStage.DONE).model_dump(mode="json")
+    if waiting.next:
+        operation = next_operation(component.status).model_copy(
+            update={"parentRollback": component.parent_is_rolled_back}
+        )
+        status["operation"] = operation.with_stage(OperationStage.DONE).model_dump(mode="json")
     released = parse_component(obj.raw | {"status": status})
     try:
         tokens = await find_asked_tokens(reader, released, dropped)

@@ -21,8 +21,8 @@ from hooks.component.model.component import Component
 from hooks.component.model.diff import HiddenFields, diff_lines
 from hooks.component.model.gate import waiting_release
 from hooks.component.model.messages import describe_end_of_rollback
-from hooks.component.model.status import GatedRelease, WaitingRelease
-from hooks.component.stored import StoredManifests, gate_secret_names
+from hooks.component.model.status import GatedRevision, WaitingRelease
+from hooks.component.stored import StoredRevision, gate_secret_names
 
 _NEEDS_OBJECTS = "The full plan needs the permission to get each object of the release, including its Secrets"
 _NEEDS_MANIFESTS = (
@@ -36,17 +36,17 @@ async def plan_release(
 ) -> dict[str, PlanReport]:
     """Returns the reports of both operators. There is none if only a change of the rules waits."""
     waiting = waiting_release(obj.raw)
-    if waiting is None or waiting.release is None:
+    if waiting is None or waiting.next is None:
         return {}
     component = require_component(obj.raw)
-    stored = await read_revision(cluster, component, waiting.release.as_revision)
-    if not isinstance(stored, StoredManifests):
+    stored = await read_revision(cluster, component, waiting.next)
+    if not isinstance(stored, StoredRevision):
         notes = [f"only names are shown, because the manifests are not readable: {stored.text}"]
         if stored.code == HTTPStatus.FORBIDDEN:
             notes = ["only names are shown", _NEEDS_MANIFESTS.format(*gate_secret_names(component.name))]
         return {"component": _build_short_report(component, waiting, [], notes)}
     try:
-        return await _run_planner(cluster, component, waiting.release, consent, args)
+        return await _run_planner(cluster, component, waiting.next, consent, args)
     except CannotPlan as error:
         running = await _read_last_passed(cluster, component)
         differences = list(_compare_manifests(component, running, stored)) if running else []
@@ -54,22 +54,24 @@ async def plan_release(
         return {"component": _build_short_report(component, waiting, differences, notes)}
 
 
-async def _read_last_passed(cluster: CommandClient, component: Component) -> StoredManifests | None:
+async def _read_last_passed(cluster: CommandClient, component: Component) -> StoredRevision | None:
     gate = component.status.gate
-    if gate is None or gate.running is None:
+    if gate is None or gate.passed is None:
         return None
-    found = await read_revision(cluster, component, gate.running.as_revision)
-    return found if isinstance(found, StoredManifests) else None
+    found = await read_revision(cluster, component, gate.passed)
+    return found if isinstance(found, StoredRevision) else None
 
 
 async def _run_planner(
-    cluster: CommandClient, component: Component, release: GatedRelease, consent: Sequence[str], args: Namespace
+    cluster: CommandClient, component: Component, pointer: GatedRevision, consent: Sequence[str], args: Namespace
 ) -> dict[str, PlanReport]:
     async with open_planner(cluster, cluster.host.new_worker()) as planner:
         # This second read registers the secrets of the release with the planner's redactor.
-        stored = await read_revision(cluster, component._replace(redactor=planner.redactor), release.as_revision)
-        if not isinstance(stored, StoredManifests):
+        stored = await read_revision(cluster, component._replace(redactor=planner.redactor), pointer)
+        if not isinstance(stored, StoredRevision):
             raise CannotPlan(stored.text)
+        if stored.operation is None:
+            raise CannotPlan("an older operator has stored this release")
         plans = await planner.plan_release(component, stored, consent)
     own = plans[0]
     if not own.possible or (own.unknown and not own.is_complete):
@@ -81,7 +83,7 @@ async def _run_planner(
     return reports | {"component": build_report(plans, planner.notes, planner.redactor, edits={})}
 
 
-def _compare_manifests(component: Component, running: StoredManifests, waiting: StoredManifests) -> Iterator[str]:
+def _compare_manifests(component: Component, running: StoredRevision, waiting: StoredRevision) -> Iterator[str]:
     """Yields the changed fields of the objects that both releases have."""
     cluster_scoped = {item.key[:2] for item in component.status.inventory if not item.namespace}
     before, after = running.bodies(cluster_scoped), waiting.bodies(cluster_scoped)

@@ -11,7 +11,7 @@ from collections.abc import Mapping
 from hooks.cli.bundles.bundle import Bundle
 from hooks.cli.bundles.writes import DeployError, get_named
 from hooks.cli.commands.deploy.earlier_values import with_earlier_values
-from hooks.cli.components.revisions import current_revision, read_revision_values
+from hooks.cli.components.revisions import current_revision, read_revision
 from hooks.cli.connection.cluster import CommandClient, with_cluster
 from hooks.cli.connection.cluster_flags import for_cluster
 from hooks.cli.output.formatting import print_stderr, report_failure
@@ -20,7 +20,7 @@ from hooks.common.text import list_first
 from hooks.component.model.component import Component, read_component
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.spec import ComponentSpec
-from hooks.component.stored import digest_value, flatten_values
+from hooks.component.stored import StoredRevision, digest_value, flatten_values
 
 _OTHER_ORIGINS = ("${", "from ")
 """How the names of variables, and of whole documents in `spec.valuesFrom`, begin."""
@@ -74,7 +74,8 @@ async def describe_rejected_values(bundle: Bundle, live: Raw | None, cluster: Co
     if operation is None or operation.rollback is None:
         return None
     running = current_revision(component)
-    digests = await read_revision_values(cluster, component, running) if running else None
+    revision = await read_revision(cluster, component, running) if running else None
+    digests = revision.values if isinstance(revision, StoredRevision) else None
     cause = "unlike Helm, --reuse-values keeps the values of the upgrade that was rolled back"
     if digests is None:
         return f"{cause}. If one of them was wrong, set it again"

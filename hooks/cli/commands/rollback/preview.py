@@ -15,14 +15,14 @@ from hooks.cli.previews.manifests import CannotPlan
 from hooks.cli.previews.output import PlanReport, render
 from hooks.component.model.component import Component
 from hooks.component.model.status import Revision
-from hooks.component.stored import StoredManifests
+from hooks.component.stored import StoredRevision
 
 
 async def print_preview(cluster: CommandClient, component: Component, target: Revision, args: Namespace) -> bool:
     """Returns false if the revision cannot be read. Raises `CommandError` if the cluster can no longer accept it."""
     title = f"A rollback to revision {target.revision}" + (f" ({target.chart})" if target.chart else "")
     stored = await read_revision(cluster, component, target)
-    if not isinstance(stored, StoredManifests):
+    if not isinstance(stored, StoredRevision):
         print_message(
             f"{title} makes changes that cannot be shown, because its manifests are not readable: {stored.text}"
         )
@@ -38,7 +38,7 @@ async def print_preview(cluster: CommandClient, component: Component, target: Re
 
 
 async def _build_reports(
-    cluster: CommandClient, component: Component, target: Revision, stored: StoredManifests, args: Namespace
+    cluster: CommandClient, component: Component, target: Revision, stored: StoredRevision, args: Namespace
 ) -> dict[str, PlanReport]:
     async with open_planner(cluster, cluster.host.new_worker()) as planner:
         if in_use := current_revision(component):  # for the secrets that the live objects contain

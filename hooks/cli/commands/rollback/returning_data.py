@@ -12,7 +12,7 @@ from hooks.component.model.component import Component
 from hooks.component.model.descriptions import Kinds
 from hooks.component.planning.changes import ChangeVerb, ObjectChange
 from hooks.component.planning.plan import ComponentPlan
-from hooks.component.stored import StoredManifests
+from hooks.component.stored import StoredRevision
 
 _PERSISTENT_VOLUME = ("", "PersistentVolume")
 _SOURCE_FIELDS = (
@@ -32,7 +32,7 @@ class _Content(NamedTuple):
 def warn_of_returning_data(
     plans: Sequence[ComponentPlan],
     component: Component,
-    stored: StoredManifests,
+    stored: StoredRevision,
     kinds: Kinds,
     in_cloud: PlanReport | None,
 ) -> None:
@@ -59,7 +59,7 @@ def _with_warning(plan: ComponentPlan, change: ObjectChange, kinds: Kinds, in_cl
     return change._replace(remarks=(content.remark, *change.remarks))
 
 
-def _find_unplanned(plan: ComponentPlan, component: Component, stored: StoredManifests) -> Iterator[tuple[Key, Raw]]:
+def _find_unplanned(plan: ComponentPlan, component: Component, stored: StoredRevision) -> Iterator[tuple[Key, Raw]]:
     """Yields the objects of the revision that the Component does not have, and that the plan has not reached."""
     known = {item.key for item in component.status.inventory if item.lastAppliedAt}
     known |= {change.key for change in plan.changes}

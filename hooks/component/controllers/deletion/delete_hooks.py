@@ -3,7 +3,6 @@
 from collections.abc import Iterable
 from contextlib import suppress
 
-from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import RequestRefused
 from hooks.component.controllers.deletion.terminating_namespace import namespace_is_terminating
 from hooks.component.controllers.ports import Ports
@@ -21,6 +20,7 @@ from hooks.component.model.faults import Fault, FaultError, refused
 from hooks.component.model.resources import COMPONENT, NAMESPACES
 from hooks.component.model.status import Operation, OperationStage
 from hooks.component.stored.release import release_secret_name
+from hooks.component.stored.revision import StoredRevision
 
 
 async def run_delete_hooks(component: Component, operation: Operation, rollout: Rollout, ports: Ports) -> Plan:
@@ -44,7 +44,7 @@ async def _load_hooks(
         return _skip_hooks(component, event, terminating, ports)
     try:
         release = Release(await ports.releases.get_secret(component))
-        stored = await ports.releases.read_hooks(component, release, operation.storedHooks)
+        stored = await ports.releases.read_hooks(component, release)
     except RequestRefused as error:
         raise FaultError(refused(f"cannot read the {event} hooks: {error.failure.text}")) from None
     if stored is None and await namespace_is_terminating(component, ports):
@@ -56,7 +56,7 @@ async def _load_hooks(
 
 
 async def _validate_hooks(
-    component: Component, stored: list[Raw], event: str, rollout: Rollout
+    component: Component, stored: StoredRevision, event: str, rollout: Rollout
 ) -> tuple[Dependent, ...]:
     if component.spec is None:
         raise FaultError(refused(component.fault))
@@ -64,7 +64,12 @@ async def _validate_hooks(
     if isinstance(defaults, Fault):
         raise FaultError(defaults)
     resources = await rollout.client.resources(fresh=True)
-    hooks = read_hooks(SplitManifests([], stored), (event,), defaults._replace(stored=True), resources)
+    hooks = read_hooks(
+        SplitManifests([], stored.parts.hooks),
+        (event,),
+        defaults._replace(namespace=stored.namespace, stored=True),
+        resources,
+    )
     return hooks.get(event, ())
 
 

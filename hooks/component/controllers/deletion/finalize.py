@@ -14,9 +14,12 @@ from hooks.component.controllers.deletion.delete_hooks import run_delete_hooks
 from hooks.component.controllers.deletion.remaining_volumes import leaves_volumes
 from hooks.component.controllers.deletion.terminating_namespace import namespace_is_terminating, release_finalizers
 from hooks.component.controllers.handover.offers import check_handed_over
+from hooks.component.controllers.history import delete_revisions
 from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.recovery import recover_status
 from hooks.component.controllers.slots import run_in_cluster
 from hooks.component.controllers.stores.cascade import Propagation
+from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.act.deletion_checks import find_foreign_instance
 from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.applying.records import mark_unneeded
@@ -46,10 +49,17 @@ from hooks.component.model.kinds import covers_kind, is_custom
 from hooks.component.model.messages import explain, sentences
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.status import Item, Operation, OperationStage, OperationType, Reason
+from hooks.component.stored.release import read_record
 
 
 async def delete_component(component: Component, ports: Ports) -> Outcome:
     """Deletes the objects of the inventory, after the Components that depend on them. The source is not needed."""
+    release = Release()
+    with suppress(RequestRefused):
+        secret = await ports.releases.get_secret(component)
+        release = Release(secret, read_record(secret))
+    if recovered := await recover_status(component, release, ports):
+        return recovered
     inventory, operation = component.status.inventory, component.status.operation
     records, propagation = (*inventory, *component.hooks), Propagation.DELETE
     has_delete_hooks = bool(operation and operation.deleteHooksIn)
@@ -70,21 +80,21 @@ async def delete_component(component: Component, ports: Ports) -> Outcome:
     if result is not DELETED:
         return await _with_undelete_advice(_with_permission_advice(result), component, ports)
     with suppress(RequestRefused):  # a refusal does not block the deletion
-        await _delete_release(component, ports)
+        await _delete_release(component, release, ports)
     with suppress(RequestRefused):
-        await ports.history.clear(component)
+        await delete_revisions(component, release, ports)
     if not reads_lease:  # otherwise this pass has seen that the Lease is gone or still has its owner
         await ports.cascade.delete_lease(component)
     return DELETED
 
 
-async def _delete_release(component: Component, ports: Ports) -> None:
+async def _delete_release(component: Component, release: Release, ports: Ports) -> None:
     status = component.status
     is_orphaned = bool(status.inventory) and all(item.deletePolicy is DeletePolicy.ORPHAN for item in status.inventory)
     keeps_values = is_orphaned or delete_policies(component).orphan
     if status.keyFingerprint and not keeps_values:  # the templates have generated values
-        keeps_values = await leaves_volumes(component, ports)
-    await ports.releases.delete(component, keeps_values=keeps_values)
+        keeps_values = await leaves_volumes(component, release, ports)
+    await ports.releases.delete(component, release.secret, keeps_values=keeps_values)
 
 
 def _with_permission_advice(result: Outcome) -> Outcome:

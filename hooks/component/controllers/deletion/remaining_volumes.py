@@ -14,14 +14,12 @@ from hooks.component.model.resources import PVCS
 from hooks.component.model.workloads import claim_sizes
 
 
-async def leaves_volumes(component: Component, ports: Ports) -> bool:
+async def leaves_volumes(component: Component, release: Release, ports: Ports) -> bool:
     """A volume that cannot be checked counts as existing."""
-    release = Release(await ports.releases.get_secret(component))
-    digest = component.status.release.target if component.status.release else None
-    stored = await ports.releases.read_manifests(component, release, digest)
+    stored = await ports.releases.read_target(component, release)
     if stored is None:
-        return digest is not None
-    claims = list(_find_claims(stored.objects, stored.namespace))
+        return component.status.release is not None and component.status.release.target is not None
+    claims = list(_find_claims(stored.parts.objects, stored.namespace))
     if not claims:
         return False
     try:

@@ -11,7 +11,7 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 from hooks.component.controllers.desired.damaged_text import was_applied
-from hooks.component.controllers.desired.rendering import Desired
+from hooks.component.controllers.desired.revision import Desired
 from hooks.component.engine.decide.fields.ignored_fields import with_live_values
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import remedies

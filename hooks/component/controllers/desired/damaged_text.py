@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.text import list_first
-from hooks.component.controllers.desired.rendering import Desired
+from hooks.component.controllers.desired.revision import Desired
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.controllers.takeover.check import describe_update
@@ -19,9 +19,9 @@ from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.kinds import read_owner_and_kinds
 from hooks.component.engine.observe.live import read_live_objects
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.helm_hooks import events_of, split_hooks
+from hooks.component.engine.read.helm_hooks import events_of
 from hooks.component.model.annotations import applied_digest
-from hooks.component.model.component import Component
+from hooks.component.model.component import Component, keeps_history
 from hooks.component.model.digest import digest
 from hooks.component.model.faults import Fault, FaultError, refused
 from hooks.component.model.helm import ROLLBACK_EVENTS
@@ -131,9 +131,9 @@ async def _find_changed(
 
 def _find_rollback_hooks(component: Component, desired: Desired) -> Iterator[Key]:
     """Yields the Helm hooks that the history stores. A rollback runs them without a render, and so without a check."""
-    if component.spec is None or component.spec.skipHooks or component.spec.rollback is None:
+    if component.spec is None or component.spec.skipHooks or not keeps_history(component.raw):
         return
-    for hook in split_hooks(desired.rendered.objects, chart=desired.rendered.crds is not None).hooks:
+    for hook in desired.revision.parts.hooks:
         if not events_of(hook).isdisjoint(ROLLBACK_EVENTS):
             key = Key(*manifest_name(hook))
             yield key._replace(namespace=key.namespace or desired.namespace)

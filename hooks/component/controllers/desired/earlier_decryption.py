@@ -8,7 +8,7 @@ from collections.abc import Awaitable, Callable
 from contextlib import suppress
 
 from hooks.component.controllers.desired.damaged_text import is_record_of
-from hooks.component.controllers.desired.rendering import Desired
+from hooks.component.controllers.desired.revision import Desired
 from hooks.component.engine.decide.release.operation import last_operation
 from hooks.component.model.component import Component
 from hooks.component.model.conversion.operation import has_decrypted_all_files

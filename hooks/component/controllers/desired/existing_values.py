@@ -8,7 +8,7 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import parse_time
 from hooks.component.controllers.desired.own_writes import DATA_KINDS
-from hooks.component.controllers.desired.rendering import Desired
+from hooks.component.controllers.desired.revision import Desired
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.fields.ignored_fields import with_live_values
@@ -95,7 +95,7 @@ async def read_existing_values(
     spelling = NamespaceSpelling(desired.rendered.objects, desired.namespace)
     calls = spelling.of_calls(release.private.calls)
     names |= _holders_of(calls)
-    named = ((spelling.of_holder(holder_name(obj)), obj) for obj in (manifests.objects if manifests else ()))
+    named = ((spelling.of_holder(holder_name(obj)), obj) for obj in (manifests.parts.objects if manifests else ()))
     stored = {name: field_texts(manifest) for name, manifest in named if name in names}
     return ExistingValues(records, frozenset(dependents), live, stored, calls)
 

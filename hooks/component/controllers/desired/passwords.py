@@ -10,7 +10,7 @@ from typing import NamedTuple
 from hooks.common.kube_types.keys import Key
 from hooks.common.text import list_first
 from hooks.component.controllers.desired.existing_values import ExistingValues, find_dependents, proposed_texts
-from hooks.component.controllers.desired.rendering import Desired
+from hooks.component.controllers.desired.revision import Desired
 from hooks.component.engine.conversion.tokens import equivalent_password_confirmations
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import remedies

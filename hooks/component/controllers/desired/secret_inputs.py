@@ -9,6 +9,7 @@ from hooks.common.kube_types.results import RequestFailed
 from hooks.common.parsing.documents import read_values
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.component.controllers.desired.inputs import Inputs
+from hooks.component.controllers.desired.origin import with_origin
 from hooks.component.controllers.desired.own_objects import lookups_of
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.rollback.passwords import select_passwords
@@ -18,7 +19,7 @@ from hooks.component.model.secret_fields import FieldsByObject, find_secret_fiel
 from hooks.component.render.job import SecretInputs
 from hooks.component.render.process import RenderResult
 from hooks.component.sources.secrets import ReferencedData
-from hooks.component.stored.manifests import StoredManifests
+from hooks.component.stored.revision import StoredRevision
 
 _PROGRAM_SUFFIXES = (".yaml", ".yml", ".tpl", ".tgz")
 """A secret file with such a name is a part of the templates, which would not work with other content."""
@@ -29,15 +30,16 @@ async def prepare_stored(
     component: Component,
     inputs: Inputs,
     rendered: RenderResult,
-    manifests: StoredManifests,
+    revision: StoredRevision,
     render: RenderDecoy,
     ports: Ports,
-) -> StoredManifests:
-    """Adds to the manifests what a later plan or rollback must know about their secret inputs."""
+) -> StoredRevision:
+    """Adds the revision's origin, and what a later plan or rollback must know about its secret inputs."""
+    assert component.spec is not None, "the pass has checked the spec"
     fields = await _render_secret_fields(component, inputs, rendered, render, ports)
     values = await read_secret_values(component, inputs.secrets)
     passwords = await asyncio.to_thread(select_passwords, values, rendered.objects) if values else {}
-    return manifests._replace(secret_fields=fields, passwords=passwords)
+    return with_origin(revision, component.spec, inputs)._replace(secret_fields=fields, passwords=passwords)
 
 
 async def read_secret_values(component: Component, secrets: ReferencedData) -> dict[str, str]:
@@ -93,3 +95,10 @@ def has_foreign_secrets(component: Component, rendered: RenderResult, default_na
         if kind == "Secret":
             namespaces.add("" if kubeconfig else namespace)
     return bool(namespaces) if is_remote else not namespaces <= {component.namespace}
+
+
+def may_store_notes(component: Component, rendered: RenderResult, default_namespace: str) -> bool:
+    """Notes can repeat any Secret that the chart renders or looks up, so all of these must be in its Namespace."""
+    if component.spec is None or component.spec.kubeConfig or default_namespace != component.namespace:
+        return False
+    return not has_foreign_secrets(component, rendered, default_namespace)

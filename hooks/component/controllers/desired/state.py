@@ -17,7 +17,8 @@ from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.own_objects import lookups_of
 from hooks.component.controllers.desired.passwords import Question, ValueKeeper
 from hooks.component.controllers.desired.random_seed import RandomSeed
-from hooks.component.controllers.desired.rendering import Desired, RenderRequest, render_and_validate
+from hooks.component.controllers.desired.rendering import RenderRequest, render_and_validate
+from hooks.component.controllers.desired.revision import Desired
 from hooks.component.controllers.handover.offers import read_predecessor
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import Release
@@ -103,8 +104,11 @@ class _Renders:
         self._ports = ports
         self._compared_as = compared_as
         # Templates see the status with the version that they are rendered for, also in the first pass.
-        stored_status, attempt = component.raw["status"], Attempt(inputs.digest, inputs.source.status)
-        self._status = stored_status | attempt_fields(stored_status, attempt, ports.clock.now())
+        stored_status, attempt = (
+            component.raw["status"],
+            Attempt(inputs.digest, inputs.source.status, ports.clock.now()),
+        )
+        self._status = stored_status | attempt_fields(stored_status, attempt)
         self._continued: Operation | None = None
         self._decrypts_all_files = False
         self._holder = component
@@ -153,7 +157,8 @@ class _Renders:
         result = self._result_of(desired)
         if result.values != last.result.values and not self._component.has_gate:
             return desired
-        if not (result.has_manifests_of(last.result) or desired.rendered.follows_operation):
+        may_differ = desired.rendered.follows_operation or last.rulesVersion != desired.operation.rulesVersion
+        if not (result.has_manifests_of(last.result) or may_differ):
             return desired
         with suppress(FaultError):
             continued = await self._render(last, is_comparison=True)

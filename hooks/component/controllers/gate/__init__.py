@@ -1,7 +1,7 @@
 """Holds new releases back, as `spec.release` asks. Start with `gatekeeper`.
 
 Each pass renders the source as usual. A render that differs from the running release is stored in a Secret, so that
-`confirm` can show exactly that, and `running` applies the stored manifests of the running release in its place.
+`confirm` can show exactly that, and the running revision is rolled out in its place.
 A render that only rotates secrets passes at once (`engine.decide.gate.rotation`).
 
 A release passes in a pass of its own, which writes no object. So the status names a release and its manifests before

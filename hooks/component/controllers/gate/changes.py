@@ -6,14 +6,13 @@ from typing import NamedTuple
 from hooks.common.kube_types.keys import Key
 from hooks.common.text import list_first, one_line
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.helm_hooks import split_hooks
 from hooks.component.model.diff import HiddenFields, changed_fields, mask_path
 from hooks.component.model.keys import entry_of
 from hooks.component.model.kinds import COMPONENT_KIND, SECRET
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.secret_fields import EVERYTHING
 from hooks.component.model.status import Item
-from hooks.component.stored.manifests import StoredManifests
+from hooks.component.stored.revision import StoredRevision
 
 MAX_LINES = 40
 _MAX_LINE_LENGTH = 300
@@ -43,7 +42,7 @@ class ReleaseChanges(NamedTuple):
 
 
 def find_changes(
-    objects: Mapping[Key, Dependent], inventory: Sequence[Item], running: StoredManifests | None
+    objects: Mapping[Key, Dependent], inventory: Sequence[Item], running: StoredRevision | None
 ) -> ReleaseChanges:
     digests = {item.key: item.digest for item in inventory if item.is_needed}
     managed = {key: obj for key, obj in objects.items() if not obj.unmanaged}
@@ -58,11 +57,11 @@ def find_changes(
     return ReleaseChanges(created, changed, sorted(digests.keys() - managed.keys()), returning)
 
 
-def _find_idle_hooks(running: StoredManifests | None, new: StoredManifests, started: Sequence[Key]) -> list[str]:
+def _find_idle_hooks(running: StoredRevision | None, new: StoredRevision, started: Sequence[Key]) -> list[str]:
     """Returns the Helm hooks that are added, changed or removed, and that this release does not run."""
     if running is None or new.crds is None:
         return []
-    before, after = (split_hooks(version.objects, chart=True).hooks for version in (running, new))
+    before, after = running.parts.hooks, new.parts.hooks
     differing = (hook for hook in (*before, *after) if hook not in before or hook not in after)
     names = {f"{hook['kind']} {hook['metadata'].get('name')}" for hook in differing}
     return sorted(names - {f"{key.kind} {key.name}" for key in started})
@@ -72,7 +71,7 @@ def describe_changes(
     changes: ReleaseChanges,
     objects: Mapping[Key, Dependent],
     hooks: Sequence[Key],
-    versions: tuple[StoredManifests | None, StoredManifests],
+    versions: tuple[StoredRevision | None, StoredRevision],
     redactor: Redactor,
 ) -> tuple[str, ...]:
     """Returns one line for each object, beginning with the dropped ones. `versions` are the old and the new one."""

@@ -14,37 +14,52 @@ from hooks.common.kube_types.results import RequestRefused
 from hooks.common.text import MAX_LISTED, one_line
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.inputs import Inputs
+from hooks.component.controllers.desired.job import wants_tests
+from hooks.component.controllers.desired.origin import MAX_TEXT_LENGTH
 from hooks.component.controllers.desired.passwords import Question
-from hooks.component.controllers.desired.rendering import Desired, wants_tests
+from hooks.component.controllers.desired.revision import Desired
 from hooks.component.controllers.desired.state import render_desired
 from hooks.component.controllers.gate.changes import describe_changes, find_changes
 from hooks.component.controllers.gate.inputs import digest_input_secrets, digest_templates
-from hooks.component.controllers.gate.running import RunningRelease
 from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.rollback.summary import MAX_TEXT_LENGTH, describe_origin
+from hooks.component.controllers.running import StoredRollout, describe_unstored
 from hooks.component.controllers.stores.releases import Release
+from hooks.component.controllers.stores.revision_secrets import free_gate_secret_name
 from hooks.component.engine.decide.gate.passing import (
     Obstacles,
+    find_next_passed,
     find_obstacles,
     is_parent_rollback,
     is_running_release,
     release_token,
     with_current_rules,
     with_earlier,
-    with_running,
+    with_passed,
     without_waiting,
 )
 from hooks.component.engine.decide.gate.rotation import Difference, find_differences, is_rotation
 from hooks.component.engine.decide.handover.offers import find_pending_change, without_offers
+from hooks.component.engine.decide.release.operation import last_operation
 from hooks.component.engine.read.helm_hooks import events_of
 from hooks.component.engine.report.gate import describe_secrets, describe_wait, with_gate_status
 from hooks.component.engine.report.outcome import MUST_STORE, NextPass, Outcome, StatusChanges, fault_result
+from hooks.component.engine.report.repairs import with_running_outcome
 from hooks.component.model.component import Component
-from hooks.component.model.faults import Fault, FaultError
+from hooks.component.model.faults import Fault, FaultError, missing
 from hooks.component.model.gate import read_approval
 from hooks.component.model.helm import TEST
-from hooks.component.model.status import Gate, GatedRelease, Operation, PendingChange, Reason, State, WaitingRelease
-from hooks.component.stored.manifests import StoredManifests
+from hooks.component.model.status import (
+    Artifact,
+    Gate,
+    GatedRevision,
+    Operation,
+    PassedRevision,
+    PendingChange,
+    Reason,
+    State,
+    WaitingRelease,
+)
+from hooks.component.stored.revision import StoredRevision
 
 Apply = Callable[[], Awaitable[Outcome]]
 """Does with the render what a Component without a gate would do."""
@@ -81,7 +96,10 @@ class Gatekeeper:
         self._inputs = inputs
         self._holder = holder
         self._ports = ports
-        self._running = RunningRelease(component, release, target, ports)
+        self._release = release
+        self._stored = StoredRollout(component, release, target, ports)
+        self._last = last_operation(component.status)
+        self._running: tuple[Operation | None, StoredRevision | None] | None = None
         self._render_as = partial(render_desired, component, inputs, release, target, ports)
         self._approval = read_approval(component.raw)
         self._gate = with_current_rules(component, self._approval)
@@ -112,9 +130,9 @@ class Gatekeeper:
 
     def _find_approved_templates(self, desired: Desired, templates: Sequence[str]) -> _Templates:
         """Returns the templates of the last release that has passed. A new gate accepts those that it finds."""
-        if self._gate.running:
-            return _Templates.of(self._gate.running.inputs, templates)
-        stored, running = self._component.status.gate, self._running.operation
+        if self._gate.passed:
+            return _Templates.of(self._gate.passed.inputs, templates)
+        stored, running = self._component.status.gate, self._last
         is_new_gate = stored is None or stored.rules is None
         is_unchanged = running is not None and running.digest == desired.operation.digest
         is_accepted = is_unchanged or (is_new_gate and is_running_release(self._component, desired.operation))
@@ -123,20 +141,21 @@ class Gatekeeper:
     def _find_reviewed_templates(self, token: str, templates: Sequence[str]) -> _Templates:
         """An approval outlasts later commits that render the same, but it does not extend to their templates."""
         waiting, rules = self._gate.waiting, self._gate.rules
-        if rules and rules.approval and waiting and waiting.release and waiting.token == token:
+        if rules and rules.approval and waiting and waiting.next and waiting.token == token:
             was_approved = not waiting.needsApproval
             if was_approved and self._approval.covers(token):
-                return _Templates.of(waiting.release.inputs, templates)
+                return _Templates.of(waiting.next.inputs, templates)
         return _Templates(templates[0], are_current=True)
 
     async def _is_rotation(self, desired: Desired, approved: _Templates) -> bool:
         """Says whether the running release has only got new secrets."""
-        operation = self._running.operation
-        if self._gate.rules is None or operation is None or operation.rollback:
+        if self._gate.rules is None:
+            return False
+        operation, running = await self._read_running()
+        if operation is None or operation.rollback:
             return False
         if not approved.are_current and operation.digest != desired.operation.digest:
             return False  # a commit is a release, even if it only renews a certificate
-        running = await self._running.read_with_hooks()
         if running is None or running.namespace != desired.namespace:
             return False
         differences = await self._compare(running, desired, approved)
@@ -147,7 +166,7 @@ class Gatekeeper:
                 differences = await self._compare(running, continued, approved)
         return is_rotation(differences, has_approved_templates=approved.are_current)
 
-    async def _compare(self, running: StoredManifests, desired: Desired, approved: _Templates) -> set[Difference]:
+    async def _compare(self, running: StoredRevision, desired: Desired, approved: _Templates) -> set[Difference]:
         """Without `spec.runTests`, the tests are rendered only on request, so no release has had them."""
         assert self._component.spec is not None, "the pass has checked the spec"
         before, after = running.objects, desired.rendered.objects
@@ -159,28 +178,33 @@ class Gatekeeper:
     async def _pass(self, desired: Desired, templates: _Templates, consent: tuple[str, ...], apply: Apply) -> Outcome:
         if self._gate.rules is None:
             if self._component.has_gate:
-                await self._ports.history.clear_gate(self._component)
+                await self._ports.revisions.clear_gate(self._component)
             return self._report(await apply(), Gate())
-        last = self._gate.running
-        release = self._describe(desired, templates)
+        assert desired.operation.result is not None, "each render records its result"
+        last, artifact = self._gate.passed, self._inputs.source.status.artifact or Artifact()
+        passed = PassedRevision(
+            **dict(self._describe(desired, templates)),
+            manifests=desired.operation.result.manifests,
+            sourceDigest=artifact.digest,
+            inputSecrets=digest_input_secrets(self._component, self._inputs, desired) or None,
+        )
         gate = self._gate.model_copy(update={"consent": consent})
-        if last and _is_same_release(last.operation, desired.operation) and self._running.operation:
-            seen = {"inputs": release.inputs, "inputSecrets": release.inputSecrets, "source": release.source}
-            return self._report(await apply(), with_running(gate, last.model_copy(update=seen)))
+        if last and (last.revision, last.manifests) == (passed.revision, passed.manifests):
+            return self._report(await apply(), with_passed(gate, passed.model_copy(update=_place_of(last))))
         if templates.are_current:
             gate = with_earlier(gate, desired.operation)
-        return self._report(_PASSED, with_running(gate, await self._store(release, desired)))
+        return self._report(_PASSED, with_passed(gate, passed.model_copy(update=await self._store(desired))))
 
     async def _hold(self, desired: Desired, templates: _Templates, token: str, obstacles: Obstacles) -> Outcome:
         """Compares the releases after the writes of this pass, because those may be a rollback."""
-        release, manifests = await self._store_once(self._describe(desired, templates), desired, token)
-        running = await self._running.read_with_hooks()
+        following, manifests = await self._store_once(self._describe(desired, templates), desired, token)
+        _, running = await self._read_running()
         outcome = await self._continue_running()
         inventory, hooks = outcome.inventory_of(self._component), [*desired.running_hooks]
         changes = find_changes(desired.objects, inventory, running)
         waiting = WaitingRelease(
             processingDigest=self._inputs.digest,
-            release=release,
+            next=following,
             token=token,
             needsApproval=obstacles.needs_approval,
             opensAt=obstacles.opens_at and obstacles.opens_at.astimezone(UTC),
@@ -196,83 +220,91 @@ class Gatekeeper:
 
     def _name_changed_secrets(self, desired: Desired | None = None, rendered: Sequence[Key] = ()) -> tuple[str, ...]:
         """Names the input Secrets that have changed since the running release, and then the `rendered` ones."""
-        component, running = self._component, self._gate.running
-        known = (running and running.inputSecrets) or {}
+        component, passed = self._component, self._gate.passed
+        known = (passed and passed.inputSecrets) or {}
         current = digest_input_secrets(component, self._inputs, desired)
         names = [name for name in current if known.get(name) not in (None, current[name])]
         names += [component.redactor.redact_message(f"{key.namespace}/{key.name}") for key in rendered]
         return tuple(dict.fromkeys(names))[: MAX_LISTED + 1]
 
     async def _store_once(
-        self, release: GatedRelease, desired: Desired, token: str
-    ) -> tuple[GatedRelease, StoredManifests]:
-        """Returns the waiting release with its manifests. Stores them, unless an earlier pass has tried that."""
-        last = self._gate.waiting
-        earlier = last.release if last and last.token == token else None
-        stored = await self._read_stored(earlier) if earlier else None
-        if earlier and (stored or earlier.message):
-            release = release.model_copy(update=earlier.model_dump(include={"secret", "digest", "message"}))
-        elif self._gate.rules:
-            release = await self._store(release, desired)
-        return release, stored or await desired.prepare_stored()
+        self, revision: GatedRevision, desired: Desired, token: str
+    ) -> tuple[GatedRevision, StoredRevision]:
+        """Returns the waiting revision with its content. Stores that, unless an earlier pass has tried it.
 
-    async def _read_stored(self, release: GatedRelease) -> StoredManifests | None:
-        """A pass whose status was lost may have overwritten the Secret."""
-        with suppress(FaultError):
-            return await self._ports.history.read(self._component, release.as_revision)
-        return None
+        A pass whose status was lost may have overwritten the Secret, and a converted revision lacks its operation.
+        """
+        last = self._gate.waiting
+        earlier = last.next if last and last.token == token else None
+        stored = await self._ports.releases.find(self._component, self._release, earlier)
+        if earlier and ((stored and stored.operation) or earlier.message):
+            revision = revision.model_copy(update=_place_of(earlier))
+        elif self._gate.rules:
+            revision = revision.model_copy(update=await self._store(desired))
+        return revision, stored or await desired.prepare_stored()
+
+    async def _store(self, desired: Desired) -> dict[str, str]:
+        """Returns the place of the revision. One that cannot be stored still waits and passes, with a shorter plan."""
+        component, name = self._component, free_gate_secret_name(self._component)
+        operation = desired.operation.model_dump(mode="json", exclude_defaults=True)
+        revision = (await desired.prepare_stored())._replace(operation=operation)
+        try:
+            digest = await self._ports.revisions.write(
+                component, name, revision, is_sealed=revision.has_foreign_secrets
+            )
+        except (FaultError, RequestRefused) as error:
+            return {"message": one_line(str(error), MAX_TEXT_LENGTH)}
+        return {"secret": name, "digest": digest}
 
     async def _without_render(self, fault: Fault, apply: Apply) -> Outcome:
         """A commit that cannot be rendered is an error, but it neither stops nor rolls back the running release."""
         has_no_gate = not self._component.has_gate and self._holder is None
         if has_no_gate or self._ports.client.is_preview:
             return self._report(await apply(), without_waiting(self._gate))
-        outcome = await self._continue_running()
+        outcome, secrets = await self._continue_running(), self._name_changed_secrets()
         if self._holder:  # its release may bring what the templates lack
-            secrets = self._name_changed_secrets()
             waiting = WaitingRelease(processingDigest=self._inputs.digest, heldBy=self._holder.path, secrets=secrets)
             outcome = outcome.merge(StatusChanges(pending_change=PendingChange(processingDigest=self._inputs.digest)))
             gate = self._gate.model_copy(update={"waiting": waiting})
             return self._report(outcome, gate, Obstacles(holder=self._holder))
-        failure = fault_result(fault)
-        if outcome.state is State.READY or not outcome.message:
-            outcome = outcome._replace(state=failure.state, reason=failure.reason, message=outcome.kept_data)
-            outcome = outcome._replace(next_pass=outcome.next_pass._replace(after=failure.next_pass.after))
-        outcome = outcome.with_sentences(before=failure.message, after=describe_secrets(self._name_changed_secrets()))
-        return self._report(outcome, without_waiting(self._gate))
+        blocked = fault_result(fault).with_sentences(after=describe_secrets(secrets))
+        return self._report(with_running_outcome(blocked, outcome, self._component), without_waiting(self._gate))
+
+    async def _read_running(self) -> tuple[Operation | None, StoredRevision | None]:
+        """Returns the revision that has passed and has yet to begin, or else the running one, with its operation."""
+        if self._running is None:
+            passed = await self._ports.releases.find(self._component, self._release, find_next_passed(self._component))
+            if passed and passed.operation:
+                self._running = Operation.model_validate(passed.operation), passed
+            else:
+                self._running = self._last, await self._stored.read_running()
+        return self._running
 
     async def _continue_running(self) -> Outcome:
-        if self._running.operation is None:
+        operation, revision = await self._read_running()
+        if operation is None:
             at_rest = NextPass(self._component.requeue_interval.total_seconds())
             return Outcome(State.PENDING, Reason.WAITING_FOR_APPROVAL, Message(), at_rest)
-        return await self._running.continue_running(self._inputs.source)
+        if operation.rollback:
+            return await self._stored.continue_rollback(operation)
+        if revision is None:
+            return fault_result(missing(describe_unstored(self._component)))
+        try:
+            return await self._stored.roll_out(operation, revision, self._inputs.source)
+        except FaultError as error:
+            return fault_result(error.fault)
 
     def _report(self, outcome: Outcome, gate: Gate, obstacles: Obstacles | None = None) -> Outcome:
         return with_gate_status(outcome, self._component, gate, obstacles or Obstacles(), self._approval)
 
-    def _describe(self, desired: Desired, templates: _Templates) -> GatedRelease:
-        return GatedRelease(
-            operation=desired.operation,
-            source=self._inputs.source.status.artifact,
-            inputs=templates.digest,
-            inputSecrets=digest_input_secrets(self._component, self._inputs, desired) or None,
-        )
-
-    async def _store(self, release: GatedRelease, desired: Desired) -> GatedRelease:
-        """A release whose manifests cannot be stored still waits and passes. Only its plan is shorter."""
-        assert self._component.spec is not None, "the pass has checked the spec"
-        origin = describe_origin(self._component.spec, self._inputs)
-        manifests = await desired.prepare_stored()
-        try:
-            secret, digest = await self._ports.history.write_gated(self._component, manifests, origin.values)
-        except (FaultError, RequestRefused) as error:
-            return release.model_copy(update={"message": one_line(str(error), MAX_TEXT_LENGTH)})
-        return release.model_copy(update={"secret": secret, "digest": digest, "chart": origin.chart})
+    def _describe(self, desired: Desired, templates: _Templates) -> GatedRevision:
+        artifact = self._inputs.source.status.artifact or Artifact()
+        number = desired.operation.revision
+        return GatedRevision(revision=number, sourceRevision=artifact.revision, inputs=templates.digest)
 
 
-def _is_same_release(admitted: Operation, operation: Operation) -> bool:
-    has_same_manifests = operation.result is not None and operation.result.has_manifests_of(admitted.result)
-    return has_same_manifests and admitted.revision == operation.revision
+def _place_of(revision: GatedRevision) -> dict[str, object]:
+    return revision.model_dump(include={"secret", "digest", "message"})
 
 
 def _without_tests(manifests: Sequence[Raw]) -> list[Raw]:

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 
 from hooks.component.controllers.desired.inputs import Inputs
-from hooks.component.controllers.desired.rendering import Desired
+from hooks.component.controllers.desired.revision import Desired
 from hooks.component.engine.conversion.tokens import equivalent_gate_inputs
 from hooks.component.model.component import Component
 from hooks.component.model.diff import LAST_APPLIED

@@ -20,13 +20,13 @@ from hooks.component.model import kinds
 from hooks.component.model.component import Component
 from hooks.component.model.status import Operation, OperationStage
 from hooks.component.sources.secrets import SECRET
-from hooks.component.stored.manifests import StoredManifests
+from hooks.component.stored.revision import StoredRevision
 
 MAX_KEYS = 50
 
 
 async def with_older_keys(
-    operation: Operation, component: Component, revision: StoredManifests, release: Release, ports: Ports
+    operation: Operation, component: Component, revision: StoredRevision, release: Release, ports: Ports
 ) -> Operation:
     """Records the keys in a rollback that begins. `revision` already has the current passwords."""
     rollback = operation.rollback
@@ -40,7 +40,7 @@ async def with_older_keys(
     return operation.model_copy(update={"rollback": rollback.model_copy(update={"olderKeys": keys})})
 
 
-def find_older_keys(revision: StoredManifests, newer: StoredManifests) -> list[str]:
+def find_older_keys(revision: StoredRevision, newer: StoredRevision) -> list[str]:
     """Returns the keys that both have with different values. A Secret with a generated name may have another hash."""
     current = _read_secrets(newer)
     by_stem = {without_hash(key): data for key, data in current.items()}
@@ -54,7 +54,7 @@ def find_older_keys(revision: StoredManifests, newer: StoredManifests) -> list[s
     return found
 
 
-async def describe_older_keys(operation: Operation, revision: StoredManifests, target: TargetCluster) -> str:
+async def describe_older_keys(operation: Operation, revision: StoredRevision, target: TargetCluster) -> str:
     recorded = (operation.rollback and operation.rollback.olderKeys) or ()
     names_by_secret = defaultdict(list)
     for entry in recorded[:MAX_KEYS]:
@@ -74,7 +74,7 @@ async def describe_older_keys(operation: Operation, revision: StoredManifests, t
     return f"These keys return to an older value: {'; '.join(parts)}{more}"
 
 
-def _read_secrets(manifests: StoredManifests) -> dict[Key, dict[str, str]]:
+def _read_secrets(manifests: StoredRevision) -> dict[Key, dict[str, str]]:
     return {key: _read_data(body) for key, body in manifests.bodies(()).items() if key[:2] == kinds.SECRET}
 
 

@@ -12,12 +12,12 @@ from hooks.component.engine.decide.rollback.passwords import Passwords, select_p
 from hooks.component.model.component import Component
 from hooks.component.model.digest import digest
 from hooks.component.model.faults import FaultError
-from hooks.component.stored.manifests import StoredManifests
+from hooks.component.stored.revision import StoredRevision
 
 
 async def keep_passwords(
-    component: Component, stored: StoredManifests, release: Release, ports: Ports
-) -> StoredManifests:
+    component: Component, stored: StoredRevision, release: Release, ports: Ports
+) -> StoredRevision:
     """Returns the revision with the current passwords. While their Secret is missing, the applied ones count."""
     try:
         values = await read_secret_values(component, await load_secrets(component, ports))
@@ -27,7 +27,7 @@ async def keep_passwords(
         return stored
     applied = await ports.releases.read_target(component, release) or stored
 
-    def update() -> StoredManifests:
+    def update() -> StoredRevision:
         current = dict(applied.passwords or {}) if values is None else select_passwords(values, applied.objects)
         current |= {name: values[name] for name in stored.passwords or () if values and name in values}
         passwords = Passwords(stored.passwords, current, set((values or {}).values()))
@@ -40,7 +40,7 @@ async def keep_passwords(
 async def with_applied_passwords(component: Component, inputs: Inputs, release: Release, ports: Ports) -> Inputs | None:
     """Returns the inputs as they were before their passwords were changed, or None if none was changed."""
     target = component.status.release.target if component.status.release else None
-    applied = await ports.releases.read_manifests(component, release, target)
+    applied = await ports.releases.read_target(component, release)
     secrets = inputs.secrets
     changed = Passwords(applied.passwords if applied else None, await read_secret_values(component, secrets)).changed
     if not changed:
@@ -58,7 +58,7 @@ async def with_applied_passwords(component: Component, inputs: Inputs, release: 
     return inputs._replace(secrets=secrets._replace(values=values, variables=variables), digest=other_digest)
 
 
-def describe_kept_passwords(stored: StoredManifests, updated: StoredManifests) -> str:
+def describe_kept_passwords(stored: StoredRevision, updated: StoredRevision) -> str:
     pairs = zip(stored.objects, updated.objects, strict=True)
     names = [f"{old['kind']} {old['metadata'].get('name')}" for old, new in pairs if old != new]
     return f"The current passwords from the Secrets in the spec are kept in {list_first(names)}" if names else ""

@@ -4,7 +4,6 @@ The old revision is not rendered again, because its source, its values and the r
 The current source is rendered only to see whether a change ends the rollback.
 """
 
-from contextlib import suppress
 from typing import NamedTuple
 
 from hooks.common.advice import Message
@@ -12,7 +11,7 @@ from hooks.common.kube_types.results import RequestFailed
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.ciphertext import check_ciphertext
 from hooks.component.controllers.desired.inputs import Inputs
-from hooks.component.controllers.desired.rendering import Desired, validate_stored
+from hooks.component.controllers.desired.revision import Desired, validate_revision
 from hooks.component.controllers.desired.state import render_desired
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.release import roll_out
@@ -39,22 +38,39 @@ from hooks.component.engine.decide.rollback.history import (
     with_skipped_hooks,
     without_rejected,
 )
-from hooks.component.engine.report.outcome import AT_ONCE, Outcome, StatusChanges, failed, fault_result, retry_soon
+from hooks.component.engine.report.outcome import (
+    AT_ONCE,
+    RESTARTING,
+    Outcome,
+    StatusChanges,
+    failed,
+    fault_result,
+    retry_soon,
+)
 from hooks.component.model import remedies
 from hooks.component.model.component import Component, ready_reason
 from hooks.component.model.faults import FaultError, refused
 from hooks.component.model.messages import describe_rolling_back, explain, sentences
 from hooks.component.model.revisions import find_revision
 from hooks.component.model.status import Operation, OperationStage, Reason, State
-from hooks.component.stored.manifests import StoredManifests
+from hooks.component.stored.revision import StoredRevision
 
 FetchResult = Inputs | FaultError | RequestFailed
 """A rollback continues if the source fails, and only reports that failure."""
+_NEXT_REVISION = RESTARTING.merge(StatusChanges(fields={"processingDigest": None}))
 
 
 def wants_rollback(component: Component) -> bool:
     operation = component.status.operation
     return bool((operation and operation.rollback) or pending_rollback(component))
+
+
+def has_shown_inputs(component: Component, inputs: Inputs) -> bool:
+    """Says whether the stored status is already about this source and this spec, although they are not applied."""
+    status, artifact = component.status, inputs.source.status.artifact
+    is_unapplied = status.operation is not None and status.operation.processingDigest != status.processingDigest
+    has_same_spec = status.observedGeneration == component.raw["metadata"].get("generation")
+    return is_unapplied and has_same_spec and artifact is not None and artifact.digest == status.lastAttemptedDigest
 
 
 class RollbackRunner(NamedTuple):
@@ -63,16 +79,20 @@ class RollbackRunner(NamedTuple):
     target: TargetCluster
     ports: Ports
 
-    async def run(self, inputs: FetchResult) -> Outcome | None:
-        """Begins or continues a rollback. Returns None if a change that can be rendered has ended it."""
+    async def run(self, inputs: FetchResult, *, were_inputs_shown: bool) -> Outcome | None:
+        """Begins or continues a rollback. Returns None if a change that can be rendered has ended it.
+
+        That is an edit of the spec or of the annotation, or inputs that render something other than what was rejected.
+        """
         component = self.component
         operation, request = component.status.operation, pending_rollback(component)
         assert operation is not None, "`wants_rollback` has checked that"
         source = await self._render_source(operation, inputs)
         rendered = source if isinstance(source, Desired) else None
         if request:
-            rejected = None if _has_waiting_release(component) else rendered  # a waiting release may be the fix
-            started = await self._start(operation, request, rejected)
+            is_seen = rendered is not None and (were_inputs_shown or rendered.rendered.inputs == operation.digest)
+            may_be_fix = not is_seen or _has_waiting_release(component)
+            started = await self._start(operation, request, None if may_be_fix else rendered)
             rollback = started.changes.operation
             rejects_nothing = rollback is not None and not _compares_manifests(rollback)
             if rejects_nothing and isinstance(inputs, Inputs) and isinstance(source, RequestFailed):
@@ -83,7 +103,8 @@ class RollbackRunner(NamedTuple):
             digests = _digest_render(rendered)
             is_changed = is_superseded(operation, component, rendered.rendered.inputs, digests)
             if is_changed and not await self._is_only_rotated(operation, inputs):
-                return None
+                # A fix that came together with the request needs a number of its own.
+                return None if (component.status.revision or 0) > operation.revision else _NEXT_REVISION
             operation = with_rejected(_with_inputs(operation, rendered, component), digests)
         outcome = await self.apply(operation, rendered)
         if component.status.gate and _has_waiting_release(component):
@@ -144,14 +165,14 @@ class RollbackRunner(NamedTuple):
             return error if has_changed else None
 
     async def _start(self, last: Operation, request: str, rendered: Desired | None) -> Outcome:
-        """Starts a requested rollback. It rejects what the source renders, or else what was applied last."""
+        """Starts a requested rollback. It rejects the render that the user has seen, or else what was applied last."""
         history = self.component.status.history
         entry = requested_revision(request, history)
         cancel = self.component.advisor.for_component(remedies.CANCEL_ROLLBACK)
         if isinstance(entry, str):
             return failed(explain(entry, cancel))
         try:
-            stored = await self.ports.history.read(self.component, entry)
+            stored = await self.ports.releases.read(self.component, self.release, entry)
         except FaultError as error:
             return failed(explain(error.fault.text, cancel))
         operation = rollback_operation(entry, last, self.component)
@@ -174,14 +195,13 @@ class RollbackRunner(NamedTuple):
         return Outcome(State.PROCESSING, Reason.ROLLING_BACK, message, AT_ONCE, changes)
 
     async def _digest_last_operation(self, last: Operation) -> ManifestDigests | None:
-        """Identifies the rejected manifests without the source. Only the history has the Helm hooks of a revision."""
+        """Identifies the rejected manifests without the source. A converted operation may not know its result."""
         if last.rollback:
             return (
                 ManifestDigests(last.rollback.rejected, last.rollback.rejectedHooks) if last.rollback.rejected else None
             )
-        if entry := find_revision(self.component.status.history, last.revision):
-            with suppress(FaultError):
-                return _digest_stored(await self.ports.history.read(self.component, entry))
+        if last.result:
+            return ManifestDigests(last.result.objects, last.result.hooks)
         applied = await self.ports.releases.read_target(self.component, self.release)
         return _digest_stored(applied)._replace(hooks=None) if applied else None
 
@@ -196,14 +216,15 @@ class RollbackRunner(NamedTuple):
                 "The source is not applied, because it was rolled back: revert or correct it"
             )
             raise FaultError(refused(text))
-        stored = await ports.history.read(component, entry)
+        stored = await ports.releases.read(component, release, entry)
         updated = await keep_passwords(component, stored, release, ports)
-        desired = await validate_stored(component, operation, updated, release.private, target)
+        desired = await validate_revision(component, operation, updated, release.private, target)
         await check_ciphertext(component, desired, target.client)
         in_source = rendered.objects if rendered else None
         operation = with_removed(operation, desired.objects.values(), in_source, component.status.inventory)
         operation = await with_older_keys(operation, component, updated, release, ports)
         outcome = await roll_out(component, desired._replace(operation=operation), release, target, ports)
+        outcome = outcome._replace(progress=outcome.progress._replace(cannot_start=False))  # it is the running one
         older = await describe_older_keys(operation, updated, target)
         kept = sentences(describe_kept_passwords(stored, updated), older)
         return outcome._replace(kept_data=sentences(kept, outcome.kept_data)).with_sentences(after=kept)
@@ -221,7 +242,7 @@ def _digest_render(desired: Desired) -> ManifestDigests:
     return digest_manifests(desired.rendered.objects, desired.rendered.crds, desired.namespace)
 
 
-def _digest_stored(stored: StoredManifests) -> ManifestDigests:
+def _digest_stored(stored: StoredRevision) -> ManifestDigests:
     return digest_manifests(stored.objects, stored.crds, stored.namespace)
 
 

@@ -40,13 +40,9 @@ class CascadeDetector:
     def __init__(self, client: ClusterClient) -> None:
         self._client = client
 
-    async def ensure_orphan_markers(self, component: Component, leases: LeaseStore) -> str | None:
-        """Creates the Lease and the `managedFields` entry if missing. Returns a warning if the Lease is refused."""
-        if component.deleting:
-            return None
-        if can_lose_data(component) and not _has_marker_entry(component):
-            await self._add_marker_entry(component)
-        if component.status.state is State.PROCESSING:  # these passes are frequent, and another one follows
+    async def ensure_lease(self, component: Component, leases: LeaseStore) -> str | None:
+        """Creates the Lease if it is missing. Returns a warning if it is refused."""
+        if component.deleting or component.status.state is State.PROCESSING:  # then another pass follows soon
             return None
         try:
             await leases.ensure(_lease_manifest(component), is_new=component.status.observedGeneration <= 0)
@@ -56,8 +52,10 @@ class CascadeDetector:
                 return describe_refusal(effect, component.namespace, error.failure)
         return None
 
-    async def _add_marker_entry(self, component: Component) -> None:
-        """Adds the `managedFields` entry. A failure is ignored, because the next pass tries again."""
+    async def ensure_marker_entry(self, component: Component) -> None:
+        """Adds the `managedFields` entry if it is needed. A failure is ignored, because the next pass tries again."""
+        if component.deleting or not can_lose_data(component) or _has_marker_entry(component):
+            return
         meta = component.raw["metadata"]
         entry: Raw = {"manager": _MANAGER, "operation": "Apply", "apiVersion": COMPONENT.api_version}
         entry |= {"fieldsType": "FieldsV1", "fieldsV1": {"f:metadata": {"f:finalizers": {'v:"orphan"': {}}}}}

@@ -1,7 +1,4 @@
-"""Reads and writes the Secret with a Component's release, whose format is in `hooks.component.stored.release`.
-
-A pass reads it before its inputs, and writes it before the first object, with the resourceVersion that it has read. So
-of two replicas that have rendered different things, only one applies anything.
+"""Reads and writes the Secret with a Component's release (`hooks.component.stored.release`), and reads all revisions.
 
 The Secret has no owner reference, because after a restore a stale one would make Kubernetes delete it.
 
@@ -9,43 +6,40 @@ The status could not decide between two replicas, because Metacontroller overwri
 (mc §3.4).
 """
 
-import asyncio
+import hmac
 from base64 import b64encode
 from collections.abc import Mapping
 from contextlib import suppress
+from dataclasses import dataclass
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, RequestRefused, Stale
-from hooks.component.controllers.stores.random_key import RandomKey
+from hooks.component.controllers.stores.conversion import read_separate_hooks
+from hooks.component.controllers.stores.random_key import KEY_BYTES, RandomKey
 from hooks.component.engine.conversion.hooks_secret import HooksSecret, find_hooks_secret
 from hooks.component.engine.decide.release.operation import NO_OPERATION
 from hooks.component.model.component import Component
-from hooks.component.model.faults import fail_if_stale
-from hooks.component.model.status import OperationStage
+from hooks.component.model.faults import FaultError, fail_if_stale
+from hooks.component.model.status import OperationStage, RevisionPointer, StoredRelease
 from hooks.component.sources.secrets import SECRET
-from hooks.component.stored.manifests import StoredManifests, unpack_manifests
 from hooks.component.stored.release import (
+    OBJECTS_KEY,
     RECORD_KEY,
-    SEALED_HOOKS_PREFIX,
     SEALED_KEY,
     SECRET_TYPE,
+    SIGNATURE_KEY,
     VALUES_KEY,
     PrivateState,
     ReleaseRecord,
-    digest_of,
-    read_by_digest,
     read_part,
     read_private,
     read_record,
     release_secret_name,
-    unpack_hooks,
 )
-from hooks.component.stored.sealing import seal, unseal
+from hooks.component.stored.revision import StoredRevision, open_revision, read_revision
+from hooks.component.stored.sealing import release_owner, seal, sign, unseal
 from hooks.kube.interface import ClusterClient
-
-SEALED_PREFIX = b"sealed:"
-"""Precedes manifests that are encrypted. Compressed data cannot begin with it."""
 
 
 class Release(NamedTuple):
@@ -58,7 +52,8 @@ class Release(NamedTuple):
     """`private` comes from the sealed copy, or is empty."""
 
 
-class ReleaseStore(NamedTuple):
+@dataclass(frozen=True)
+class ReleaseStore:
     client: ClusterClient
     key: RandomKey
 
@@ -85,41 +80,71 @@ class ReleaseStore(NamedTuple):
     async def verify(self, component: Component, release: Release) -> Release:
         """Returns the release with the values of the sealed copy, or without values if that cannot be opened."""
         sealed = read_part(release.secret, SEALED_KEY)
-        private = read_private(await self._unseal(component, sealed)) if sealed else None
+        private = read_private(unseal(await self.key.read(), release_owner(component), sealed)) if sealed else None
         return release._replace(private=private or PrivateState(), is_verified=True)
 
-    async def read_manifests(
-        self, component: Component, release: Release, digest: str | None
-    ) -> StoredManifests | None:
-        """Returns the manifests with a digest from the status, or None if they are missing or were changed."""
-        packed = read_by_digest(release.secret, digest)
-        if packed and packed.startswith(SEALED_PREFIX):
-            packed = await self._unseal(component, packed.removeprefix(SEALED_PREFIX))
-        return await asyncio.to_thread(unpack_manifests, packed, component.redactor) if packed else None
+    async def read(self, component: Component, release: Release, pointer: RevisionPointer) -> StoredRevision:
+        """Returns the revision at which the status points. Raises `FaultError` if it is unusable."""
+        return await read_revision(
+            component, pointer, await self._get_holder(component, release, pointer), self.key.read
+        )
 
-    async def read_target(self, component: Component, release: Release) -> StoredManifests | None:
+    async def check(self, component: Component, release: Release, pointer: RevisionPointer) -> None:
+        """Works like `read`, but unpacks nothing."""
+        await open_revision(component, pointer, await self._get_holder(component, release, pointer), self.key.read)
+
+    async def find(
+        self, component: Component, release: Release, *pointers: RevisionPointer | None
+    ) -> StoredRevision | None:
+        """Returns the first of these revisions that is usable."""
+        for pointer in filter(None, pointers):
+            with suppress(FaultError):
+                return await self.read(component, release, pointer)
+        return None
+
+    async def read_target(self, component: Component, release: Release) -> StoredRevision | None:
         """Returns the manifests that were applied last, also if their operation has not finished."""
-        stored = component.status.release
-        return await self.read_manifests(component, release, stored.target if stored else None)
+        return await self.find(component, release, point_at(component, _stored(component).target))
 
-    async def read_hooks(self, component: Component, release: Release, digest: str | None) -> list[Raw] | None:
-        """Returns the Helm hooks with a digest from the status, or None if they are missing or were changed."""
-        packed = read_by_digest(release.secret, digest)
-        if sealed := read_part(release.secret, f"{SEALED_HOOKS_PREFIX}{digest}"):
-            opened = await self._unseal(component, sealed)
-            packed = opened if opened and digest_of(opened) == digest else packed
-        packed = packed or (await self.find_missing_hooks(component, digest or "")).get(digest or "")
-        hooks = unpack_hooks(packed) if packed else None
-        component.redactor.learn(hooks)
-        return hooks
+    async def read_finished(self, component: Component, release: Release) -> StoredRevision | None:
+        """Returns the revision before an unfinished operation. A large one has room only in the history."""
+        applied = point_at(component, _stored(component).applied)
+        return await self.find(component, release, applied, *component.status.history[-1:])
 
-    async def find_missing_hooks(self, component: Component, digest: str) -> dict[str, bytes]:
-        """Returns packed hooks that the release lacks by their digest, if they are still to be converted."""
-        packed = read_by_digest(await HooksSecret(self.client, component).read(), digest)
-        return {digest: packed} if packed else {}
+    async def read_hooks(self, component: Component, release: Release) -> StoredRevision | None:
+        """Returns a revision with the Helm hooks of the last operation. It may lack the other objects."""
+        operation, stored = component.status.operation, _stored(component)
+        if operation and operation.storedHooks:
+            hooks = await read_separate_hooks(component, release.secret, operation.storedHooks, self.key)
+            return None if hooks is None else StoredRevision(hooks, (), component.namespace)
+        digest = (stored.hooks or stored.target) if stored.revision else None
+        return await self.find(component, release, point_at(component, digest))
+
+    async def _get_holder(self, component: Component, release: Release, pointer: RevisionPointer) -> Raw | None:
+        if pointer.secret is None or pointer.secret == release_secret_name(component.name):
+            return release.secret
+        return await self.client.get(SECRET, component.namespace, pointer.secret)
 
     async def seal(self, component: Component, content: bytes) -> bytes:
-        return seal(await self.key.require(), _owner(component), content)
+        return seal(await self.key.require(), release_owner(component), content)
+
+    async def sign(self, component: Component, parts: Mapping[str, bytes]) -> bytes | None:
+        """Returns None without a usable key. A new key must not be in the way of the one that made the passwords."""
+        if self.client.is_preview:
+            return b"planned"
+        key = None
+        with suppress(RequestRefused):
+            key = await (self.key.read() if component.status.keyFingerprint else self.key.read_or_create())
+        if key is None or len(key) < KEY_BYTES:
+            return None
+        return sign(key, release_owner(component), parts[RECORD_KEY], parts[OBJECTS_KEY])
+
+    async def is_signed(self, component: Component, release: Release) -> bool:
+        key = None
+        with suppress(RequestRefused):
+            key = await self.key.read()
+        signature, *signed = (read_part(release.secret, name) for name in (SIGNATURE_KEY, RECORD_KEY, OBJECTS_KEY))
+        return key is not None and hmac.compare_digest(signature, sign(key, release_owner(component), *signed))
 
     async def write(self, component: Component, release: Release, parts: Mapping[str, bytes]) -> Raw:
         """Replaces the content of the Secret, unless it has changed since `release` was read. Returns the Secret."""
@@ -146,27 +171,34 @@ class ReleaseStore(NamedTuple):
             raise RequestFailed(KubeFailure(f"the Secret {name} was changed during this reconciliation"))
         return result
 
-    async def delete(self, component: Component, *, keeps_values: bool) -> None:
+    async def delete(self, component: Component, secret: Raw | None, *, keeps_values: bool) -> None:
         """With `keeps_values`, the generated values stay for the next Component of this name."""
-        await self._delete_release(component, keeps_values=keeps_values)
+        await self._delete_release(component, secret, keeps_values=keeps_values)
         if find_hooks_secret(component):
             await HooksSecret(self.client, component).delete()
 
-    async def _delete_release(self, component: Component, *, keeps_values: bool) -> None:
-        secret = await self.get_secret(component)
+    async def _delete_release(self, component: Component, secret: Raw | None, *, keeps_values: bool) -> None:
         if secret is None or secret.get("type") != SECRET_TYPE:
             return
         record, values = read_record(secret), {key: read_part(secret, key) for key in (VALUES_KEY, SEALED_KEY)}
         if keeps_values and record and any(values.values()):
-            ended = record.model_copy(update={"operation": NO_OPERATION})
+            ended = record.model_copy(
+                update={"operation": NO_OPERATION, "release": None, "revisions": (), "begun": None}
+            )
             parts = {RECORD_KEY: ended.pack()} | {key: part for key, part in values.items() if part}
             await self._write_parts(component, Release(secret), parts)
         else:
             fail_if_stale(await self.client.delete(SECRET, secret))
 
-    async def _unseal(self, component: Component, sealed: bytes) -> bytes | None:
-        key = await self.key.read()
-        return unseal(key, _owner(component), sealed) if key else None
+
+def point_at(component: Component, digest: str | None) -> RevisionPointer | None:
+    """Returns the pointer to the revision that the release Secret has under this digest."""
+    number, name = _stored(component).revision or 0, release_secret_name(component.name)
+    return RevisionPointer(revision=number, secret=name, digest=digest) if digest else None
+
+
+def _stored(component: Component) -> StoredRelease:
+    return component.status.release or StoredRelease()
 
 
 def _without_foreign_content(plain: PrivateState, namespace: str) -> PrivateState:
@@ -184,7 +216,3 @@ def _is_outdated(record: ReleaseRecord, component: Component) -> bool:
     if status.operation is None or (status.release and status.release.problem):
         return False
     return status.operation.stage is OperationStage.DONE and status.operation.revision > record.operation.revision
-
-
-def _owner(component: Component) -> str:
-    return f"{component.namespace}/{component.name}"

@@ -75,15 +75,15 @@ async def ensure_watch_leases(outcome: Outcome, leases: LeaseStore, ports: Ports
     by_namespace: dict[str, dict[Key, Raw]] = {}
     for key, uid in outcome.next_pass.workloads.items():
         by_namespace.setdefault(key.namespace, {})[key] = _lease_manifest(component, key, uid, location.cluster_id)
-    new = _unwritten_keys(component.status.inventory) - _unwritten_keys(outcome.changes.inventory or ())
+    new = _written_keys(outcome.changes.inventory or ()) - _written_keys(component.status.inventory)
     groups = by_namespace.values()
     with time_limit(ports.clock, TIME_LIMIT):
         await _delete_unneeded(leases, needed)
         return all(await run_concurrently(_ensure_all(group, new, leases, ports) for group in groups))
 
 
-def _unwritten_keys(inventory: Iterable[Item]) -> set[Key]:
-    return {item.key for item in inventory if item.is_unwritten}
+def _written_keys(inventory: Iterable[Item]) -> set[Key]:
+    return {item.key for item in inventory if not item.is_unwritten}
 
 
 async def _ensure_all(manifests: Mapping[Key, Raw], new: Container[Key], leases: LeaseStore, ports: Ports) -> bool:

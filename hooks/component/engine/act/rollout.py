@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Awaitable, Callable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from functools import partial
 from typing import NamedTuple
 
@@ -16,7 +16,6 @@ from hooks.common.kube_types.results import RequestFailed
 from hooks.component.engine.act.apply import ApplyListener, ApplyResult, DependentWriter
 from hooks.component.engine.act.related import RelatedReader, prepare_rollback
 from hooks.component.engine.act.wave_check import WaveChecker
-from hooks.component.engine.decide.applying.repair import plan_repair
 from hooks.component.engine.decide.applying.shared_crds import is_shared_with
 from hooks.component.engine.decide.applying.waves import plan_taking_offers, plan_waves
 from hooks.component.engine.decide.handover.offers import NO_OFFERS, Offers, other_owner
@@ -93,6 +92,8 @@ class Rollout(NamedTuple):
     """Whether a message may say that a Component of another Namespace does not exist."""
     read_offers: ReadOffers = _read_no_offers
     read_takers: ReadTakers | None = None
+    note_created: Callable[[Iterable[Key]], None] = lambda _: None
+    """Learns which objects were created."""
 
     async def apply_waves(
         self,
@@ -121,11 +122,6 @@ class Rollout(NamedTuple):
         """Becomes the owner of the dependents that another Component offers. It applies no manifest."""
         managed = {key: dependent for key, dependent in dependents.items() if not dependent.unmanaged}
         return await self._converge(component, component.status.inventory, managed, plan_taking_offers)
-
-    async def create_missing(self, component: Component, dependents: Mapping[Key, Dependent]) -> Plan:
-        """Creates those of these recorded dependents that do not exist. It changes no other object."""
-        records = [item for item in component.status.inventory if item.key in dependents]
-        return await self._converge(component, records, dependents, plan_repair)
 
     async def pause_deletion(self, component: Component) -> Plan:
         """Pauses the deletions of a Component's data. The plan is done if there is no data."""
@@ -185,6 +181,7 @@ class Rollout(NamedTuple):
             applied = await writer.apply(steps, self.listener)
             inventory = [applied.items.get(item.key, item) for item in planned.inventory]
             related.note_writes(applied.live)
+            self.note_created(key for key in applied.items if applied.live.get(key) and key not in snapshot.live)
             snapshot = snapshot.with_live(_merge_live(snapshot.live, applied))._replace(nothing_written=False)
             write_counts.update((step.item.key, step.action) for step in steps)
             if planned.prunes_ahead and steps is planned.steps and applied.faults:  # they are reported in their turn

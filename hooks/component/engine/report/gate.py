@@ -13,7 +13,7 @@ from hooks.component.model.gate import Approval
 from hooks.component.model.messages import explain, sentences
 from hooks.component.model.names import APPROVE
 from hooks.component.model.source_revisions import short_revision
-from hooks.component.model.status import Artifact, Gate, Reason, State
+from hooks.component.model.status import Gate, Reason, State
 
 _LOOSENING = "The change of spec.release loosens the gate, so the earlier rules apply until somebody approves it"
 _IGNORED = f"The annotation {APPROVE} is ignored, because it was applied with a manifest"
@@ -30,7 +30,7 @@ def with_gate_status(
     outcome = outcome.merge(StatusChanges(gate=gate))
     if not any(obstacles_with_rules):
         return outcome
-    source = gate.waiting.release.source if gate.waiting and gate.waiting.release else None
+    source = gate.waiting.next.sourceRevision if gate.waiting and gate.waiting.next else None
     message = sentences(
         describe_wait(_name_release(source), obstacles) if any(obstacles) else "",
         describe_secrets(gate.waiting.secrets if gate.waiting else ()),
@@ -68,8 +68,8 @@ def describe_secrets(names: Sequence[str]) -> str:
     return f"The new content of the Secret{'s' if len(names) > 1 else ''} {list_first(names)} is not applied yet"
 
 
-def _name_release(source: Artifact | None) -> str:
-    return f"The release of {short_revision(source.revision)}" if source and source.revision else "A release"
+def _name_release(source_revision: str | None) -> str:
+    return f"The release of {short_revision(source_revision)}" if source_revision else "A release"
 
 
 def _name_obstacles(obstacles: Obstacles) -> list[str]:

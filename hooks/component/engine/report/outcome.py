@@ -54,6 +54,8 @@ class Attempt(NamedTuple):
 
     digest: str
     source: SourceStatus
+    time: datetime
+    """If it is a new revision, templates see this time."""
 
 
 class StatusChanges(NamedTuple):
@@ -78,8 +80,8 @@ class StatusChanges(NamedTuple):
     """The request for a rollback that is handled now."""
     pending_change: PendingChange | None = None
     """One without any difference removes the field."""
-    restored: Mapping[str, object] | None = None
-    """Fields that come from the stored release of an earlier Component."""
+    fields: Mapping[str, object] | None = None
+    """Further fields, as they are stored. A value of None removes one."""
 
 
 class NextPass(NamedTuple):
@@ -107,7 +109,11 @@ class Progress(NamedTuple):
     """Where the pass has stopped. That decides about a repair, a retry, a rollback and the timeout."""
 
     cannot_start: bool = False
-    """The operation has stopped before its first object, so `repair` creates the missing objects."""
+    """No revision of this pass could be stored or applied, so the running one is repaired."""
+    is_repair: bool = False
+    """The changes are those of that repair."""
+    recreated: frozenset[Key] = frozenset()
+    """The objects that were missing, and that this pass has created again."""
     waits_for_objects: bool = False
     """Objects are applied, but not ready. This is the time that `spec.timeout` limits."""
     waits_for_dependencies: bool = False
@@ -133,7 +139,7 @@ class Outcome(NamedTuple):
     progress: Progress = Progress()
     waits: Waits | None = None
     own_message: Message = Message()
-    """The message without the note about the source, if it has one."""
+    """The message without the notes about the source and about a repair, if it has any."""
     has_stale_source: bool = False
     kept_data: Message = Message()
     """The part of the message about data that is kept, although the manifests no longer ask for it."""
@@ -222,8 +228,13 @@ def fault_result(fault: Fault) -> Outcome:
 
 
 def not_started(fault: Fault) -> Outcome:
-    """Returns the outcome of a release that has failed before its first object."""
+    """Returns the outcome of a release that has failed before it was stored."""
     return fault_result(fault).merge(Progress(cannot_start=True))
+
+
+def not_permitted(failure: KubeFailure, namespace: str) -> Outcome:
+    """Returns the outcome of a release for which a request was refused before the release was stored."""
+    return request_refused(failure, namespace).merge(Progress(cannot_start=True))
 
 
 def retry_soon(outcome: Outcome) -> Outcome:

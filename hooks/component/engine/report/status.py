@@ -33,7 +33,7 @@ from hooks.component.model.health_checks import HEALTH_CHECK_INTERVAL, kinds_tha
 from hooks.component.model.names import RECONCILE_AT
 from hooks.component.model.source_revisions import source_revisions
 from hooks.component.model.spec import ApiModel
-from hooks.component.model.status import HookResult, Item, OperationStage, Phase, Reason, State
+from hooks.component.model.status import ComponentStatus, HookResult, Item, OperationStage, Phase, Reason, State
 
 MAX_POLL_DELAY = 10.0
 _HOLDER_POLL_DELAY = 30.0
@@ -49,18 +49,17 @@ def build_reply(
 ) -> SyncReply:
     """Returns the status and the requeue time. `watched` says that a watch event will end the wait."""
     stored: Raw = component.raw.get("status") or {}
-    reconcile_at = _reconcile_at(component.raw)
-    if reconcile_at not in (None, stored.get("lastHandledReconcileAt")) and isinstance(component, Component):
+    if has_new_reconcile_request(component.raw) and isinstance(component, Component):
         outcome = outcome.merge(StatusChanges(inventory=mark_for_reapply(outcome.inventory_of(component))))
-    changes = attempt_fields(stored, outcome.changes.attempt, now) | _record_fields(component, outcome)
-    changes["lastHandledReconcileAt"] = reconcile_at
+    changes = attempt_fields(stored, outcome.changes.attempt) | _record_fields(component, outcome)
+    changes["lastHandledReconcileAt"] = _reconcile_at(component.raw)
     deleting = component.raw["metadata"].get("deletionTimestamp")
     since = None if deleting else _processing_since(component, {**stored, **changes}, outcome, now)
     changes |= {"processingSince": since, "interruptedSince": _interrupted_since(component.raw, changes, outcome)}
     without_timeout = outcome
     if isinstance(component, Component):
         outcome = _apply_timeout(outcome, parse_time(since), component.timeout, now)
-        changes["beforeDeletion"] = (component.status.beforeDeletion or pack_records(component)) if deleting else None
+        changes["beforeDeletion"] = _before_deletion(component, outcome) if deleting else None
     changes["observedGeneration"] = component.raw["metadata"].get("generation", 0)
     changes |= {"state": str(outcome.state)} | _report_fields(component.raw, outcome, now)
     if outcome.changes.fingerprint is not None:
@@ -84,6 +83,11 @@ def build_reply(
     return SyncReply(status=status, resyncAfterSeconds=min(delay, _gate_delay(status, now)))
 
 
+def _before_deletion(component: Component, outcome: Outcome) -> str | None:
+    """The deletion has not begun while a pass only brings the status up to date."""
+    return component.status.beforeDeletion or (None if outcome.reason is Reason.RESTARTING else pack_records(component))
+
+
 def _gate_delay(status: Raw, now: datetime) -> float:
     """Returns the seconds until a waiting release may be able to pass without any event."""
     waiting = dig(status, "gate", "waiting") or {}
@@ -92,7 +96,7 @@ def _gate_delay(status: Raw, now: datetime) -> float:
     return min(until_window, _HOLDER_POLL_DELAY if waiting.get("heldBy") else inf)
 
 
-def attempt_fields(stored: Raw, attempt: Attempt | None, now: datetime) -> Raw:
+def attempt_fields(stored: Raw, attempt: Attempt | None) -> Raw:
     """Returns the fields about the version that the pass worked with."""
     if attempt is None:
         return {}
@@ -106,8 +110,22 @@ def attempt_fields(stored: Raw, attempt: Attempt | None, now: datetime) -> Raw:
         changes |= {"processingDigest": attempt.digest, "processingSince": None}
     if _begins_revision(stored, attempt):
         revision = stored.get("revision") or 0
-        changes |= {"revision": revision + 1, "revisedAt": format_time(now) if revision else None}
+        changes |= {"revision": revision + 1, "revisedAt": format_time(attempt.time) if revision else None}
     return {**changes, "lastProcessingDigest": attempt.digest}
+
+
+def with_attempt(component: Component, attempt: Attempt) -> Component:
+    """Returns the Component with the status that the reply of this pass will give it for that version."""
+    stored = component.raw["status"]
+    fields = attempt_fields(stored, attempt)
+    parsed = ComponentStatus.model_validate(fields)
+    status = component.status.model_copy(update={name: getattr(parsed, name) for name in fields})
+    return component._replace(raw=component.raw | {"status": stored | fields}, status=status)
+
+
+def has_new_reconcile_request(raw: Raw) -> bool:
+    """The reply to such a pass marks all objects for a reapply."""
+    return _reconcile_at(raw) not in (None, dig(raw, "status", "lastHandledReconcileAt"))
 
 
 def _begins_revision(stored: Raw, attempt: Attempt) -> bool:
@@ -129,7 +147,7 @@ def _record_fields(component: Component | UnreadableComponent, outcome: Outcome)
     if not isinstance(component, Component):
         return {}
     changes = outcome.changes
-    fields: Raw = dict(changes.restored or {})
+    fields: Raw = dict(changes.fields or {})
     for name, part in (("release", changes.release), ("gate", changes.gate)):
         fields |= {} if part is None else {name: _dump(part) or None}
     if changes.history is not None:
@@ -257,10 +275,9 @@ def _ready_condition(stored: Raw, outcome: Outcome, now: datetime) -> Raw:
 
 def _applied_fields(raw: Raw, status: Raw) -> Raw:
     if dig(status, "gate", "waiting"):
-        source = dig(status, "gate", "running", "source")
-        return (
-            {"lastAppliedDigest": source.get("digest"), "lastAppliedRevision": source.get("revision")} if source else {}
-        )
+        passed = dig(status, "gate", "passed") or {}
+        applied = {"lastAppliedDigest": passed.get("sourceDigest"), "lastAppliedRevision": passed.get("sourceRevision")}
+        return applied if passed else {}
     return {
         "appliedGeneration": raw["metadata"].get("generation"),
         "lastAppliedDigest": status.get("lastAttemptedDigest"),

@@ -11,6 +11,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.component.model.status import ConvertedOperation, Operation, OperationStage, Reason, State
 from hooks.component.model.workloads import values_at
 
+LAST_WITHOUT_ROLLBACK_HOOKS = 7
 _FACTS_BELOW_VERSION = {
     "keepsRandomTriggers": 1,
     "keepsVolumes": 1,
@@ -41,6 +42,11 @@ def has_used_older_helm(operation: Operation) -> bool:
 def has_used_only_floats(operation: Operation) -> bool:
     """Says whether the operation began when templates got the integer of a `targetPath` as a float."""
     return operation.rulesVersion < 7 and not (operation.takeover and operation.takeover.keepsIntegers)
+
+
+def has_omitted_rollback_hooks(operation: Operation) -> bool:
+    """Says whether the operation began when only `spec.rollback` made a chart render its rollback hooks."""
+    return operation.rulesVersion <= LAST_WITHOUT_ROLLBACK_HOOKS
 
 
 def convert_helm_release() -> ConvertedOperation:

@@ -7,6 +7,7 @@ from contextlib import suppress
 
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.times import parse_time
+from hooks.component.model.conversion.gate import convert_gate
 from hooks.component.model.conversion.operation import convert_operation
 from hooks.component.model.digest import ONCE_DIGEST
 from hooks.component.model.names import SAP_OPERATOR_NAME
@@ -26,7 +27,7 @@ def convert_status(component: Raw) -> Raw:
     """Returns the Component with a status in the current format."""
     component = _convert_sap_status(component)
     component = _infer_operation(component)
-    return convert_operation(component)
+    return convert_operation(convert_gate(component))
 
 
 def is_from_sap(component: Raw) -> bool:

@@ -7,7 +7,7 @@ from base64 import b64encode
 from hooks.common.kube_types.keys import Key
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.passwords import Question
-from hooks.component.controllers.desired.rendering import Desired
+from hooks.component.controllers.desired.revision import Desired
 from hooks.component.controllers.desired.state import render_or_ask
 from hooks.component.controllers.storing import ReleaseWriter
 from hooks.component.model.digest import digest

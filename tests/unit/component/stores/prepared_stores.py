@@ -5,10 +5,10 @@ from types import SimpleNamespace
 
 from hooks.common.kube_types.keys import Key
 from hooks.component.clusters.target import TargetCluster
-from hooks.component.controllers.desired.rendering import validate_stored
+from hooks.component.controllers.desired.revision import validate_revision
 from hooks.component.controllers.stores.random_key import KEY_BYTES, RandomKey
 from hooks.component.controllers.stores.releases import ReleaseStore
-from hooks.component.controllers.stores.revisions import HistoryStore
+from hooks.component.controllers.stores.revision_secrets import HistoryStore
 from hooks.component.controllers.storing import ReleaseWriter
 from hooks.component.engine.decide.release.operation import RULES_VERSION
 from hooks.component.engine.read.location import ClusterLocation
@@ -16,8 +16,8 @@ from hooks.component.model.names import LOCAL
 from hooks.component.model.status import Operation
 from hooks.component.names import KEY_SECRET
 from hooks.component.render.generated.calls import Call
-from hooks.component.stored.manifests import StoredManifests
 from hooks.component.stored.release import SECRET_TYPE, PrivateState, ReleaseRecord
+from hooks.component.stored.revision import StoredRevision
 from tests.unit.component.engine.deletions import OURS, component, live
 from tests.unit.component.engine.manifests import manifest
 from tests.unit.component.engine.prepared_cluster import WritableCluster
@@ -89,8 +89,8 @@ class PreparedStores:
 
     async def desired(self, *manifests, owner=None, values=VALUES, namespace="home", **rendered):
         """Returns the validated render of a chart. `rendered` are further fields of its `RenderResult`."""
-        chart = StoredManifests(list(manifests), (), namespace)
-        desired = await validate_stored(owner or component(), operation(), chart, values, self.target)
+        chart = StoredRevision(list(manifests), (), namespace)
+        desired = await validate_revision(owner or component(), operation(), chart, values, self.target)
         return desired._replace(rendered=desired.rendered._replace(**rendered))
 
     async def store(self, *manifests, owner=None, during=None, hooks=None, fingerprint=None, **render):

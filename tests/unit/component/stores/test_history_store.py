@@ -3,10 +3,10 @@
 import pytest
 
 from hooks.common.kube_types.results import RequestFailed
-from hooks.component.controllers.stores.revisions import SECRET_TYPE, HistoryStore
+from hooks.component.controllers.stores.revision_secrets import SECRET_TYPE, HistoryStore
 from hooks.component.model.faults import FaultError
 from hooks.component.model.status import Revision
-from hooks.component.stored.manifests import StoredManifests
+from hooks.component.stored.revision import StoredRevision
 from tests.unit.component.engine.deletions import component
 from tests.unit.component.engine.manifests import config_map
 from tests.unit.component.engine.prepared_cluster import FORBIDDEN, UNAVAILABLE
@@ -17,7 +17,7 @@ SECOND = "component-history-uid-app-2"
 
 
 async def write_revision(stores, obj, owner=None):
-    manifests = StoredManifests([obj], None, "home")
+    manifests = StoredRevision([obj], None, "home")
     name, digest = await stores.history.write(owner or component(), manifests, {}, Revision(revision=1))
     return Revision(revision=1, secret=name, digest=digest)
 

@@ -3,11 +3,11 @@
 import pytest
 
 from hooks.component.controllers.restored_history import restore_history
-from hooks.component.controllers.stores.revisions import SECRET_TYPE
+from hooks.component.controllers.stores.revision_secrets import SECRET_TYPE
 from hooks.component.engine.decide.release.operation import NO_OPERATION
 from hooks.component.engine.decide.rollback.history import add_revision
 from hooks.component.model.status import Revision
-from hooks.component.stored.manifests import StoredManifests
+from hooks.component.stored.revision import StoredRevision
 from tests.unit.component.engine.deletions import component
 from tests.unit.component.stores.prepared_stores import (
     KEY,
@@ -28,7 +28,7 @@ async def backup(versions="AB", key=KEY, **metadata):
     for number, version in enumerate(versions, 1):
         owner = component(uid="uid-earlier", status={"history": [item.model_dump() for item in history]}, **metadata)
         entry = Revision(revision=number, manifests=version)
-        manifests = StoredManifests([login(version)], None, "home")
+        manifests = StoredRevision([login(version)], None, "home")
         name, digest = await stores.history.write(owner, manifests, {}, entry)
         history = add_revision(history, entry.model_copy(update={"secret": name, "digest": digest}))
     return [stores.get_secret(entry.secret) for entry in history]
@@ -98,5 +98,5 @@ async def test_a_history_that_was_turned_off_keeps_its_last_revision_for_a_rollb
 
 async def test_a_revision_that_was_never_stored_remains_listed():
     stores, owner = PreparedStores(), component(uid="uid-earlier", status={"history": [{"revision": 1}]})
-    await stores.history.write(owner, StoredManifests([], None, "home"), {}, Revision(revision=2))
+    await stores.history.write(owner, StoredRevision([], None, "home"), {}, Revision(revision=2))
     assert await restore(stores.get_secret(FIRST)) == ([1, 2], [], [])

@@ -12,7 +12,7 @@ from hooks.component.model.component import Component
 from hooks.component.model.digest import short_digest
 from hooks.component.model.gate import Approval
 from hooks.component.model.spec import ReleaseRules
-from hooks.component.model.status import Gate, GatedRelease, Operation
+from hooks.component.model.status import Gate, Operation, PassedRevision
 from hooks.component.model.windows import next_opening
 
 MAX_EARLIER = 20
@@ -68,42 +68,46 @@ def find_obstacles(
     return Obstacles(rules.approval and not approval.covers(token), opens_at, holder)
 
 
-def running_operation(component: Component) -> Operation | None:
-    """Returns the last operation, or that of a release which has passed the gate and has yet to begin."""
-    last, gate = last_operation(component.status), component.status.gate
-    admitted = gate.running.operation if gate and gate.running else None
-    has_yet_to_begin = admitted is not None and (last is None or admitted.revision > last.revision)
-    return admitted if has_yet_to_begin else last
+def find_next_passed(component: Component) -> PassedRevision | None:
+    """Returns the revision that has passed the gate, if its operation has yet to begin."""
+    last, passed = last_operation(component.status), (component.status.gate or Gate()).passed
+    return passed if passed and (last is None or passed.revision > last.revision) else None
 
 
 def is_running_release(component: Component, operation: Operation) -> bool:
-    """Says whether a render is no new release, because it has the manifests of the running one.
+    """Says whether a render is no new release, because it has the manifests of the running one, or has passed.
 
     Without rules of its own, a Component waits only for a new version, so it goes on following its lookups.
     """
-    running, gate = running_operation(component), component.status.gate
-    if running is None or running.rollback or operation.result is None:
+    assert operation.result is not None, "each render records its result"
+    if following := find_next_passed(component):
+        return operation.result.manifests == following.manifests
+    running, passed = last_operation(component.status), (component.status.gate or Gate()).passed
+    if running is None or running.rollback:
         return False
     if running.result is None:
         return running.revision == operation.revision
     if running.processingDigest == operation.processingDigest and not component.has_gate:
         return True
-    admitted = gate.running.operation if gate and gate.running else running
-    is_admitted = admitted.revision == running.revision and operation.result.has_manifests_of(admitted.result)
-    return is_admitted or operation.result.has_manifests_of(running.result)
+    has_passed = passed is not None and (passed.revision, passed.manifests) == (
+        running.revision,
+        operation.result.manifests,
+    )
+    return has_passed or operation.result.has_manifests_of(running.result)
 
 
 def is_parent_rollback(component: Component, operation: Operation) -> bool:
     """Says whether a parent's rollback returns to an earlier release. Its label alone can be set by any editor."""
-    gate, running = component.status.gate, running_operation(component)
+    gate = component.status.gate
+    running = None if find_next_passed(component) else last_operation(component.status)
     if gate is None or not component.parent_is_rolled_back:
         return False
     is_running = running is not None and not running.rollback and running.digest == operation.digest
     return not is_running and _entry_of(operation) in gate.earlier
 
 
-def with_running(gate: Gate, release: GatedRelease) -> Gate:
-    return gate.model_copy(update={"running": release, "waiting": None})
+def with_passed(gate: Gate, revision: PassedRevision) -> Gate:
+    return gate.model_copy(update={"passed": revision, "waiting": None})
 
 
 def with_earlier(gate: Gate, operation: Operation) -> Gate:

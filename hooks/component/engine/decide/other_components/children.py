@@ -4,8 +4,8 @@ A child of a parent that is rolled back applies the guards of a rollback too. A 
 other Components (`handover`). A Component above this one gets the label `root` before this one applies its manifest.
 
 A rollback can reach a child through its spec, its Blueprint, its Flux source or a Secret with values. So all children
-get a label before any other object is written, and lose it before the next upgrade writes anything. A child stores each
-change in its status before it applies that change, so the pass that applies it has read the label.
+get a label before any other object is written, and lose it before the next upgrade writes anything. A child reads its
+labels again after it has read new inputs, so the pass that applies them knows the label.
 """
 
 from collections.abc import Iterable, Iterator

@@ -40,7 +40,13 @@ from hooks.component.engine.decide.rules import DELETION, UPGRADE, Ask, Guard, P
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
 from hooks.component.engine.read.described import lacks_resource
 from hooks.component.model.annotations import own_delete_policy
-from hooks.component.model.component import Component, allows_deletion_of_data, confirms_pruning, ready_reason
+from hooks.component.model.component import (
+    Component,
+    allows_deletion_of_data,
+    confirms_pruning,
+    keeps_history,
+    ready_reason,
+)
 from hooks.component.model.confirmation import find_consents, find_deletion_limit, is_deletion_confirmed
 from hooks.component.model.descriptions import Kinds, default_kinds
 from hooks.component.model.gitops_annotations import requires_confirmation
@@ -185,7 +191,7 @@ def delete_policies(component: Component, kinds: Kinds | None = None) -> DeleteP
         allows_pruning=allows_deletion_of_data(component.raw, component.default_prune),
         asked=frozenset(component.status.unconfirmed),
         tokens=tokens,
-        keeps_history=bool(component.spec and component.spec.rollback),
+        keeps_history=keeps_history(component.raw),
         rules=find_rules(operation, component.parent_is_rolled_back),
         finished=bool(operation and operation.stage is OperationStage.DONE),
         is_deletion_confirmed=is_deletion_confirmed(component),

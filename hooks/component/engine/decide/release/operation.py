@@ -6,10 +6,11 @@ result as before (`desired.state`). `status.revision` counts more changes, becau
 
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.conversion.tokens import equivalent_attempts
+from hooks.component.model.conversion.operation import LAST_WITHOUT_ROLLBACK_HOOKS
 from hooks.component.model.digest import component_digest, short_digest
 from hooks.component.model.status import ComponentStatus, Operation, OperationStage, OperationType
 
-RULES_VERSION = 7
+RULES_VERSION = 8
 """Increase it in a release that writes or prunes in a state in which the release before it did not.
 
 That alone changes nothing. `conversion.operation` says which facts hold for the operations of each lower version.
@@ -38,13 +39,14 @@ def next_operation(status: ComponentStatus) -> Operation:
     installed = last is not None and (last.type is not OperationType.INSTALL or last.stage is OperationStage.DONE)
     kind = OperationType.UPGRADE if installed else OperationType.INSTALL
     takeover = last.takeover if last else None
+    keeps_token = status.gate is not None and status.gate.convertedRevision == revision
     return Operation(
         type=kind,
         revision=revision,
         startedAt=status.revisedAt,
         takeover=takeover,
         nothingWritten=last is not None and is_unchanged_since_success(last),
-        rulesVersion=RULES_VERSION,
+        rulesVersion=LAST_WITHOUT_ROLLBACK_HOOKS if keeps_token else RULES_VERSION,
     )
 
 

@@ -9,7 +9,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.release.operation import RULES_VERSION, is_unchanged_since_success
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.helm_hooks import split_hooks
-from hooks.component.model.component import Component, waits_for_readiness
+from hooks.component.model.component import Component, history_size, waits_for_readiness
 from hooks.component.model.digest import digest, short_digest
 from hooks.component.model.names import APPROVE, CONFIRM, DIGEST, ROLLBACK, TEST_AT
 from hooks.component.model.operations import FAILURE_GRACE
@@ -88,12 +88,10 @@ def kept_revisions(history: Sequence[Revision], limit: int) -> list[Revision]:
     return valid_entries(history)[-limit:] if limit else []
 
 
-def surplus_revisions(component: Component) -> list[Revision]:
-    """Returns the entries of the history that are too old, or that a newer entry replaces."""
-    history, operation = component.status.history, component.status.operation
-    policy = component.spec.rollback if component.spec else None
-    limit = policy.history if policy else int(bool(operation and operation.rollback))
-    kept = kept_revisions(history, limit)
+def surplus_revisions(component: Component, history: Sequence[Revision]) -> list[Revision]:
+    """Returns the entries of a history that are too old, or that a newer entry replaces."""
+    operation = component.status.operation
+    kept = kept_revisions(history, history_size(component.raw) or int(bool(operation and operation.rollback)))
     return [entry for entry in history if not any(entry is other for other in kept)]
 
 

@@ -1,36 +1,27 @@
-"""Describes a revision for the history: its chart, and the names of the values and objects that have changed."""
+"""Says what a revision was rendered from: the version of the source, the chart, and digests of the values."""
 
-from collections.abc import Container, Mapping
 from contextlib import suppress
-from typing import NamedTuple
 
 from hooks.common.parsing.documents import read_map
 from hooks.common.parsing.errors import InvalidFileError
-from hooks.common.text import list_first, one_line
+from hooks.common.text import one_line
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Artifact
 from hooks.component.render.files import entry_folder, files_below
-from hooks.component.stored.manifests import StoredManifests
+from hooks.component.stored.revision import StoredRevision
 from hooks.component.stored.value_digests import digest_value, flatten_values
 
 MAX_TEXT_LENGTH = 200
 _MAX_CHART_FILE_BYTES = 64 * 2**10
 
 
-class Origin(NamedTuple):
-    """What a revision was rendered from."""
-
-    source: Artifact | None
-    chart: str | None
-    values: dict[str, str]
-    """See `digest_values`."""
-
-
-def describe_origin(spec: ComponentSpec, inputs: Inputs) -> Origin:
-    chart = describe_chart(spec, inputs)
-    return Origin(
-        inputs.source.status.artifact, chart and one_line(chart, MAX_TEXT_LENGTH), digest_values(spec, inputs)
+def with_origin(revision: StoredRevision, spec: ComponentSpec, inputs: Inputs) -> StoredRevision:
+    artifact, chart = inputs.source.status.artifact or Artifact(), describe_chart(spec, inputs)
+    return revision._replace(
+        source_revision=artifact.revision and one_line(artifact.revision, MAX_TEXT_LENGTH),
+        chart=chart and one_line(chart, MAX_TEXT_LENGTH),
+        values=digest_values(spec, inputs),
     )
 
 
@@ -58,22 +49,3 @@ def digest_values(spec: ComponentSpec, inputs: Inputs) -> dict[str, str]:
         **{f"${{{name}}}": value for name, value in variables.items()},
     }
     return {name: digest_value(value) for name, value in values.items()}
-
-
-def describe_changes(
-    before: StoredManifests,
-    after: StoredManifests,
-    values: tuple[Mapping[str, str] | None, Mapping[str, str]],
-    cluster_scoped: Container[tuple[str, str]],
-) -> str:
-    """Names what differs. `values` has the digests of both revisions, if the first revision has them."""
-    old_values, new_values = values[1] if values[0] is None else values[0], values[1]
-    old, new = before.bodies(cluster_scoped), after.bodies(cluster_scoped)
-    objects = {
-        "changed": [key for key in new if key in old and old[key] != new[key]],
-        "added": new.keys() - old.keys(),
-        "removed": old.keys() - new.keys(),
-    }
-    names = {"values": [name for name in {**old_values, **new_values} if old_values.get(name) != new_values.get(name)]}
-    names |= {verb: [f"{key.kind}/{key.name}" for key in keys] for verb, keys in objects.items()}
-    return "; ".join(f"{label}: {list_first(sorted(found))}" for label, found in names.items() if found) or "none"
