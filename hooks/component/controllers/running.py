@@ -22,6 +22,7 @@ from hooks.component.model.component import Component
 from hooks.component.model.keys import entry_of
 from hooks.component.model.kinds import RUN_KINDS, SECRET
 from hooks.component.model.names import ROLLBACK
+from hooks.component.model.revisions import find_revision
 from hooks.component.model.status import Operation, OperationStage, Phase, StoredRelease
 from hooks.component.sources.source import FetchedSource
 from hooks.component.stored.release import release_secret_name
@@ -42,9 +43,11 @@ class StoredRollout(NamedTuple):
         operation, stored = last_operation(component.status), component.status.release or StoredRelease()
         if operation is None:
             return None
+        if operation.rollback:
+            return await find(find_revision(component.status.history, operation.rollback.to))
         target = point_at(component, stored.target)
         passed = component.status.gate and component.status.gate.passed
-        copy = passed if passed and passed.revision == operation.revision and not operation.rollback else None
+        copy = passed if passed and passed.revision == operation.revision else None
         if stored.revision == operation.revision:
             return await find(target, copy)
         # A converted status does not say to which operation its manifests belong, and they have no Helm hooks.

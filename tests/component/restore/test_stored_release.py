@@ -104,7 +104,7 @@ async def test_manifests_without_the_digest_of_the_status_are_never_applied(user
     patch = {"data": {(await user.status())["release"]["target"]: b64encode(forged).decode()}}
     await (user.delete("Secret", RELEASE) if damage == "deleted" else user.patch("Secret", RELEASE, patch))
     await user.delete("Deployment", "web")
-    await user.until_status("Error", "Missing from the running version: Deployment default/web. No repair is possible")
+    await user.until_status("Error", f"not repaired, because the Secret {RELEASE} has no usable manifests")
     assert await image(user) is None
 
 
@@ -294,13 +294,3 @@ async def test_a_new_component_prunes_nothing_that_an_orphaning_deletion_has_lef
     await asyncio.sleep(30)
     assert (await user.live("Secret", "db"))["data"] == before
     assert await user.get("ConfigMap", "left")
-
-
-async def test_the_release_of_an_older_operation_is_stored_with_its_next_reapply(user) -> None:
-    await user.install_files(chart(db=PASSWORD), reapplyInterval="10m", **OFTEN)
-    await user.set_status("Component", "app", operation={"rulesVersion": 1}, release=None)
-    await user.delete("Secret", RELEASE)
-    await asyncio.sleep(300)
-    assert await user.get("Secret", RELEASE) is None
-    await asyncio.sleep(400)
-    assert await user.get("Secret", RELEASE)

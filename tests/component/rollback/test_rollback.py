@@ -15,7 +15,7 @@ from hashlib import shake_128
 import pytest
 
 from hooks.cli.objects.object_client import CommandError
-from hooks.component.controllers.stores import revisions
+from hooks.component.controllers.stores import revision_secrets
 from hooks.component.controllers.stores.revision_secrets import SECRET_TYPE  # of the Secrets that store revisions
 from hooks.component.model.names import CONFIRM, DIGEST, PRUNE, ROLLBACK  # names of annotations
 from tests.support.component.app import AppUser, confirm_as_advised, deployment, manifest
@@ -260,7 +260,7 @@ async def test_a_changed_lookup_result_updates_the_stored_revision(user) -> None
 
 
 async def test_a_rollback_does_not_skip_over_a_revision_that_was_too_large_to_store(user, monkeypatch) -> None:
-    monkeypatch.setattr(revisions, "MAX_PACKED_BYTES", 2000)
+    monkeypatch.setattr(revision_secrets, "MAX_SECRET_BYTES", 2000)
     await deploy_versions(user, count=1)
     # Random text, which compression cannot bring below the limit.
     await user.set_manifests(config_map("large", text=b64encode(shake_128(b"noise").digest(2000)).decode()))

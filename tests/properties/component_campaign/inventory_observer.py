@@ -1,6 +1,7 @@
 """Watches every write to the Kubernetes API, and checks the promise of inventory §1.
 
-Each object with a Component's owner label must be in the stored inventory, unless it was left behind on purpose.
+Each object with a Component's owner label must be in the stored inventory, or in the release Secret of an operation that
+has just begun, unless it was left behind on purpose.
 A *record* is an entry of the inventory. A *container* is a Namespace or CRD, whose deletion deletes other objects too.
 """
 
@@ -15,6 +16,7 @@ from hooks.component.model.owners import owner_id
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Item
+from hooks.component.stored import release
 from hooks.fakes.kubernetes.registry.store import Store, StoreEvent
 from tests.support.types import Object
 
@@ -35,6 +37,8 @@ class InventoryObserver:
         self.problems: list[str] = []
         self._owned: dict[str, set[Key]] = defaultdict(set)
         self._inventories: dict[str, dict[Key, DeletePolicy]] = {}
+        self._ahead: dict[str, set[Key]] = defaultdict(set)
+        """The objects of a begun operation that so far only the release Secret names."""
         self._released: set[Key] = set()
         """Objects that were left behind because their delete policy says so."""
         self._taken_over: dict[str, set[Key]] = defaultdict(set)
@@ -57,6 +61,8 @@ class InventoryObserver:
         return {key for keys in self._owned.values() for key in keys} - self._released
 
     def _component_changed(self, _table: str, change: StoreEvent) -> None:
+        if change.new.get("type") == release.SECRET_TYPE:
+            self._release_changed(change.new)
         if change.new.get("kind") != COMPONENT.kind:
             return
         meta = change.new["metadata"]
@@ -74,12 +80,21 @@ class InventoryObserver:
         if (change.new.get("status", {}).get("operation") or {}).get("rollback") and not deleting:
             self._released |= dropped & self._taken_over[label]
         self._taken_over[label] -= dropped
-        existing = after.keys() & self.objects.keys()
-        self._taken_over[label] |= {key for key in existing if key not in before or key not in self._owned[label]}
+        existing, known = after.keys() & self.objects.keys(), before.keys() | self._ahead[label]
+        self._taken_over[label] |= {key for key in existing if key not in known or key not in self._owned[label]}
         left = (self.objects[key] for key in self._released & self.objects.keys() if key.kind == "Namespace")
         self._kept_containers |= {live["metadata"]["uid"] for live in left}
         self._released -= after.keys()
         self._inventories[label] = after
+        self._ahead[label] = set() if change.verb == "DELETED" else self._ahead[label] - after.keys()
+        self._compare(label)
+
+    def _release_changed(self, secret: Object) -> None:
+        """The records must reach the status before the release is replaced, or the Component is gone."""
+        meta, record = secret["metadata"], release.read_record(secret)
+        label = self.label(meta["namespace"], meta["name"].removeprefix("component-release-"))
+        named = {item.key for item in release.read_items(secret)} if record and record.begun else set()
+        self._ahead[label] = named - self._inventories.get(label, {}).keys()
         self._compare(label)
 
     def _may_be_left(self, key: Key, label: str) -> bool:
@@ -113,7 +128,8 @@ class InventoryObserver:
 
     def _compare(self, label: str) -> None:
         """Compares the objects of a Component with its stored inventory."""
-        for key in sorted(self._owned[label] - self._inventories.get(label, {}).keys() - self._released):
+        recorded = self._inventories.get(label, {}).keys() | self._ahead[label]
+        for key in sorted(self._owned[label] - recorded - self._released):
             self._released.add(key)
             self.problems.append(f"{key} exists outside the stored inventory")
 

@@ -148,8 +148,8 @@ RELEASE_FAULTS = {
         finding="has got the password of",
     ),
     "nothing is repaired while an upgrade is blocked": PlantedFault(
-        "component.controllers.repair:_is_running",
-        always(False),
+        "component.controllers.running:StoredRollout.repair",
+        wrong_result(lambda _repaired, _rollout, blocked: blocked),
         seed=3,
         finding="the objects of the running version return",
     ),
