@@ -23,7 +23,7 @@ from hooks.component.engine.report.outcome import (
 from hooks.component.model import remedies
 from hooks.component.model.component import Component
 from hooks.component.model.helm import TEST, annotations_of
-from hooks.component.model.messages import explain, sentences
+from hooks.component.model.messages import EDITS_REMAIN, explain, sentences
 from hooks.component.model.names import MOVED
 from hooks.component.model.status import Operation, OperationStage
 
@@ -38,6 +38,7 @@ class StageRunner:
         self._component = component.with_operation(operation)
         self._operation = operation
         self._workloads: Mapping[Key, str] | None = None
+        self._edited: tuple[Key, ...] = ()
         self._has_pruned = False
         self._has_running_hook = False
         """A post hook of an earlier operation still runs."""
@@ -52,6 +53,12 @@ class StageRunner:
         if not self._has_pruned:
             until = "the hook has ended" if self._has_running_hook else "the other objects are ready"
             outcome = with_waiting_removals(outcome, inventory, self._desired.objects, until)
+        if self._edited:
+            cause = f"{EDITS_REMAIN}: {list_first(list(map(str, self._edited)))}"
+            note = explain(cause, self._component.advisor.for_component(remedies.RESTORE_EDITED))
+            outcome = outcome.with_sentences(after=note)
+            if self._operation.rollback:  # its final message has only this part
+                outcome = outcome._replace(kept_data=sentences(outcome.kept_data, note))
         changes = StatusChanges(inventory=inventory, hooks=self._component.hooks, operation=self._operation)
         return outcome.merge(changes, NextPass(workloads=self._workloads))
 
@@ -123,11 +130,6 @@ class StageRunner:
         if self._operation.stage is not OperationStage.DONE and (unfinished := await self._finish_if_ready(plan)):
             return unfinished
         outcome = rollout_outcome(plan)
-        if plan.edited:
-            names = list_first(list(map(str, plan.edited)))
-            cause = f"Edited in the cluster, and not restored by this upgrade: {names}"
-            restore = self._component.advisor.for_component(remedies.RESTORE_EDITED)
-            outcome = outcome.with_sentences(after=explain(cause, restore))
         return _with_placeholders(outcome, self._desired) if plan.done else outcome
 
     async def _finish_if_ready(self, plan: Plan) -> Outcome | None:
@@ -154,6 +156,7 @@ class StageRunner:
             self._note_write()
         self._component = self._component.with_inventory(plan.inventory)
         self._workloads = plan.workloads
+        self._edited = plan.edited
         self._has_pruned = self._has_pruned or plan.prunes
         return plan
 

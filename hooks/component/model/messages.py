@@ -15,6 +15,9 @@ class ObjectWait(Message):
     state: str = ""
 
 
+EDITS_REMAIN = "Edited in the cluster, and not restored yet"
+
+
 def explain(cause: str, *advice: Message) -> Message:
     """Returns a cause with what `Advisor` has returned."""
     return Message.join((Message(cause), *advice))

@@ -250,8 +250,8 @@ RETRY_UPGRADE = Remedy(
 )
 RESTORE_EDITED = Remedy(
     "restore-edited",
-    "An upgrade has not written an object that somebody has edited, because its manifest is unchanged.",
-    "To restore what the source says",
+    "An upgrade or a rollback has not written an object that somebody has edited, because its manifest is unchanged.",
+    "To undo the edits",
     "kubectl component reconcile {name} -n {namespace}",
 )
 UNDO_ROLLBACK = Remedy(

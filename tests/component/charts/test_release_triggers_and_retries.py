@@ -160,7 +160,7 @@ async def test_an_upgrade_names_the_edited_objects_that_it_leaves_alone(user):
     assert "Edited" not in await user.message()
     await user.set_manifests(config_map("a", text="new"), *workloads)
     await user.until_ready(revision=2)
-    assert "not restored by this upgrade: Deployment default/edited. " in await user.message()
+    assert "not restored yet: Deployment default/edited. " in await user.message()
     await Commands(user)("component reconcile app")
     assert (await user.live("Deployment", "edited"))["spec"]["replicas"] == 1
     assert "Edited" not in await user.message()
@@ -173,7 +173,7 @@ async def test_an_upgrade_names_a_config_map_that_has_lost_a_key(user):
     await user.patch("ConfigMap", "a", {"data": {"text": None}})
     await user.set_manifests(config_map("a"), *untouched, config_map("new"))
     await user.until_ready(revision=2)
-    assert "not restored by this upgrade: ConfigMap default/a. " in await user.message()
+    assert "not restored yet: ConfigMap default/a. " in await user.message()
 
 
 async def test_a_rotated_secret_of_values_arrives_within_a_minute(user):

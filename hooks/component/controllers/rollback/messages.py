@@ -17,7 +17,7 @@ def with_rollback_status(outcome: Outcome, operation: Operation, component: Comp
     assert rollback is not None, "only a rollback gets here"
     outcome = outcome.without_advice(*remedies.MANIFEST_EDITS)
     if rollback.is_automatic:
-        outcome = outcome.without_advice(remedies.RETRY)
+        outcome = outcome.without_advice(remedies.RETRY, remedies.RESTORE_EDITED)
     if outcome.state is State.READY or _is_finished_but_unready(outcome, operation):
         return _report_finished(outcome, rollback, component)
     return _report_unfinished(outcome, rollback, component)

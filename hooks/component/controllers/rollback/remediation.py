@@ -18,7 +18,7 @@ from hooks.component.engine.report.outcome import AT_ONCE, NextPass, Outcome, Pr
 from hooks.component.engine.report.status import stored_message
 from hooks.component.model.component import Component
 from hooks.component.model.faults import FaultError
-from hooks.component.model.messages import describe_rolling_back, sentences
+from hooks.component.model.messages import EDITS_REMAIN, describe_rolling_back, sentences
 from hooks.component.model.operations import has_nothing_to_undo, has_retry, is_upgrading, retry_limit
 from hooks.component.model.status import Item, Operation, OperationType, Phase, Reason, State
 
@@ -127,12 +127,12 @@ def _announce(outcome: Outcome, remaining: float, is_retry: bool) -> Outcome:
 def _quote_failure(component: Component, outcome: Outcome) -> str:
     """Returns the cause from the stored status, because that is redacted.
 
-    The sentence about the removals that waited for the upgrade is left out. The rollback names those objects itself.
+    The sentences about waiting removals and manual edits are left out. The rollback names those objects itself.
     """
     cause = without_gate_status(stored_message(component).cause).replace(f". {_ROLLBACK_FOLLOWS}", "")
     if outcome.waiting_removals:
         cause = cause.replace(f". {outcome.waiting_removals}", "")
-    return cause[:_MAX_FAILURE_LENGTH]
+    return cause.partition(f". {EDITS_REMAIN}")[0][:_MAX_FAILURE_LENGTH]
 
 
 def _has_advanced(component: Component, outcome: Outcome) -> bool:

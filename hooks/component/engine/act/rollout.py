@@ -18,6 +18,7 @@ from hooks.component.engine.act.related import RelatedReader, prepare_rollback
 from hooks.component.engine.act.wave_check import WaveChecker
 from hooks.component.engine.decide.applying.shared_crds import is_shared_with
 from hooks.component.engine.decide.applying.waves import plan_taking_offers, plan_waves
+from hooks.component.engine.decide.fields.remaining_edits import find_remaining_edits
 from hooks.component.engine.decide.handover.offers import NO_OFFERS, Offers, other_owner
 from hooks.component.engine.decide.handover.takers import Takers, without_replaced
 from hooks.component.engine.decide.pruning.inventory_verdicts import find_dropped, find_tenant_namespaces
@@ -169,14 +170,16 @@ class Rollout(NamedTuple):
                 return Plan(tuple(inventory), faults=(error.fault.message,))
             planned = _with_description_faults(planned, snapshot)._replace(remarks=(*adapted.remarks, *planned.remarks))
             if planned.faults:
-                return _with_workloads(await _note_deleted_owner(planned, snapshot, self), snapshot)
+                return _with_observations(await _note_deleted_owner(planned, snapshot, self), snapshot)
             if not planned.steps:
                 if self.absent_cache is not None:
                     self.absent_cache.update(
                         dependents.keys() - snapshot.live.keys() - {item.key for item in inventory}
                     )
                 owned = find_owned(planned.inventory, snapshot.live, owner)
-                return _with_workloads(planned._replace(existing=note_existing(existing, owned, kube.now())), snapshot)
+                return _with_observations(
+                    planned._replace(existing=note_existing(existing, owned, kube.now())), snapshot
+                )
             steps = await checker.select_steps(planned, snapshot)
             applied = await writer.apply(steps, self.listener)
             inventory = [applied.items.get(item.key, item) for item in planned.inventory]
@@ -194,9 +197,9 @@ class Rollout(NamedTuple):
                 plan = Plan(tuple(inventory), waits=(*planned.waits, *applied.waits), faults=faults)
                 plan = plan._replace(throttled=writer.throttled, error_code=applied.error_code)
                 plan = plan._replace(waves_ready=planned.waves_ready, prunes=planned.prunes, removals=planned.removals)
-                return _with_workloads(plan._replace(has_succeeded=planned.has_succeeded), snapshot)
+                return _with_observations(plan._replace(has_succeeded=planned.has_succeeded), snapshot)
             if steps[0].action is WriteAction.KEEP:  # the next deletion may remove the reason to keep them
-                return _with_workloads(
+                return _with_observations(
                     planned._replace(inventory=tuple(inventory), steps=(), must_store=True), snapshot
                 )
 
@@ -303,10 +306,11 @@ def _with_description_faults(plan: Plan, snapshot: Snapshot) -> Plan:
     return plan._replace(steps=(), faults=tuple(map(Message, texts)), blocked=True) if invalid else plan
 
 
-def _with_workloads(plan: Plan, snapshot: Snapshot) -> Plan:
+def _with_observations(plan: Plan, snapshot: Snapshot) -> Plan:
     needed = (item for item in plan.inventory if item.is_needed and item.key[:2] in WORKLOAD_KINDS)
     owned = find_owned(needed, snapshot.live, snapshot.owner)
-    return plan._replace(workloads={key: uid for key, uid in owned.items() if not is_deleting(snapshot.live[key])})
+    workloads = {key: uid for key, uid in owned.items() if not is_deleting(snapshot.live[key])}
+    return plan._replace(workloads=workloads, edited=find_remaining_edits(plan.inventory, snapshot))
 
 
 def _describe_reverted(write_counts: Mapping[tuple[Key, WriteAction], int]) -> list[Message]:

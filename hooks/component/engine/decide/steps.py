@@ -206,7 +206,7 @@ class Plan(NamedTuple):
     remarks: tuple[Message, ...] = ()
     """Sentences about data that is kept, although the manifests no longer ask for it."""
     edited: tuple[Key, ...] = ()
-    """The objects whose manual edits the upgrade has left in place."""
+    """The objects whose manual edits the operation has left in place."""
     throttled: KubeFailure | None = None
     """The 429 that has ended the writes."""
     error_code: int = 0

@@ -21,7 +21,6 @@ from hooks.component.engine.decide.applying.object_steps import ObjectPlanner
 from hooks.component.engine.decide.applying.past_readiness import awaits_write, has_older_fault
 from hooks.component.engine.decide.applying.records import update_records, without_rollback_marks
 from hooks.component.engine.decide.applying.shared_crds import uses_shared_crd
-from hooks.component.engine.decide.fields.remaining_edits import find_remaining_edits
 from hooks.component.engine.decide.handover.offers import POLL_DELAY, find_takeable
 from hooks.component.engine.decide.order import WaveStage, apply_key, is_within_waves
 from hooks.component.engine.decide.other_components.children import label_children
@@ -76,8 +75,7 @@ def _plan_writes(planner: _WavePlanner, records: dict[Key, Item], snapshot: Snap
         return planner.build()._replace(waves_ready=True)
     pruner = PrunePlanner(without_rollback_marks(records, snapshot.rules), snapshot)
     pruner.remarks += (*planner.remarks, *planner.describe_crds_of_others())
-    plan = pruner.plan_pruning()._replace(waves_ready=True)
-    return plan._replace(edited=find_remaining_edits(plan.inventory, snapshot)) if plan.done else plan
+    return pruner.plan_pruning()._replace(waves_ready=True)
 
 
 def plan_taking_offers(inventory: Sequence[Item], snapshot: Snapshot) -> Plan:

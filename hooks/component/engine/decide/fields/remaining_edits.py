@@ -1,4 +1,7 @@
-"""Finds the manual edits that an upgrade has left in place, because the manifests of their objects are unchanged."""
+"""Finds the manual edits that an upgrade or a rollback has left in place, because their manifests are unchanged.
+
+No time is compared. A release can begin long after its commit, and two writes can happen within the same second.
+"""
 
 from collections.abc import Iterable
 
@@ -9,23 +12,25 @@ from hooks.component.engine.decide.fields.edits import FieldChange, FieldEdit, f
 from hooks.component.engine.decide.fields.kept_fields import with_kept_fields
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.annotations import applied_digest
 from hooks.component.model.gitops_annotations import is_paused
 from hooks.component.model.owners import is_owned_by
 from hooks.component.model.policies import UpdatePolicy
-from hooks.component.model.status import Item, Phase
+from hooks.component.model.status import Item
 
 
 def find_remaining_edits(records: Iterable[Item], snapshot: Snapshot) -> tuple[Key, ...]:
-    """Returns the objects that the last upgrade has not written, and that a reapply would change."""
-    if snapshot.upgraded_at is None:
+    """Returns the objects that have their current manifest, and that a reapply would change."""
+    if snapshot.is_installing:
         return ()
-    written = (item for item in records if item.phase is Phase.READY and item.key in snapshot.live)
-    older = (item for item in written if item.lastAppliedAt and item.lastAppliedAt < snapshot.upgraded_at)
-    return tuple(sorted(item.key for item in older if _is_edited(item, snapshot)))
+    written = (item for item in records if item.key in snapshot.live and item.key in snapshot.dependents)
+    return tuple(sorted(item.key for item in written if not item.due and _is_edited(item, snapshot)))
 
 
 def _is_edited(item: Item, snapshot: Snapshot) -> bool:
     dependent, live = snapshot.dependents[item.key], snapshot.live[item.key]
+    if applied_digest(live) != dependent.digest:
+        return False
     is_left_alone = dependent.create_only or dependent.tracks_result or is_paused(live)
     if is_left_alone or is_exempt_from_reapply(dependent.reconcile, live) or not is_owned_by(live, snapshot.owner):
         return False
@@ -36,7 +41,8 @@ def _is_edited(item: Item, snapshot: Snapshot) -> bool:
 
 def _is_reverted(edit: FieldEdit, dependent: Dependent, live: Raw) -> bool:
     """A removed field shows only in a part that has been read. For the keys of `data`, the managers suffice."""
-    if any(edit.is_within(pointer, live) for pointer in dependent.ignored):
+    is_corrected_soon = dependent.corrects_drift and not edit.by_controller
+    if is_corrected_soon or any(edit.is_within(pointer, live) for pointer in dependent.ignored):
         return False
     if edit.change is FieldChange.ADDED:
         return edit.reclaimed and dependent.update is not UpdatePolicy.SSA_MERGE
