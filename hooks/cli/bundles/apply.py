@@ -74,8 +74,6 @@ async def apply_bundle(bundle: Bundle, live: LiveDeployment, cluster: CommandCli
     desired = _desired_component(bundle, namespace, component)
     write = build_write(collection_path(COMPONENT, namespace), desired, component, (*MANAGED_FIELDS, "rollback"))
     write = _with_integer_keys(write, component, desired)
-    if "rollback" in bundle.component:
-        write = write.with_metadata(component, "labels", history.DEFAULT_LABEL, None)
     if bundle.git:
         return await _write_with_repository(bundle, namespace, cluster, source, write)
     return await _write_with_blueprint(bundle, namespace, cluster, source, component, write, notify)
@@ -98,12 +96,9 @@ def _desired_component(bundle: Bundle, namespace: str, live: Raw | None) -> Raw:
     desired, requested = bundle.objects(namespace)[1], bundle.component.get("rollback")
     kept = {name: value for name, value in (dig(live, "spec") or {}).items() if name not in MANAGED_FIELDS}
     spec = kept | bundle.component
-    has_profile = bool(spec.get("profile"))
-    if live is None and requested is None and not has_profile:
-        desired["metadata"] = desired["metadata"] | {"labels": {history.DEFAULT_LABEL: "true"}}
     if "postBuild" in bundle.component:  # --substitute keeps the other variables, and the user's patches
         spec["postBuild"] = merge_values(dict_at(kept, "postBuild"), bundle.component["postBuild"])
-    rollback = history.choose_rollback(requested, live, has_profile=has_profile)
+    rollback = history.choose_rollback(requested, live, has_profile=bool(spec.get("profile")))
     return desired | {"spec": adapt_to_profile(history.with_rollback(spec, rollback), bundle.files)}
 
 
@@ -156,9 +151,8 @@ async def _write_with_blueprint(
     except DeployError as error:
         undo = build_write(collection_path(COMPONENT, namespace), component, stored, tuple(stored["spec"]))
         undo = _with_integer_keys(undo, stored, component)
-        label = dig(component, "metadata", "labels", history.DEFAULT_LABEL)
         try:
-            await send_write(cluster, undo.with_metadata(stored, "labels", history.DEFAULT_LABEL, label))
+            await send_write(cluster, undo)
         except DeployError:
             raise error.followed_by("The Component now waits for these files: run the command again") from None
         raise

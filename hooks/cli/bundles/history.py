@@ -5,12 +5,9 @@ from argparse import Namespace
 from hooks.cli.usage.deploy import DEFAULT_REVISIONS
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.model.component import keeps_history
-from hooks.component.model.names import PREFIX
 from hooks.component.render.fault import BadInput
 
-DEFAULT_LABEL = f"{PREFIX}default-history"
-"""Label of a Component whose `spec.rollback` is the default of `deploy`. --history then turns automatic rollback on,
-but it keeps an `automatic: false` that the user has chosen."""
+_DEFAULT = {"history": DEFAULT_REVISIONS, "automatic": False}
 
 
 def requested_rollback(args: Namespace) -> Raw | None:
@@ -25,31 +22,16 @@ def choose_rollback(requested: Raw | None, live: Raw | None, *, has_profile: boo
     """Returns `spec.rollback` for a new or a live Component. Only a request changes that of a live Component."""
     current: Raw | None = dig(live, "spec", "rollback")
     if requested is None:
-        return current if live or has_profile else {"history": DEFAULT_REVISIONS, "automatic": False}
+        return current if live or has_profile else dict(_DEFAULT)
     if requested.get("history") == 0:
         return {"history": 0}
-    if dig(current, "history") == 0:
-        current = None
-    if current and dig(live, "metadata", "labels", DEFAULT_LABEL):
-        current = {name: value for name, value in current.items() if name != "automatic"}
-    return {"history": DEFAULT_REVISIONS, **(current or {}), **requested}
+    if current is None or current.get("history") == 0:
+        return _DEFAULT | requested
+    return current | requested
 
 
 def with_rollback(spec: Raw, rollback: Raw | None) -> Raw:
     return spec | {"rollback": rollback} if rollback else {name: spec[name] for name in spec if name != "rollback"}
-
-
-def describe_implied_automatic(requested: Raw | None, spec: Raw, live: Raw | None) -> str | None:
-    """Says so if --history alone turns on automatic rollbacks. `spec` is the one that the run applies."""
-    if not requested or "automatic" in requested:
-        return None
-    if not _is_automatic(spec.get("rollback")) or _is_automatic(dig(live, "spec", "rollback")):
-        return None
-    return "--history also turns on automatic rollbacks of failed upgrades. To turn them off, add --no-auto-rollback"
-
-
-def _is_automatic(rollback: Raw | None) -> bool:
-    return rollback is not None and rollback.get("history") != 0 and rollback.get("automatic") is not False
 
 
 def describe_unstored(live: Raw) -> str | None:

@@ -62,8 +62,10 @@ def fate_of_edit(component: Component, item: Item, live: Raw, edit: FieldEdit, n
 
 
 def cannot_apply(component: Component) -> bool:
-    """Says whether the current inputs have failed to start an operation. Only deleted objects are repaired then."""
+    """Says whether the current inputs have failed to start an operation, and no running revision is stored."""
     status, operation = component.status, component.status.operation
+    if status.release and status.release.target:
+        return False
     if status.state not in (State.ERROR, State.PENDING) or operation is None or operation.rollback:
         return False
     return operation.processingDigest != status.processingDigest

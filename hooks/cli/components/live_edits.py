@@ -109,9 +109,15 @@ class LiveEdits(NamedTuple):
 
     @property
     def doubts(self) -> tuple[str, ...]:
-        """What a report must say was not checked. Without a history, most Components would always have the caveat."""
-        has_history = self.component is not None and bool(self.component.status.history)
-        return self.unknown if has_history else self.unread
+        """What a report must say was not checked.
+
+        Only a history that somebody has asked for gets the caveat. Otherwise a user who may not read Secrets would see
+        it for every Component.
+        """
+        component = self.component
+        if component and component.spec and component.spec.rollback and component.status.history:
+            return self.unknown
+        return self.unread
 
     def describe(self) -> list[str]:
         """Returns a paragraph for each of the first edits."""
@@ -239,7 +245,7 @@ def _advise(component: Component, edits: tuple[LiveEdit, ...]) -> Iterator[Advic
     if not any(edit.fate.reverted is not False for edit in edits):
         return
     yield advise_command(obj.key, remedies.KEEP_EDIT, obj.subject)
-    if cannot_apply(component) and not any(edit.deleted for edit in edits):
+    if cannot_apply(component):
         return
     # After an automatic rollback, `reconcile` would deploy the failed version again.
     if dig(component.raw, "status", "operation", "rollback", "failure") is None:

@@ -107,8 +107,8 @@ def add_git_options(parser: ArgumentParser) -> None:
 
 def add_history_options(parser: ArgumentParser) -> None:
     help_text = (
-        f"keep N revisions, up to 10 (default: {DEFAULT_REVISIONS}); remembered for later runs. "
-        "Passing a number above 0 also turns on --auto-rollback, unless you have chosen --no-auto-rollback"
+        f"keep N revisions, including the running one, up to 10 (default for a new Component: {DEFAULT_REVISIONS}); "
+        "remembered for later runs"
     )
     parser.add_argument("--history", type=int, choices=range(11), metavar="N", help=help_text)
     help_text = "roll back a failed upgrade automatically (default: no); remembered for later runs"

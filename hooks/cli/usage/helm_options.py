@@ -14,7 +14,7 @@ EQUIVALENTS = MappingProxyType(
         "--wait=false --wait=hookOnly": "use --timeout 0s, which waits for nothing",
         "--atomic --rollback-on-failure": "use --auto-rollback, which is remembered for later runs",
         "--cleanup-on-fail": "use --auto-rollback. Otherwise the next upgrade prunes what a failed one has left",
-        "--history-max": "use --history, with --no-auto-rollback if you want no automatic rollback",
+        "--history-max": "use --history",
         "--dry-run --hide-secret --debug": "use --diff to preview the changes, or -o yaml to print the manifests",
         "--username --password --pass-credentials": "store the login in Helm, for the repository or the registry",
         "--ca-file": "store the file with the repository in Helm, or name it in the variable SSL_CERT_FILE",

@@ -14,6 +14,7 @@ from hooks.component.model.names import DRIFT
 from tests.component.commands.edits import HISTORY, in_one_line
 from tests.support.component.app import AppUser, deployment
 from tests.support.component.commands import Commands
+from tests.support.component.faults import refuse
 from tests.support.component.plans import plan
 from tests.support.component.rollbacks import config_map_text, deploy_versions, until_rolled_back, version_manifests
 from tests.support.component.upgrades import autoscaler, changed_database, database_stateful_set
@@ -102,8 +103,26 @@ async def test_an_event_explains_why_a_rollout_undo_has_not_lasted(user) -> None
 
 
 @pytest.mark.core
-async def test_why_does_not_advise_a_reconcile_that_a_template_error_prevents(user) -> None:
-    await user.install(deployment("web", ready_after="1s"), **HISTORY)
+async def test_the_advised_reconcile_reverts_an_edit_in_spite_of_a_template_error(user) -> None:
+    await user.install(deployment("web", ready_after="1s"))
+    await user.set_manifests("{{ broken")
+    await user.until_status("Error")
+    await set_image(user)
+    kubectl = Commands(user)
+    found = await live_edits(kubectl)
+    assert ("It will be reverted in" in found["edits"][0]["message"], "reconcile" in str(found["advice"])) == (
+        True,
+        True,
+    )
+    await kubectl.run("component reconcile app --no-wait")
+    await asyncio.sleep(5)
+    assert (await live_edits(kubectl))["edits"] == []
+
+
+@pytest.mark.core
+async def test_why_does_not_advise_a_reconcile_if_the_running_revision_is_not_stored(cluster, user) -> None:
+    refuse(cluster, "POST", "/default/secrets$")
+    await user.install(deployment("web", ready_after="1s"))
     await user.set_manifests("{{ broken")
     await user.until_status("Error")
     await set_image(user)

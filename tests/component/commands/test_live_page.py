@@ -54,7 +54,8 @@ async def test_failures_come_first_and_a_component_has_only_its_own_objects_and_
             state = await read("state", f"default/{name}")
             assert (state["found"], {event["name"] for event in state["events"]}) == (count, {name})
         assert state["objects"][0]["revision"]
-        assert "keeps no history" in (await read("details", "default/app"))["history"]["note"]
+        history = (await read("details", "default/app"))["history"]
+        assert [(item["revision"], item["inUse"]) for item in history["items"]] == [(1, True)]
 
 
 async def test_the_details_show_the_revisions_and_the_manual_edits_but_no_secret_values() -> None:

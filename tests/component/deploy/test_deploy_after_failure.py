@@ -149,7 +149,7 @@ async def test_reusing_values_after_a_rollback_names_those_that_come_back(user, 
 
 
 @pytest.mark.core
-@pytest.mark.parametrize("change", [{"value-digests": None}, {"manifests": "YQ=="}, None])
+@pytest.mark.parametrize("change", [{"manifests": "YQ=="}, None])
 async def test_the_warning_remains_if_the_values_of_the_revision_cannot_be_read(user, change, capsys):
     assert [await deploy(user, chart(TEXT), "--set", f"text={text}") for text in ("good", "bad")] == [0, 0]
     await roll_back(user)

@@ -33,13 +33,12 @@ async def test_a_stuck_upgrade_is_not_rolled_back_by_itself_but_can_be(user):
 async def test_only_explicit_options_change_the_rollback_settings_of_an_existing_component(user):
     for flags, expected in (
         ("", {"history": 5, "automatic": False}),
-        ("--history 3", {"history": 3}),
-        ("", {"history": 3}),
-        ("--no-auto-rollback", {"history": 3, "automatic": False}),
-        ("--history 4", {"history": 4, "automatic": False}),
-        ("--history 0", None),
-        ("", None),
-        ("--auto-rollback", {"history": 5, "automatic": True}),
+        ("--history 3", {"history": 3, "automatic": False}),
+        ("--auto-rollback", {"history": 3, "automatic": True}),
+        ("--history 4", {"history": 4, "automatic": True}),
+        ("--history 0", {"history": 0}),
+        ("", {"history": 0}),
+        ("--history 2", {"history": 2, "automatic": False}),
     ):
         assert await deploy(user, ONE_CONFIG_MAP, *flags.split()) == 0
         assert await rollback_spec(user) == expected, flags
@@ -63,16 +62,10 @@ async def test_a_chart_with_tests_gets_a_note(hook, prints_note, capsys):
     assert ("kubectl component test app -n default" in capsys.readouterr().err) is prints_note
 
 
-@pytest.mark.core
-async def test_a_note_says_when_the_option_history_turns_on_automatic_rollbacks(user, capsys):
-    for flags, has_note in (
-        ("", False),
-        ("--history 3 -o yaml", True),
-        ("--history 3", True),
-        ("--history 4", False),  # they are on already
-        ("--no-auto-rollback", False),
-        ("--history 3", False),
-        ("--history 3 --auto-rollback", False),
-    ):
-        assert await deploy(user, ONE_CONFIG_MAP, *flags.split()) == 0
-        assert ("turns on automatic rollbacks" in capsys.readouterr().err) == has_note, flags
+@pytest.mark.quick
+async def test_the_option_history_keeps_automatic_rollbacks_that_the_spec_has_by_default(user):
+    assert await deploy(user, ONE_CONFIG_MAP) == 0
+    await user.patch("Component", "app", {"spec": {"rollback": {"automatic": None}}})
+    assert await deploy(user, ONE_CONFIG_MAP, "--history", "3") == 0
+    spec = await rollback_spec(user)
+    assert (spec["history"], spec.get("automatic", True)) == (3, True)

@@ -275,6 +275,7 @@ def test_deploying_the_templates_folder_of_a_chart_is_refused_with_the_path_of_t
 def test_rollback_and_timeout_are_set_only_on_request(deploy):  # the default history has five revisions
     assert not {"rollback", "timeout"} & deploy(CHART).component_spec.keys()
     spec = deploy({}, "--history", "3", "--ready-within", "90s").component_spec
-    assert (spec["rollback"], spec["timeout"]) == ({"history": 3}, "1m30s")
-    assert "rollback" not in deploy({}, "--history", "0").component_spec
+    assert (spec["rollback"], spec["timeout"]) == ({"history": 3, "automatic": False}, "1m30s")
+    assert deploy({}, "--history", "0").component_spec["rollback"] == {"history": 0}
+    assert deploy({}, "--auto-rollback").component_spec["rollback"] == {"history": 5, "automatic": True}
     assert deploy({}, "--no-auto-rollback").component_spec["rollback"] == {"history": 5, "automatic": False}

@@ -132,15 +132,13 @@ def _warn_of_other_namespaces(source: PackedFiles, namespace: str | None) -> Non
 
 
 def _print_manifests(inputs: DeployInputs, namespace: str | None) -> None:
-    """Prints the objects without the default history, because applying them would change an existing Component."""
+    """Prints the objects without the history that a new Component gets, because that would change an existing one."""
     bundle, requested = inputs.bundle, inputs.bundle.component.get("rollback")
     _report_secrets(inputs.secrets, bundle)
     if secret := bundle.secret(namespace):
         _print_stderr("warning: the output contains this Secret unencrypted: apply it, but do not commit it")
     rollback = requested and history.choose_rollback(requested, None, has_profile="profile" in bundle.component)
     spec = adapt_to_profile(history.with_rollback(bundle.component, rollback), bundle.files)
-    if note := history.describe_implied_automatic(requested, spec, None):
-        _print_stderr(f"note: {note}")
     objects = bundle._replace(component=spec).objects(namespace)
     sys.stdout.buffer.write(as_yaml([*filter(None, [secret]), *objects]).encode())
 
@@ -167,9 +165,6 @@ async def deploy_inputs(
         if live.component is None and (note := describe_unsubstituted(bundle.files, bundle.component)):
             _print_stderr(f"note: {note}")
         desired = preview_bundle(bundle, live)
-        requested = bundle.component.get("rollback")
-        if implied := history.describe_implied_automatic(requested, desired[-1]["spec"], live.component):
-            _print_stderr(f"note: {implied}")
         if args.diff:
             return await _print_plan(desired, args, cluster)
         component = await _apply(bundle, live, args, cluster, new_worker)

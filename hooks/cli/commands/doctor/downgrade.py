@@ -14,6 +14,10 @@ from hooks.common.advice.remedies import CONFIRM
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import RequestFailed
+from hooks.component.model.component import Component, read_component
+from hooks.component.model.names import ROLLBACK
+from hooks.component.model.revisions import find_revision
+from hooks.component.stored import release_secret_name
 
 
 def shares_any_crd(crds: Sequence[Raw], older: Sequence[Raw]) -> bool:
@@ -49,11 +53,35 @@ def _check_object(item: Raw, crd: Raw, old: Raw | None, catalog: Catalog) -> Ite
     key = Key(crd["spec"]["group"], crd["spec"]["names"]["kind"], meta(item)["namespace"], meta(item)["name"])
     if (is_component(key) or catalog.get(key.kind)) and is_waiting(parse_object(catalog, key, item)):
         yield fail(f"{key} waits for a confirmation, which the older version may skip", advise_command(key, CONFIRM))
+    if is_component(key) and old and (revision := _find_unreadable_rollback(item, old)):
+        cause = f"{key} is rolled back to revision {revision}, which the older version cannot read"
+        yield fail(cause, "revert or correct its source, and wait until the Component is Ready")
     if old is None:
         fix = "release or delete it first: the older version neither manages nor protects it"
         yield fail(f"the older version does not know {key}", fix)
     elif errors := list(_find_incompatibilities(item.get("spec"), _schema(crd, "spec"), _schema(old, "spec"), "spec")):
         yield fail(f"{key}: in the older version, {'; '.join(errors)}", "change the object before you downgrade")
+
+
+def _find_unreadable_rollback(item: Raw, old: Raw) -> int | None:
+    """Returns the revision of a requested or running rollback, if only the release Secret has it.
+
+    The versions that keep revisions there have the field `status.release.revision`.
+    """
+    component = read_component(item)
+    reads_release_secret = dig(_schema(old, "status"), "properties", "release", "properties", "revision") is not None
+    if reads_release_secret or not isinstance(component, Component):
+        return None
+    status = component.status
+    request = component.annotations.get(ROLLBACK, "")
+    number = request.partition("@")[0].strip()
+    if request != status.rollbackRequest and number.isdecimal():
+        entry = find_revision(status.history, int(number))
+    elif status.operation and status.operation.rollback:
+        entry = find_revision(status.history, status.operation.rollback.to)
+    else:
+        return None
+    return entry.revision if entry and entry.secret == release_secret_name(component.name) else None
 
 
 def _crds_by_name(files: Sequence[Raw]) -> dict[str, Raw]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from argparse import Namespace
 from collections.abc import Callable, Sequence
+from functools import partial
 
 from hooks.cli.commands.rollback.preview import print_preview
 from hooks.cli.commands.rollback.progress import RollbackProgress
@@ -22,13 +23,13 @@ from hooks.cli.output.formatting import print_message
 from hooks.cli.remedies import EXPLAIN, RECONCILE
 from hooks.common.clock import Polling
 from hooks.common.times import format_precise
-from hooks.component.model.component import Component, read_component
+from hooks.component.model.component import Component, read_component, ready_reason
 from hooks.component.model.gate import waiting_release
 from hooks.component.model.keys import component_key_of
 from hooks.component.model.messages import describe_rolling_back
 from hooks.component.model.names import ROLLBACK
 from hooks.component.model.revisions import find_revision, have_same_objects, valid_entries
-from hooks.component.model.status import Reason, Revision, State
+from hooks.component.model.status import OperationStage, Reason, Revision, State
 
 POLL_INTERVAL = 0.5
 
@@ -66,12 +67,31 @@ async def roll_back(objects: ObjectClient, namespace: str, args: Namespace) -> i
         raise CommandError(f"{name} is suspended. The rollback is requested, and starts when you resume it", *resume)
     print(f"{name} is rolling back to revision {target.revision}")
 
-    def is_done(live: Component) -> bool:
-        reasons = [condition.reason for condition in live.status.conditions]
-        return live.status.rollbackRequest == request and reasons == [Reason.ROLLED_BACK]
-
+    is_done = partial(_has_rolled_back, request)
     progress = RollbackProgress(message_of(component.raw), describe_rolling_back(target.revision, is_requested=True))
     return 0 if args.no_wait else await _wait_until(cluster, component, is_done, progress, args)
+
+
+def _has_rolled_back(request: str, live: Component) -> bool:
+    """Raises `CommandError` if the rollback has ended, because no waiting brings it back."""
+    why = advise_command(component_key_of(live.raw), EXPLAIN)
+    if live.annotations.get(ROLLBACK) != request:
+        raise CommandError("somebody has undone this rollback, or has requested another one", why)
+    operation = live.status.operation
+    if operation is None or live.status.rollbackRequest != request:
+        return False
+    if operation.rollback is None:
+        raise CommandError(
+            f"the rollback has ended, because the source or the spec has a newer version, which is applied as revision "
+            f"{operation.revision}. If that version is bad too, run the command again",
+            why,
+        )
+    # A newer version that waits at a gate, or cannot start, decides the reason. The rollback lasts until it begins.
+    is_superseded = (live.status.revision or 0) > operation.revision
+    reason = ready_reason(live.raw)
+    if is_superseded and reason not in (Reason.ROLLING_BACK, Reason.RESTARTING):
+        return operation.stage is OperationStage.DONE
+    return reason == Reason.ROLLED_BACK
 
 
 def _nothing_to_roll_back(component: Component) -> CommandError:

@@ -9,11 +9,14 @@ from hooks.cli.connection.cluster import CommandClient, is_absent
 from hooks.cli.objects.object_client import require
 from hooks.component.engine.conversion.hooks_secret import find_hooks_secret, hooks_secret_name
 from hooks.component.model.component import Component
+from hooks.component.stored import release_secret_name
 from hooks.kube.transport import path_of
 
 
 async def release_secrets(cluster: CommandClient, old: Component, *, dry_run: bool = False) -> None:
-    history = [entry.secret for entry in old.status.history if entry.secret]
+    """The release Secret needs no hand-over, because it has no owner, and no UID in its name."""
+    release = release_secret_name(old.name)
+    history = [entry.secret for entry in old.status.history if entry.secret and entry.secret != release]
     change = {"metadata": {"ownerReferences": None}}
     for name in (*history, *_hooks_names(old)):
         await write(cluster, "PATCH", _path(old, name), change, f"keep the Secret {name}", dry_run=dry_run)
@@ -35,7 +38,6 @@ async def find_lost_revisions(cluster: CommandClient, old: Component) -> list[in
 
 
 def _hooks_names(component: Component) -> list[str]:
-    """The stored release needs no hand-over, because it has no owner, and no UID in its name."""
     name = find_hooks_secret(component)
     return [name] if name else []
 

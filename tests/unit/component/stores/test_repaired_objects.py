@@ -1,9 +1,9 @@
 """Which missing objects are created from the stored release while an upgrade cannot start."""
 
 import pytest
+from hooks.component.controllers.repair import repair_running_version
 
 from hooks.component.controllers.desired.rendering import _read_missing_secret
-from hooks.component.controllers.repair import repair_running_version
 from hooks.component.engine.report.outcome import failed
 from hooks.component.model.names import DROPPED
 from hooks.component.stored.release import read_part
