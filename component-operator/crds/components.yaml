@@ -915,7 +915,7 @@ spec:
                           description: Helm hooks do not get the phases of Argo CD, even with spec.argoOrder.
                           type: boolean
                         defersRelease:
-                          description: The Secret with the release is written only when the objects are next applied.
+                          description: A rollback does not list the objects that the source has removed.
                           type: boolean
                         gated:
                           description: Nothing new is pruned or taken over until all objects are ready. Open questions remain
@@ -1255,8 +1255,7 @@ spec:
                                       description: Helm hooks do not get the phases of Argo CD, even with spec.argoOrder.
                                       type: boolean
                                     defersRelease:
-                                      description: The Secret with the release is written only when the objects are next
-                                        applied.
+                                      description: A rollback does not list the objects that the source has removed.
                                       type: boolean
                                     gated:
                                       description: Nothing new is pruned or taken over until all objects are ready. Open
@@ -1546,7 +1545,7 @@ spec:
                                   description: Helm hooks do not get the phases of Argo CD, even with spec.argoOrder.
                                   type: boolean
                                 defersRelease:
-                                  description: The Secret with the release is written only when the objects are next applied.
+                                  description: A rollback does not list the objects that the source has removed.
                                   type: boolean
                                 gated:
                                   description: Nothing new is pruned or taken over until all objects are ready. Open questions

@@ -18,7 +18,7 @@ has one *record* for each object of a Component. The *owner label* on an object 
 Owner references cannot cross Namespaces, so a Component lists its objects in `status.inventory`. Three things are
 always true:
 
-- Each object that the Component manages has a record in the stored inventory.
+- Each object that the Component manages has a record in the stored inventory, or in the release Secret (§3.2).
 - The operator deletes only objects with the Component's owner label.
 - When the Component is gone, its objects are gone too, unless their delete policy keeps them.
 
@@ -46,12 +46,12 @@ in the meantime.
 
 ### 3.2 Store the record first
 
-A pass creates an object only if the stored inventory already has a record of that object. If the manifests contain a
-new object, the pass only adds the record to the status in its reply, and writes no object. The next pass follows at
-once, finds the record stored, and creates the object.
+A pass creates an object only if a record of that object is stored. A pass that begins an operation signs its records
+into the release Secret (`hooks.component.controllers`, "Lost replies"). Any other pass only adds the record to the
+status in its reply, and writes no object. The next pass follows at once, and creates the object.
 
 A manifest can also be removed and then come back while its record is still marked for removal (§4.1). This takes two
-passes as well: the first clears the mark, and only the second may create the object.
+passes: the first clears the mark, and only the second may create the object.
 
 *Without this rule,* the pass creates the object, its caller dies, and the record is lost with the reply. If a user
 then removes the object's manifest, the operator does not know that the object exists, and never deletes it.
