@@ -215,7 +215,8 @@ class ReleaseWriter:
         status = self.status
         is_same = (status.revision, status.render) == (operation.revision, self._render)
         is_intact = all(map(self._read, filter(None, (status.target, status.hooks))))
-        return is_same and is_intact and self.release.record is not None
+        lacks_hooks = self._needs_hooks(operation) and not (status.target or status.hooks)
+        return is_same and is_intact and not lacks_hooks and self.release.record is not None
 
     def _find_applied(self, operation: Operation) -> str | None:
         """Returns the digest of the revision that finished last, while this operation is unfinished."""

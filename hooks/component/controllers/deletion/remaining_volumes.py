@@ -18,7 +18,7 @@ async def leaves_volumes(component: Component, release: Release, ports: Ports) -
     """A volume that cannot be checked counts as existing."""
     stored = await ports.releases.read_target(component, release)
     if stored is None:
-        return component.status.release is not None and component.status.release.target is not None
+        return component.status.release is not None
     claims = list(_find_claims(stored.parts.objects, stored.namespace))
     if not claims:
         return False

@@ -116,7 +116,11 @@ class ReleaseStore:
         operation, stored = component.status.operation, _stored(component)
         if operation and operation.storedHooks:
             hooks = await read_separate_hooks(component, release.secret, operation.storedHooks, self.key)
-            return None if hooks is None else StoredRevision(hooks, (), component.namespace)
+            if hooks is not None:
+                return StoredRevision(hooks, (), component.namespace)
+            # The reply of the pass that has converted them may be lost.
+            record = read_record(release.secret) if await self.is_signed(component, release) else None
+            stored = (record and record.release) or StoredRelease()
         digest = (stored.hooks or stored.target) if stored.revision else None
         return await self.find(component, release, point_at(component, digest))
 
@@ -140,11 +144,11 @@ class ReleaseStore:
         return sign(key, release_owner(component), parts[RECORD_KEY], parts[OBJECTS_KEY])
 
     async def is_signed(self, component: Component, release: Release) -> bool:
-        key = None
+        key = b""
         with suppress(RequestRefused):
-            key = await self.key.read()
+            key = await self.key.read() or b""
         signature, *signed = (read_part(release.secret, name) for name in (SIGNATURE_KEY, RECORD_KEY, OBJECTS_KEY))
-        return key is not None and hmac.compare_digest(signature, sign(key, release_owner(component), *signed))
+        return len(key) >= KEY_BYTES and hmac.compare_digest(signature, sign(key, release_owner(component), *signed))
 
     async def write(self, component: Component, release: Release, parts: Mapping[str, bytes]) -> Raw:
         """Replaces the content of the Secret, unless it has changed since `release` was read. Returns the Secret."""
