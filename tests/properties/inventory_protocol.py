@@ -1,4 +1,4 @@
-"""An exhaustive search of inventory §1 with the real `plan_waves`, for one Component.
+"""An exhaustive search of inventory §1 with the real `plan_waves` and `recover_status`, for one Component.
 
 The manifests contain the object `a`, then `b` instead, then `a` again. The Component can be deleted at any time, and
 somebody can delete one of its objects or give it to another owner. Each hook call reads the Component and the live
@@ -6,8 +6,12 @@ objects, and then plans and writes in turn. Its caller, Metacontroller, can die 
 while writes that the old pass has already sent can still take effect for `MAX_WRITE_DELAY` seconds. That includes an
 update of any object that it has read.
 
+A pass with new objects either ends after it has planned their records, or signs them into the release Secret and
+continues (inventory §3.2). It may always end, because it cannot always write that Secret.
+
 Time is relative: a record has the age of its mark, so the number of states is finite without a limit on time. Not
-modelled: clock skew between replicas, two Components, and owner labels that a person copies.
+modelled: clock skew between replicas, two Components, owner labels that a person copies, and a release Secret that
+is deleted or that two passes write at once (`release_protocol`).
 """
 
 from __future__ import annotations
@@ -17,9 +21,13 @@ from collections import deque
 from collections.abc import Iterable, Iterator
 from datetime import timedelta
 from functools import cache
+from types import SimpleNamespace
 from typing import NamedTuple
+from unittest.mock import AsyncMock
 
 from hooks.common.kube_types.keys import Key
+from hooks.component.controllers import recovery
+from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.applying import waves as engine
 from hooks.component.engine.decide.applying.records import mark_unneeded
 from hooks.component.engine.decide.pruning import late_creates
@@ -28,9 +36,12 @@ from hooks.component.engine.report.outcome import DELETED as DELETED_OUTCOME
 from hooks.component.engine.report.outcome import deletion_outcome
 from hooks.component.model.owners import owner_id
 from hooks.component.model.status import ExistingObjects, Item
-from tests.properties.exploration import without_garbage_collection
+from hooks.component.stored.release import OBJECTS_KEY, pack_json, read_record
+from tests.properties.exploration import run_without_loop, without_garbage_collection
 from tests.support.time import EPOCH
+from tests.unit.component.engine import deletions
 from tests.unit.component.engine.manifests import applied_object, config_map, inventory_entry, valid_dependents
+from tests.unit.component.stores.prepared_stores import begun, operation, release_secret
 
 OWNER, OTHER = owner_id("cluster", "home", "app"), owner_id("cluster", "home", "other")  # two Components
 DEPENDENTS = {name: valid_dependents(config_map(name))[0] for name in "ab"}
@@ -53,6 +64,8 @@ class Rules(NamedTuple):
     writes_are_conditional: bool = True
     ages_count_from_read: bool = True
     updates_name_uid: bool = True
+    recovers_first: bool = True
+    signs_only_unrecorded: bool = True
 
 
 class Record(NamedTuple):
@@ -123,6 +136,8 @@ Objects = tuple[tuple[str, bool], ...]
 class State(NamedTuple):
     component: Component | None = Component()
     objects: Objects = ()
+    signed: tuple[str, ...] = ()
+    """The objects in the release Secret, while the status lacks the operation that is signed there."""
     running: Pass | None = None
     abandoned: Pass | None = None
     """A pass that continues although its caller has died; only without the rule against it."""
@@ -135,7 +150,7 @@ class State(NamedTuple):
     violation: str = ""
 
     def find_violation(self) -> str:
-        recorded = {record.name for record in self.component.inventory} if self.component else set()
+        recorded = {record.name for record in self.component.inventory}.union(self.signed) if self.component else set()
         outside = [name for name, ours in self.objects if ours and name not in recorded]
         return self.violation or (f"{outside[0]} is outside the stored inventory" if outside else "")
 
@@ -148,6 +163,7 @@ class Decision(NamedTuple):
     settled: bool
     """Nothing is left to do, or a person must act."""
     gone: bool
+    must_store: bool
 
 
 @cache
@@ -167,7 +183,19 @@ def decide(component: Component, seen: tuple[ReadObject, ...], settled: frozense
         tuple((write, _record(item)) for write, item in writes),
         planned.done or bool(planned.faults),
         deleting and deletion_outcome(planned) is DELETED_OUTCOME,
+        planned.must_store,
     )
+
+
+@cache
+def recover(inventory: Inventory, signed: tuple[str, ...]) -> Inventory | None:
+    """Asks the engine for the inventory after a recovery. Call `cache_clear` after a change of the engine."""
+    records = [inventory_entry(DEPENDENTS[name]).model_dump(mode="json") for name in signed]
+    secret = release_secret({OBJECTS_KEY: pack_json(records)}, begun=begun(operation("PreHooks", startedAt=EPOCH)))
+    ports = SimpleNamespace(releases=SimpleNamespace(is_signed=AsyncMock(return_value=True)))
+    component = deletions.component(*map(_item, inventory))
+    outcome = run_without_loop(recovery.recover_status(component, Release(secret, read_record(secret)), ports))
+    return outcome and tuple(map(_record, outcome.changes.inventory))
 
 
 def _item(record: Record) -> Item:
@@ -224,6 +252,8 @@ def operator_steps(state: State, rules: Rules) -> Iterator[State]:
     """Yields every state that may come next without an act of a person or a failure."""
     if state.running is not None:
         yield from _continue(state, state.running, rules, "running")
+    elif recovered := _after_recovery(state, rules):
+        yield recovered
     elif state.component is not None:
         for component in dict.fromkeys((state.component, *state.cache)):
             yield state._replace(running=_start(component, state.objects))
@@ -233,6 +263,14 @@ def operator_steps(state: State, rules: Rules) -> Iterator[State]:
         yield _handle(state._replace(late_write=None), state.late_write[0], rules)[0]
     if state.running is None or state.running.elapsed < MAX_PASS_SECONDS:
         yield _tick(state, rules)
+
+
+def _after_recovery(state: State, rules: Rules) -> State | None:
+    """Returns the state after a pass that only stores the signed operation, if the next pass is such a pass."""
+    if not (state.component and state.signed and rules.recovers_first):
+        return None
+    inventory = recover(state.component.inventory, state.signed)
+    return inventory and _reply(state, state.component._replace(inventory=inventory), rules)
 
 
 def disturbances(state: State, rules: Rules) -> Iterator[State]:
@@ -264,7 +302,7 @@ def wait_for_dependers(state: State, rules: Rules) -> Iterator[State]:
     if hook_pass and hook_pass.component.generation == DELETED and not hook_pass.writes and state.component:
         marked = tuple(map(_as_unneeded, hook_pass.component.inventory))
         replied = _add_age(Component(DELETED, marked), hook_pass.elapsed)._replace(existing=state.component.existing)
-        yield _store(state, replied, rules)._replace(running=None)
+        yield _reply(state, replied, rules)
 
 
 def _continue(state: State, hook_pass: Pass, rules: Rules, role: str) -> Iterator[State]:
@@ -277,6 +315,9 @@ def _continue(state: State, hook_pass: Pass, rules: Rules, role: str) -> Iterato
         return
     component = hook_pass.component if rules.ages_count_from_read else _add_age(hook_pass.component, hook_pass.elapsed)
     decision = decide(component, tuple(seen._replace(changed=False) for seen in hook_pass.seen), hook_pass.settled)
+    if decision.must_store and role == "running" and _may_sign(hook_pass, rules):
+        planned = hook_pass.component._replace(inventory=decision.inventory)
+        yield state._replace(running=hook_pass._replace(component=planned), signed=WANTED[planned.generation])
     if decision.writes:
         current = {seen.name: seen for seen in hook_pass.seen}
         writes = tuple((write._replace(seen=current.get(write.name)), record) for write, record in decision.writes)
@@ -285,12 +326,25 @@ def _continue(state: State, hook_pass: Pass, rules: Rules, role: str) -> Iterato
     elif role == "abandoned" or state.component is None:
         yield state._replace(**{role: None})  # nobody listens
     elif decision.gone:
-        yield state._replace(running=None, component=None, cache=())
+        yield state._replace(running=None, component=None, signed=(), cache=())
     else:
         age, existing = hook_pass.elapsed if rules.ages_count_from_read else 0, state.component.existing
         replied = _add_age(state.component._replace(inventory=decision.inventory), age)
         existing = _note_existing(existing, hook_pass.seen) if replied.generation != DELETED else existing
-        yield _store(state, replied._replace(existing=existing), rules)._replace(running=None)
+        yield _reply(state, replied._replace(existing=existing), rules)
+
+
+def _may_sign(hook_pass: Pass, rules: Rules) -> bool:
+    """Says whether the new objects neither exist nor have a record that is marked for removal."""
+    taken = {seen.name for seen in hook_pass.seen}
+    if rules.signs_only_unrecorded:
+        taken |= {record.name for record in hook_pass.component.inventory}
+    return taken.isdisjoint(WANTED[hook_pass.component.generation])
+
+
+def _reply(state: State, component: Component, rules: Rules) -> State:
+    """Ends the running pass. The stored status then has the signed operation, or a later one."""
+    return _store(state, component, rules)._replace(running=None, signed=())
 
 
 @cache
@@ -425,7 +479,7 @@ def search(rules: Rules, others_change_objects: bool = True, limit: float = math
 
 def _is_settled(state: State) -> bool:
     """Says whether nothing is running, and another pass would change nothing."""
-    if state.running or state.late_write:
+    if state.running or state.late_write or state.signed:
         return False
     if state.component is None:
         return True

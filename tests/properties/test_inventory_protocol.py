@@ -13,20 +13,32 @@ from datetime import timedelta
 
 import pytest
 
+from hooks.component.controllers import recovery
 from hooks.component.engine.decide.applying import waves as engine
 from hooks.component.engine.decide.pruning import late_creates, planner
 from tests.properties.exploration import format_path, only_exhaustive
-from tests.properties.inventory_protocol import DELETED, MAX_WRITE_DELAY, Existing, Rules, decide, find_settled, search
+from tests.properties.inventory_protocol import (
+    DELETED,
+    MAX_WRITE_DELAY,
+    Existing,
+    Rules,
+    decide,
+    find_settled,
+    recover,
+    search,
+)
+
+CACHED = (decide, find_settled, recover)
 
 
 @pytest.fixture(autouse=True)
 def _clear_cached_decisions() -> Iterator[None]:
     """Some tests patch the engine, so the search must not reuse its cached results."""
-    decide.cache_clear()
-    find_settled.cache_clear()
+    for cached in CACHED:
+        cached.cache_clear()
     yield
-    decide.cache_clear()
-    find_settled.cache_clear()
+    for cached in CACHED:
+        cached.cache_clear()
 
 
 def test_a_search_of_the_first_100000_states_finds_no_violation() -> None:
@@ -41,6 +53,7 @@ def test_the_full_search_finds_no_violation_and_every_state_can_settle(others_ch
     assert len(found.earlier) > 50_000  # it has an entry for each state, so the search did not end early
     passes = (state.running for state in found.earlier if state.running)  # the pass that runs in each state
     assert any(running.settled for running in passes if running.component.generation == DELETED)
+    assert any(state.signed and state.late_write for state in found.earlier)  # a signing pass has lost its caller
     assert (unsettled := found.find_unsettled()) is None, format_path(found.earlier, unsettled)
 
 
@@ -69,6 +82,7 @@ def plan_without_storing(plan_waves):
 
 FAULTS = {
     "an object is created before its record is stored": (engine, "plan_waves", plan_without_storing(engine.plan_waves)),
+    "a signed record is not recovered": (recovery, "read_items", lambda secret: []),
     "a record is removed at once": (planner, "SETTLE_TIME", timedelta()),
     "a record does not outlive the last write": (planner, "SETTLE_TIME", timedelta(seconds=MAX_WRITE_DELAY)),
     "an object is settled before the last write": (late_creates, "SETTLE_TIME", timedelta(seconds=MAX_WRITE_DELAY)),

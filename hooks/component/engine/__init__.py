@@ -18,7 +18,7 @@ has one *record* for each object of a Component. The *owner label* on an object 
 Owner references cannot cross Namespaces, so a Component lists its objects in `status.inventory`. Three things are
 always true:
 
-- Each object that the Component manages has a record in the stored inventory, or in the release Secret (§3.2).
+- Each object that the Component manages has a stored record: in the status, or at first in the release Secret (§3.2).
 - The operator deletes only objects with the Component's owner label.
 - When the Component is gone, its objects are gone too, unless their delete policy keeps them.
 
@@ -46,12 +46,11 @@ in the meantime.
 
 ### 3.2 Store the record first
 
-A pass creates an object only if a record of that object is stored. A pass that begins an operation signs its records
-into the release Secret (`hooks.component.controllers`, "Lost replies"). Any other pass only adds the record to the
-status in its reply, and writes no object. The next pass follows at once, and creates the object.
+A pass creates an object only if a record of it is stored. A pass that begins an operation signs the new records into
+the release Secret, and continues. If its reply is lost, the next pass copies them into the status before anything else.
 
-A manifest can also be removed and then come back while its record is still marked for removal (§4.1). This takes two
-passes: the first clears the mark, and only the second may create the object.
+If a pass cannot sign, or a new object exists or has a record that is marked for removal (§4.1), the pass only replies
+with the records. The next pass follows at once, and writes the objects. `hooks.component.controllers` has all cases.
 
 *Without this rule,* the pass creates the object, its caller dies, and the record is lost with the reply. If a user
 then removes the object's manifest, the operator does not know that the object exists, and never deletes it.
@@ -106,10 +105,10 @@ The promise of §1 holds only within these limits:
 
 - A write must take effect, or fail, within 3 s after the process that sent it has died. The API server normally aborts
   the requests of closed connections much earlier.
-- When Metacontroller dies, its connections to the webhooks must close. If Metacontroller's whole node disappears, the
-  connections stay open, and a running pass can continue to write for up to 19 s. A new Metacontroller must not start
-  within that time. Kubernetes' defaults ensure this, because the Pods of a lost node are replaced only after 5
-  minutes.
+- When Metacontroller dies, its connections to the webhooks must close. If its whole node disappears, they stay open,
+  and a pass can write for up to 19 s more. A new Metacontroller must not start within that time. By default,
+  Kubernetes replaces the Pods of a lost node only after 5 minutes.
+- After a lost reply, the next pass must be able to read the release Secret and the key that has signed it (§3.2).
 - The clocks of two replicas can differ by a second, although both follow the API server's clock. The wait of §4.1 can
   then be 2 s instead of 3 s.
 - If a person copies an object with its labels, the copy has the owner label but no record, so the operator does not
@@ -120,9 +119,9 @@ The promise of §1 holds only within these limits:
 ### 7.1 Exhaustive search
 
 A test tries every order of events in a model (tests/properties/inventory_protocol.py). It checks the promise of §1,
-and finds a fault if one of the rules is removed. A second model (tests/properties/release_protocol.py) covers two
-replicas that have rendered different manifests for one Component. It checks that both apply only the manifests in the
-stored release (`hooks.component.stored.release`).
+and finds a fault if one of the rules, or the recovery of §3.2, is removed. A second model
+(tests/properties/release_protocol.py) checks that two replicas with different renders of one Component both apply only
+the manifests in the stored release (`hooks.component.stored.release`).
 
 ### 7.2 Campaign
 
