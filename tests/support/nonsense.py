@@ -17,7 +17,7 @@ from hooks.aruba.engine.report.reply import build_reply
 from hooks.cli.connection.throttling import RepeatingTransport
 from hooks.common.http import Request, Response
 from hooks.common.webhook_api.replies import SyncReply
-from hooks.component.stored.release import pack_json
+from hooks.component.stored.release import ReleaseRecord
 from hooks.fakes.loopback import Loopback
 from hooks.fakes.metacontroller.webhook_client import WebhookClient
 from hooks.kube.transport import KubeTransport
@@ -59,9 +59,9 @@ class _Cipher:
         status = self.hide(json.loads(self.restore(json.dumps(reply.status))), in_status=True)
         return reply.model_copy(update={"status": status})
 
-    def pack_json(self, value: Any) -> bytes:
-        """The index of a history is a sealed copy of a part of the status. Once sealed, it cannot be restored."""
-        return pack_json(json.loads(self.restore(json.dumps(value))))
+    def release_record(self, **fields: Any) -> ReleaseRecord:
+        """The record of a release has a copy of the history. Once it is signed, its texts cannot be restored."""
+        return ReleaseRecord.model_validate_json(self.restore(ReleaseRecord(**fields).model_dump_json()))
 
     def restore(self, text: str) -> str:
         texts = list(self._numbers) if "Xq" in text else []
@@ -105,7 +105,5 @@ def recorded_writes(*, nonsense: bool) -> Iterator[list[str]]:
         if nonsense:
             stack.enter_context(patch.object(WebhookClient, "call", call_with_nonsense))
             stack.enter_context(patch("hooks.aruba.engine.reconcile.build_reply", cipher.build_reply))
-            stack.enter_context(
-                patch("hooks.component.controllers.stores.revision_secrets.pack_json", cipher.pack_json)
-            )
+            stack.enter_context(patch("hooks.component.controllers.storing.ReleaseRecord", cipher.release_record))
         yield writes

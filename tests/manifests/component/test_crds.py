@@ -12,6 +12,7 @@ from tests.manifests.objects import schema_of
 from tests.manifests.structural import structural_errors
 
 CRDS = {crd["spec"]["names"]["kind"]: crd for crd in crds()}
+ONLY_CONVERTED = (("gate", "running"), ("gate", "waiting", "release"), ("operation", "storedHooks"))
 TABLE_HEADERS = {"accept": "application/json;as=Table;v=v1;g=meta.k8s.io,application/json"}
 
 
@@ -41,6 +42,25 @@ def test_every_field_is_described(kind):
     fields = iter_fields(schema_of(CRDS[kind])["properties"]["spec"])
     missing = [path for path, node, _ in fields if "description" not in node]
     assert not missing, f"Write a docstring below each of {missing} in hooks/component/model"
+
+
+def leaf_paths(schema, path=()):
+    """Yields the path of each field that has no fields of its own."""
+    fields = schema.get("items", schema).get("properties")
+    if not fields:
+        yield path
+        return
+    for name, field in fields.items():
+        yield from leaf_paths(field, (*path, name))
+
+
+def test_the_status_of_a_component_has_at_most_220_fields_besides_those_for_conversion():
+    paths = set(leaf_paths(schema_of(CRDS["Component"])["properties"]["status"]))
+    for prefix in ONLY_CONVERTED:
+        converted = {path for path in paths if path[: len(prefix)] == prefix}
+        assert converted, f"The API server would drop {'.'.join(prefix)} before the operator has converted it"
+        paths -= converted
+    assert len(paths) <= 220, "Use a field that exists, or remove another one"
 
 
 @pytest.mark.component_scenario(4)

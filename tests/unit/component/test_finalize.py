@@ -18,6 +18,7 @@ from hooks.component.model.confirmation import Confirmation
 from hooks.component.model.faults import Fault, FaultError, refused
 from hooks.component.model.names import CONFIRM, DELETE_POLICY, DROPPED, HOOK, HOOK_RUN, LOCAL, RESULT_FINALIZER
 from hooks.component.model.status import Reason
+from hooks.component.stored.revision import StoredRevision
 from tests.unit.component.engine.deletions import CRD, KEEP, NOW, OTHER, OURS, PROTECTED, PVC, component, live, record
 from tests.unit.component.engine.prepared_cluster import FORBIDDEN, UNAVAILABLE, PreparedCluster
 
@@ -36,7 +37,7 @@ def hook(event):
 
 def with_hooks(**changes):
     """Returns the status of an installed chart that has delete hooks."""
-    operation = {"type": "Install", "stage": "Done", "revision": 1, "storedHooks": "digest", "deleteHooksIn": ["home"]}
+    operation = {"type": "Install", "stage": "Done", "revision": 1, "deleteHooksIn": ["home"]}
     return {"operation": operation | changes}
 
 
@@ -72,6 +73,7 @@ class Finalization:
 
     async def run(self):
         answer = self._answer
+        stored = self.stored_hooks and StoredRevision(self.stored_hooks, (), "home")
         ports = SimpleNamespace(
             client=self.cluster,
             kube=self.cluster,
@@ -87,10 +89,10 @@ class Finalization:
             ),
             releases=SimpleNamespace(
                 get_secret=self._answer_or_raise("get release"),
-                read_hooks=self._answer_or_raise("read hooks", self.stored_hooks),
+                read_hooks=self._answer_or_raise("read hooks", stored),
                 delete=self._answer_or_raise("clear release"),
             ),
-            history=SimpleNamespace(clear=self._answer_or_raise("clear history")),
+            revisions=SimpleNamespace(clear_history=self._answer_or_raise("clear history")),
             wrap_readiness=lambda check: check,
         )
         return await delete_component(self.component, ports)
@@ -132,7 +134,7 @@ async def test_a_temporary_failure_stops_the_pass_even_in_a_terminating_namespac
 
 @pytest.mark.parametrize("call", ["clear release", "clear history"])
 async def test_the_cleanup_of_a_store_is_repeated_unless_it_is_forbidden(call):
-    status = with_hooks(type="Delete")
+    status = with_hooks(type="Delete") | {"history": [{"revision": 1, "secret": "component-history-uid-app-1"}]}
     with pytest.raises(RequestFailed) as raised:
         await Finalization(status=status, failures={call: UNAVAILABLE}).run()
     assert raised.value.failure == UNAVAILABLE

@@ -1,6 +1,5 @@
 """What ends a pass before it writes an object or stores a Helm hook."""
 
-from contextlib import nullcontext
 from types import SimpleNamespace
 
 import pytest
@@ -8,71 +7,22 @@ import pytest
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import RequestFailed
 from hooks.component.controllers import operations
-from hooks.component.controllers.desired.revision import validate_revision
 from hooks.component.controllers.reconcile import apply_component
-from hooks.component.controllers.release import roll_out
 from hooks.component.controllers.stores.releases import Release
-from hooks.component.engine.observe.readiness import assess_readiness
 from hooks.component.engine.report.outcome import failed
 from hooks.component.model.dependencies import check_dependency_names, dependency_names
-from hooks.component.model.faults import Fault, FaultError, refused
+from hooks.component.model.faults import refused
 from hooks.component.model.keys import entry_of
-from hooks.component.model.names import DROPPED, HOOK
+from hooks.component.model.names import DROPPED
 from hooks.component.model.owners import owner_id
 from hooks.component.model.status import Reason
-from hooks.component.stored.release import OBJECTS_KEY, pack_json, read_by_digest
-from hooks.component.stored.revision import StoredRevision
+from hooks.component.stored.release import OBJECTS_KEY, pack_json
 from tests.unit.component.engine.deletions import OTHER, PVC, component, live, record
-from tests.unit.component.engine.manifests import config_map
 from tests.unit.component.engine.prepared_cluster import UNAVAILABLE
-from tests.unit.component.stores.prepared_stores import VALUES, PreparedStores, login, operation, release_secret
+from tests.unit.component.stores.prepared_passes import PassPorts, returning
+from tests.unit.component.stores.prepared_stores import after, hook, login, operation, release_secret
 
 TAKEN = live("Secret", "login", owner=OTHER)
-
-
-def returning(result):
-    async def call(*arguments):
-        if isinstance(result, Fault):
-            raise FaultError(result)
-        return result
-
-    return call
-
-
-class PassPorts(PreparedStores):
-    """Has no source, so a pass fails the test if it gets as far as the render."""
-
-    def __init__(self, *objects, **options):
-        super().__init__(*objects, **options)
-        self.steps.read_dependencies = returning({})
-        self.steps.resolve_cluster = returning(self.target)
-        self.note_manifests = lambda _: None
-        self.health = SimpleNamespace(build_check=returning(assess_readiness))
-        self.clusters = SimpleNamespace(slot=lambda *_: nullcontext(True))
-        self.absent_cache = {}
-
-    def options(self):
-        return SimpleNamespace(prune="", default_service_account="", cross_namespace_dependencies=True)
-
-    def wrap_readiness(self, check):
-        return check
-
-    async def roll_out(self, *manifests, owner=None, during=None, **render):
-        owner = owner or component()
-        during = during or operation("PreHooks")
-        chart = StoredRevision(list(manifests), (), "home")
-        desired = await validate_revision(owner, during, chart, VALUES, self.target)
-        desired = desired._replace(rendered=desired.rendered._replace(**render))
-        return await roll_out(owner, desired, await self.load(), self.target, self)
-
-    @property
-    def writes(self):
-        verbs = ("create", "apply", "replace", "patch", "delete")
-        return [request for request in self.cluster.requests if request.startswith(verbs)]
-
-
-def hook(event):
-    return config_map() | {"metadata": {"name": "hook", "annotations": {HOOK: event}}}
 
 
 async def test_a_dropped_component_applies_nothing_after_a_handover():
@@ -85,7 +35,7 @@ async def test_a_restored_component_takes_its_objects_and_its_seed_before_it_ren
     parts = {OBJECTS_KEY: pack_json([record(volume, since=None).model_dump(mode="json")])}
     ports = PassPorts(volume, release_secret(parts, uid="uid-earlier", cluster="c0", fingerprint="a.b"))
     outcome = await apply_component(component(), ports)
-    assert outcome.changes.restored["keyFingerprint"] == "a.b"
+    assert outcome.changes.fields["keyFingerprint"] == "a.b"
     assert ports.writes == [f"patch {PVC}"]
 
 
@@ -113,7 +63,7 @@ async def test_a_password_is_not_applied_before_its_seed_is_stored():
 async def test_a_hook_that_may_depend_on_a_lookup_is_stored_before_it_runs():
     ports = PassPorts()
     outcome = await ports.roll_out(hook("pre-upgrade"), queries=[("object", "v1", "Secret", "home", "login", "")])
-    assert read_by_digest(ports.get_secret(), outcome.changes.operation.storedHooks)
+    assert await ports.read_hooks(after(outcome.changes.release, outcome.changes.operation)) == [hook("pre-upgrade")]
     assert outcome.changes.hooks == ()
     assert ports.writes == ["create Secret"]
 

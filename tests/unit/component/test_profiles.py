@@ -3,7 +3,7 @@
 import pytest
 from pydantic import ValidationError
 
-from hooks.component.model.component import confirms_pruning, keeps_history, read_component
+from hooks.component.model.component import confirms_pruning, history_size, keeps_history, read_component
 from hooks.component.model.names import PRUNE
 from hooks.component.model.profiles import expand_profile
 from hooks.component.model.spec import ComponentSpec
@@ -29,7 +29,7 @@ def test_the_meaning_of_the_released_profile_is_frozen():
 def test_without_a_profile_nothing_changes():
     assert expand_profile(PLAIN) == PLAIN
     assert not confirms_pruning(with_prune(PLAIN), "")
-    assert not keeps_history({"spec": PLAIN})
+    assert history_size({"spec": PLAIN}) == 2
 
 
 def test_explicit_settings_win():

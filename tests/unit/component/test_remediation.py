@@ -6,14 +6,15 @@ import pytest
 
 from hooks.common.advice import Message
 from hooks.component.controllers.rollback.remediation import remediate
+from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.report.outcome import Outcome, Progress, StatusChanges
 from hooks.component.model.operations import combined_digest
 from hooks.component.model.status import Reason, State
 from tests.unit.component.engine.deletions import EARLIER, NOW, component
 from tests.unit.component.stores.prepared_stores import operation, status
 
-ERROR = Outcome(State.ERROR, Reason.ERROR, Message("It has failed"))
 UPGRADE = operation("Objects", revision=2)
+ERROR = Outcome(State.ERROR, Reason.ERROR, Message("It has failed"), changes=StatusChanges(operation=UPGRADE))
 
 
 async def is_retried(outcome=ERROR, ready_manifests="of revision 1"):
@@ -23,7 +24,7 @@ async def is_retried(outcome=ERROR, ready_manifests="of revision 1"):
     spec = {"rollback": {"history": 3, "retries": 1}}
     stored = component(spec=spec, status=status(operation=UPGRADE, conditions=[failing], history=history))
     ports = SimpleNamespace(clock=SimpleNamespace(now=lambda: NOW))
-    return (await remediate(stored, outcome, ports)).reason is Reason.RETRYING
+    return (await remediate(stored, outcome, Release(), ports)).reason is Reason.RETRYING
 
 
 async def test_a_lasting_error_is_a_failure():
@@ -33,6 +34,10 @@ async def test_a_lasting_error_is_a_failure():
 @pytest.mark.parametrize("fields", [{"is_pruning_blocked": True}, {"has_only_older_faults": True}])
 async def test_an_error_that_a_rollback_would_not_end_is_no_failure(fields):
     assert not await is_retried(ERROR.merge(Progress(**fields)))
+
+
+async def test_a_later_commit_that_cannot_start_is_no_failure_of_the_running_upgrade():
+    assert not await is_retried(ERROR._replace(changes=StatusChanges()))
 
 
 async def test_an_upgrade_that_is_still_in_progress_has_not_failed():

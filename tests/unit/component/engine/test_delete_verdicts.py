@@ -295,7 +295,8 @@ def test_the_policies_follow_the_stored_operation(operation, labels, rules):
         "operation": {"type": "Upgrade", "revision": 2, "stage": "PostHooks", "rulesVersion": RULES_VERSION} | operation
     }
     found = delete_policies(component(status=status, labels=labels), KINDS)
-    assert found == policies(rules=rules, finished=operation.get("stage") == "Done", has_default_prune=True)
+    is_finished = operation.get("stage") == "Done"
+    assert found == policies(rules=rules, finished=is_finished, has_default_prune=True, keeps_history=True)
 
 
 @pytest.mark.parametrize(

@@ -72,7 +72,7 @@ def test_only_consecutive_revisions_with_the_same_objects_share_an_entry(version
 def test_a_shared_entry_has_the_first_description_and_the_newest_secret():
     history = add_revision([entry(1, "A", readyAt=EARLIER)], entry(2, "A"))
     assert (history[1].changes, history[1].readyAt, history[1].secret) == ("change 1", EARLIER, "s2")
-    assert surplus_revisions(with_history(history)) == [history[0]]  # listed until its Secret is deleted
+    assert surplus_revisions(with_history(history), history) == [history[0]]  # listed until its Secret is deleted
 
 
 @pytest.mark.parametrize(
@@ -97,11 +97,11 @@ def test_a_revision_that_is_stored_again_replaces_its_own_entry():
 
 def test_the_duplicates_of_an_older_operator_are_merged_only_with_the_next_revision():
     history = older_entries("ABBBB")
-    assert surplus_revisions(with_history(history)) == []
+    assert surplus_revisions(with_history(history), history) == []
     history = add_revision(history, entry(6, "C"))
     assert numbers(history) == [(1,), (2, 3, 4, 5), (6,)]
-    assert [item.revision for item in surplus_revisions(with_history(history))] == [2, 3, 4]
-    assert [item.revision for item in surplus_revisions(with_history(history, limit=2))] == [1, 2, 3, 4]
+    assert [item.revision for item in surplus_revisions(with_history(history), history)] == [2, 3, 4]
+    assert [item.revision for item in surplus_revisions(with_history(history, limit=2), history)] == [1, 2, 3, 4]
 
 
 def test_a_revision_shares_the_entry_of_an_older_operator_and_ignores_a_replaced_entry():

@@ -7,19 +7,20 @@ from hooks.common.kube_types.keys import Key
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.revision import validate_revision
 from hooks.component.controllers.stores.random_key import KEY_BYTES, RandomKey
-from hooks.component.controllers.stores.releases import ReleaseStore
-from hooks.component.controllers.stores.revision_secrets import HistoryStore
+from hooks.component.controllers.stores.releases import ReleaseStore, point_at
+from hooks.component.controllers.stores.revision_secrets import RevisionSecrets
 from hooks.component.controllers.storing import ReleaseWriter
 from hooks.component.engine.decide.release.operation import RULES_VERSION
 from hooks.component.engine.read.location import ClusterLocation
-from hooks.component.model.names import LOCAL
-from hooks.component.model.status import Operation
+from hooks.component.model.names import HOOK, LOCAL
+from hooks.component.model.status import Operation, SourceStatus
 from hooks.component.names import KEY_SECRET
 from hooks.component.render.generated.calls import Call
-from hooks.component.stored.release import SECRET_TYPE, PrivateState, ReleaseRecord
+from hooks.component.render.process import RenderResult
+from hooks.component.stored.release import SECRET_TYPE, BegunOperation, PrivateState, ReleaseRecord, read_part
 from hooks.component.stored.revision import StoredRevision
 from tests.unit.component.engine.deletions import OURS, component, live
-from tests.unit.component.engine.manifests import manifest
+from tests.unit.component.engine.manifests import config_map, manifest
 from tests.unit.component.engine.prepared_cluster import WritableCluster
 
 KEY = b"k" * KEY_BYTES
@@ -30,6 +31,8 @@ REMOTE = {"kubeConfig": {"secretRef": {"name": "far"}}}
 VALUES = PrivateState({"login.yaml#0": Call("randAlphaNum", "ab" * 32)})
 OTHER_VALUES = PrivateState({"login.yaml#0": Call("randAlphaNum", "cd" * 32)})
 NO_VALUES = PrivateState()
+LOCATION = ClusterLocation(LOCAL, OURS.cluster)
+SOURCE = SourceStatus(digest="source")
 
 
 def operation(stage="Done", revision=1, **fields):
@@ -37,10 +40,28 @@ def operation(stage="Done", revision=1, **fields):
     return Operation.model_validate(defaults | fields)
 
 
+def begun(during):
+    return BegunOperation(operation=during, source=SOURCE, location=LOCATION)
+
+
 def status(**fields):
-    """Returns a Component's status as the API server has it. The fields may be models."""
-    models = {name: value for name, value in fields.items() if hasattr(value, "model_dump")}
-    return fields | {name: model.model_dump(mode="json") for name, model in models.items()}
+    """Returns a Component's status as the API server has it. The fields may be models, or tuples of models."""
+    return {name: _dump(value) for name, value in fields.items() if value is not None}
+
+
+def _dump(value):
+    if isinstance(value, tuple):
+        return list(map(_dump, value))
+    return value.model_dump(mode="json") if hasattr(value, "model_dump") else value
+
+
+def after(stored, last=None, **fields):
+    """Returns the Component with the status that a pass has left."""
+    return component(status=status(release=stored, operation=last or operation(), **fields))
+
+
+def hook(event):
+    return config_map() | {"metadata": {"name": "hook", "annotations": {HOOK: event}}}
 
 
 def login(password=PASSWORD, namespace=""):
@@ -62,6 +83,15 @@ def release_secret(parts=None, **record):
     return secret(RELEASE_NAME, {"release": release_record(**record).pack(), **(parts or {})}, SECRET_TYPE)
 
 
+def with_parts(stored, parts):
+    """Returns the Secret after somebody has replaced these parts."""
+    return stored | {"data": stored["data"] | {key: b64encode(part).decode() for key, part in parts.items()}}
+
+
+def parts_of(stored):
+    return {key: read_part(stored, key) for key in stored["data"]}
+
+
 def is_redacted(owner):
     return PASSWORD not in owner.redactor.redact_message(f"invalid value {PASSWORD}")
 
@@ -73,10 +103,12 @@ class PreparedStores:
         keys = [] if key is None else [secret(KEY_SECRET, {"key": key}, namespace="operator")]
         self.cluster = WritableCluster(*objects, *keys, failures=failures)
         self.client = self.kube = self.clock = self.cluster
-        self.target = TargetCluster(self.cluster, self.cluster, ClusterLocation(LOCAL, OURS.cluster), {})
+        self.target = TargetCluster(self.cluster, self.cluster, LOCATION, {})
         self.releases = ReleaseStore(self.cluster, RandomKey(self.cluster, "operator"))
-        self.history = HistoryStore(self.cluster, self.releases.key)
+        self.revisions = RevisionSecrets(self.cluster, self.releases.key)
         self.steps = SimpleNamespace(new_listener=lambda *_: None)
+        self.events = []
+        self.cluster.record_event = lambda *event: self.events.append(event[-1])
 
     def has_random_key(self):
         return True
@@ -84,24 +116,34 @@ class PreparedStores:
     def get_secret(self, name=RELEASE_NAME):
         return self.cluster.objects.get(Key("", "Secret", "home", name))
 
+    def put(self, obj):
+        self.cluster.objects[Key.of(obj)] = obj
+
     async def load(self, owner=None):
         return await self.releases.load(owner or component())
 
-    async def desired(self, *manifests, owner=None, values=VALUES, namespace="home", **rendered):
+    async def desired(self, *manifests, owner=None, during=None, values=VALUES, namespace="home", **rendered):
         """Returns the validated render of a chart. `rendered` are further fields of its `RenderResult`."""
         chart = StoredRevision(list(manifests), (), namespace)
-        desired = await validate_revision(owner or component(), operation(), chart, values, self.target)
-        return desired._replace(rendered=desired.rendered._replace(**rendered))
+        result = RenderResult(chart.objects, crds=(), **rendered)
+        return await validate_revision(owner or component(), during or operation(), chart, values, self.target, result)
 
-    async def store(self, *manifests, owner=None, during=None, hooks=None, fingerprint=None, **render):
-        """Stores the release as a pass of the operation `during` does. Returns the new `status.release`."""
-        owner = owner or component()
-        desired = await self.desired(*manifests, owner=owner, **render)
-        desired = desired._replace(seed_fingerprint=fingerprint)
-        writer = ReleaseWriter(owner, desired, await self.load(owner), self)
-        await writer.store(during or operation(), hooks)
-        return writer.status
+    async def write(self, *manifests, owner=None, during=None, begins=False, fingerprint=None, **render):
+        """Stores the release as a pass of the operation `during` does, and returns the writer."""
+        owner, during = owner or component(), during or operation()
+        desired = await self.desired(*manifests, owner=owner, during=during, **render)
+        writer = ReleaseWriter(owner, desired._replace(seed_fingerprint=fingerprint), await self.load(owner), self)
+        await writer.store(during, begun(during) if begins else None)
+        return writer
 
-    async def read_manifests(self, digest, owner=None):
-        found = await self.releases.read_manifests(owner or component(), await self.load(), digest)
+    async def store(self, *manifests, **arguments):
+        """Works like `write`, but returns the new `status.release`."""
+        return (await self.write(*manifests, **arguments)).status
+
+    async def read_manifests(self, digest):
+        found = await self.releases.find(component(), await self.load(), point_at(component(), digest))
         return found and found.objects
+
+    async def read_hooks(self, owner):
+        found = await self.releases.read_hooks(owner, await self.load(owner))
+        return found and found.parts.hooks

@@ -3,22 +3,24 @@
 import pytest
 
 from hooks.common.kube_types.results import RequestFailed
-from hooks.component.controllers.stores.revision_secrets import SECRET_TYPE, HistoryStore
+from hooks.component.controllers.stores.releases import Release
+from hooks.component.controllers.stores.revision_secrets import SECRET_TYPE, next_secret_name
 from hooks.component.model.faults import FaultError
 from hooks.component.model.status import Revision
 from hooks.component.stored.revision import StoredRevision
 from tests.unit.component.engine.deletions import component
 from tests.unit.component.engine.manifests import config_map
-from tests.unit.component.engine.prepared_cluster import FORBIDDEN, UNAVAILABLE
-from tests.unit.component.stores.prepared_stores import PASSWORD, PreparedStores, is_redacted, login, secret
+from tests.unit.component.engine.prepared_cluster import UNAVAILABLE
+from tests.unit.component.stores.prepared_stores import OTHER_KEY, PASSWORD, PreparedStores, is_redacted, login, secret
 
 FIRST = "component-history-uid-app-1"
 SECOND = "component-history-uid-app-2"
 
 
-async def write_revision(stores, obj, owner=None):
-    manifests = StoredRevision([obj], None, "home")
-    name, digest = await stores.history.write(owner or component(), manifests, {}, Revision(revision=1))
+async def write_revision(stores, obj, owner=None, is_sealed=False):
+    owner = owner or component()
+    name = next_secret_name(owner)
+    digest = await stores.revisions.write(owner, name, StoredRevision([obj], None, "home"), is_sealed=is_sealed)
     return Revision(revision=1, secret=name, digest=digest)
 
 
@@ -27,9 +29,27 @@ async def test_a_revision_whose_secret_was_changed_or_deleted_is_refused():
     entry = await write_revision(changed, login())
     await write_revision(changed, login("changed"))
     for stores in (changed, PreparedStores()):
-        with pytest.raises(FaultError):
-            await stores.history.read(component(), entry)
-        assert await stores.history.read_with_values(component(), entry) is None
+        for read in (stores.releases.read, stores.releases.check):
+            with pytest.raises(FaultError, match="missing or changed"):
+                await read(component(), Release(), entry)
+        assert await stores.releases.find(component(), Release(), entry) is None
+
+
+async def test_a_sealed_revision_needs_the_same_name_and_key():
+    stores = PreparedStores()
+    entry = await write_revision(stores, login(), is_sealed=True)
+    assert (await stores.releases.read(component(), Release(), entry)).objects == [login()]
+    other_key = PreparedStores(stores.get_secret(FIRST), key=OTHER_KEY)
+    for reader, owner in ((stores, component(name="other")), (other_key, component())):
+        with pytest.raises(FaultError, match="is encrypted"):
+            await reader.releases.read(owner, Release(), entry)
+
+
+async def test_a_users_secret_with_the_name_of_a_revision_is_not_overwritten():
+    stores = PreparedStores(secret(FIRST, {}))
+    with pytest.raises(FaultError, match="another type"):
+        await write_revision(stores, login())
+    assert stores.get_secret(FIRST) == secret(FIRST, {})
 
 
 async def test_a_revision_in_the_status_is_not_overwritten():
@@ -37,7 +57,7 @@ async def test_a_revision_in_the_status_is_not_overwritten():
     entry = await write_revision(stores, login())
     owner = component(status={"history": [entry.model_dump()]})
     await write_revision(stores, login("next"), owner)
-    assert (await stores.history.read(owner, entry)).objects == [login()]
+    assert (await stores.releases.read(owner, Release(), entry)).objects == [login()]
     assert stores.get_secret(SECOND)["type"] == SECRET_TYPE
     assert "ownerReferences" not in stores.get_secret(SECOND)["metadata"]  # it would be stale after a restore
 
@@ -54,27 +74,26 @@ async def test_a_rollback_redacts_the_passwords_of_its_revision(obj):
     writer.redactor.learn_texts([PASSWORD])
     entry = await write_revision(stores, obj, writer)
     reader = component()
-    await stores.history.read(reader, entry)
+    await stores.releases.read(reader, Release(), entry)
     assert is_redacted(reader)
 
 
 async def test_clearing_the_history_keeps_a_users_secret_even_if_the_status_names_it():
     stores = PreparedStores(secret("login", {}), secret(FIRST, {}, SECRET_TYPE), secret(SECOND, {}, SECRET_TYPE))
     history = [{"revision": 1, "secret": "login"}, {"revision": 2, "secret": FIRST}]
-    await stores.history.clear(component(status={"history": history}))
+    await stores.revisions.clear_history(component(status={"history": history}))
     assert stores.cluster.deleted == [FIRST, SECOND]
 
 
 async def test_clearing_the_history_deletes_the_secrets_from_before_a_restore():
     earlier = "component-history-uid-earlier-3"
     stores = PreparedStores(secret(earlier, {}, SECRET_TYPE))
-    await stores.history.clear(component(status={"history": [{"revision": 1, "secret": earlier}]}))
+    await stores.revisions.clear_history(component(status={"history": [{"revision": 1, "secret": earlier}]}))
     assert stores.cluster.deleted == [earlier]
 
 
-async def test_a_revision_is_stored_without_an_index_if_the_key_is_damaged_or_refused():
-    refused = PreparedStores()
-    refused.history = HistoryStore(refused.cluster, PreparedStores(failures={"get Secret": FORBIDDEN}).releases.key)
-    for stores in (PreparedStores(key=b"short"), refused):
-        await write_revision(stores, login())
-        assert set(stores.get_secret(FIRST)["data"]) == {"manifests", "value-digests"}
+@pytest.mark.parametrize("key", [b"short", None])
+async def test_a_plain_revision_is_stored_without_a_usable_key(key):
+    stores = PreparedStores(key=key)
+    await write_revision(stores, login())
+    assert set(stores.get_secret(FIRST)["data"]) == {"manifests"}

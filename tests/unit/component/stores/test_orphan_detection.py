@@ -51,5 +51,6 @@ async def test_an_unreadable_lease_does_not_count_as_missing(failure):
 async def test_no_proof_is_created_after_the_deletion():
     cluster = WritableCluster()
     deleted = component(record(live(PVC)), deletionTimestamp=format_time(NOW), resourceVersion="7")
-    await CascadeDetector(cluster).ensure_orphan_markers(deleted, LeaseStore(deleted, cluster))
+    await CascadeDetector(cluster).ensure_lease(deleted, LeaseStore(deleted, cluster))
+    await CascadeDetector(cluster).ensure_marker_entry(deleted)
     assert cluster.requests == []

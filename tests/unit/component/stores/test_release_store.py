@@ -12,9 +12,10 @@ from hooks.component.stored.release import (
     NOTES_KEY,
     RECORD_KEY,
     SEALED_KEY,
+    SIGNATURE_KEY,
     VALUES_KEY,
     digest_of,
-    pack_hooks,
+    pack_json,
     read_part,
     release_secret_name,
 )
@@ -29,9 +30,11 @@ from tests.unit.component.stores.prepared_stores import (
     RELEASE_NAME,
     VALUES,
     PreparedStores,
+    begun,
     is_redacted,
     login,
     operation,
+    release_record,
     release_secret,
     secret,
     status,
@@ -39,7 +42,9 @@ from tests.unit.component.stores.prepared_stores import (
 
 SEALED = {SEALED_KEY: seal(KEY, "home/app", VALUES.pack())}
 PLAIN = {VALUES_KEY: VALUES.pack()}
-HOOKS = pack_hooks([login()])
+HOOKS = pack_json([login()])
+WITH_HOOKS = status(operation=operation(storedHooks=digest_of(HOOKS)))
+"""The status of an earlier release, which has stored the Helm hooks separately."""
 
 # Sealing
 
@@ -171,8 +176,8 @@ async def test_stored_values_are_used_unless_an_older_operator_may_have_replaced
 
 
 async def test_hooks_and_manifests_that_do_not_match_their_digest_are_ignored():
-    stores = PreparedStores(release_secret({digest_of(HOOKS): pack_hooks([login("changed")])}))
-    assert await stores.releases.read_hooks(component(), await stores.load(), digest_of(HOOKS)) is None
+    stores = PreparedStores(release_secret({digest_of(HOOKS): pack_json([login("changed")])}))
+    assert await stores.read_hooks(component(status=WITH_HOOKS)) is None
     assert await stores.read_manifests(digest_of(HOOKS)) is None
 
 
@@ -180,13 +185,14 @@ async def test_hooks_and_manifests_that_do_not_match_their_digest_are_ignored():
     "stored",
     [
         release_secret({digest_of(HOOKS): HOOKS}),
+        release_secret({f"sealed-{digest_of(HOOKS)}": seal(KEY, "home/app", HOOKS)}),
         secret("component-hooks-uid-app", {digest_of(HOOKS): HOOKS}, HOOKS_SECRET_TYPE),
     ],
 )
 async def test_the_passwords_in_stored_hooks_are_redacted(stored):
     stores = PreparedStores(stored)
-    owner = component()
-    assert await stores.releases.read_hooks(owner, await stores.load(), digest_of(HOOKS)) == [login()]
+    owner = component(status=WITH_HOOKS)
+    assert (await stores.releases.read_hooks(owner, await stores.load())).objects == [login()]
     assert is_redacted(owner)
 
 
@@ -209,8 +215,7 @@ async def test_a_users_secret_with_the_name_of_the_release_is_neither_read_nor_o
 @pytest.mark.parametrize("name", [RELEASE_NAME, "component-hooks-uid-app"])
 async def test_a_users_secret_with_the_name_of_a_store_is_not_deleted(name):
     stores = PreparedStores(secret(name, {}))
-    owner = component(status=status(operation=operation(storedHooks=digest_of(HOOKS))))
-    await stores.releases.delete(owner, keeps_values=False)
+    await stores.releases.delete(component(status=WITH_HOOKS), stores.get_secret(), keeps_values=False)
     assert stores.cluster.deleted == []
 
 
@@ -227,16 +232,17 @@ async def test_only_the_first_of_two_replicas_can_store_its_values(existing):
 
 @pytest.mark.parametrize("parts", [PLAIN, SEALED, PLAIN | SEALED])
 async def test_a_deletion_that_keeps_the_values_removes_everything_else(parts):
-    stores = PreparedStores(release_secret(parts | {NOTES_KEY: b"notes"}))
-    await stores.releases.delete(component(), keeps_values=True)
+    pointers = {"release": {"target": "digest"}, "revisions": [{"revision": 1}], "begun": begun(operation())}
+    stores = PreparedStores(release_secret(parts | {NOTES_KEY: b"notes", SIGNATURE_KEY: b"signature"}, **pointers))
+    await stores.releases.delete(component(), stores.get_secret(), keeps_values=True)
     release = await stores.load(component(uid="uid-next"))
     assert release.private == VALUES
-    assert release.record.operation == NO_OPERATION
+    assert release.record == release_record(operation=NO_OPERATION)
     assert release.secret["data"].keys() == {RECORD_KEY, *parts}
 
 
 @pytest.mark.parametrize(("parts", "keeps_values"), [(PLAIN, False), ({}, True)])
 async def test_a_release_without_values_to_keep_is_deleted(parts, keeps_values):
     stores = PreparedStores(release_secret(parts))
-    await stores.releases.delete(component(), keeps_values=keeps_values)
+    await stores.releases.delete(component(), stores.get_secret(), keeps_values=keeps_values)
     assert stores.cluster.deleted == [RELEASE_NAME]

@@ -1,31 +1,27 @@
 """What a pass stores in the release, and what the readers of the Component's Secrets can see of it."""
 
-from datetime import timedelta
-
 import pytest
 
 from hooks.common.kube_types.results import RequestFailed
 from hooks.common.times import format_time
 from hooks.component.controllers import storing
-from hooks.component.controllers.stores.releases import SEALED_PREFIX
-from hooks.component.engine.conversion.hooks_secret import HOOKS_SECRET_TYPE
+from hooks.component.controllers.desired.secret_inputs import may_store_notes
+from hooks.component.controllers.storing import ReleaseWriter
 from hooks.component.model.names import HOOK, MOVED
-from hooks.component.render.generated.calls import GeneratedValues
 from hooks.component.stored.release import (
     OBJECTS_KEY,
     RECORD_KEY,
     SEALED_KEY,
+    SIGNATURE_KEY,
     VALUES_KEY,
-    digest_of,
-    pack_hooks,
-    read_by_digest,
     read_items,
     read_part,
     read_stored_notes,
 )
+from hooks.component.stored.revision import SEALED_PREFIX
 from tests.unit.component.engine.deletions import EARLIER, NOW, component, live, record
 from tests.unit.component.engine.manifests import config_map, manifest
-from tests.unit.component.engine.prepared_cluster import FORBIDDEN, UNAVAILABLE
+from tests.unit.component.engine.prepared_cluster import UNAVAILABLE
 from tests.unit.component.stores.prepared_stores import (
     NO_VALUES,
     OTHER_VALUES,
@@ -33,16 +29,13 @@ from tests.unit.component.stores.prepared_stores import (
     REMOTE,
     VALUES,
     PreparedStores,
+    after,
     login,
     operation,
     release_record,
     release_secret,
-    secret,
     status,
 )
-
-HOOKS = pack_hooks([login()])
-WITH_HOOKS = operation(storedHooks=digest_of(HOOKS))
 
 
 def hook_secret(**metadata):
@@ -51,11 +44,6 @@ def hook_secret(**metadata):
 
 def lookup(kind, namespace, kubeconfig=""):
     return {"queries": [("object", "v1", kind, namespace, "a", kubeconfig)]}
-
-
-def after(stored, last=None):
-    """Returns the Component with the status that a pass has left."""
-    return component(status=status(release=stored, operation=last or operation()))
 
 
 @pytest.mark.parametrize(
@@ -83,11 +71,20 @@ async def test_values_and_manifests_for_another_namespace_or_cluster_need_the_ke
     assert bool(await without_key.read_manifests(stored.target)) == is_readable
 
 
+async def test_manifests_that_may_repeat_a_secret_of_another_namespace_need_the_key():
+    stores = PreparedStores()
+    stored = await stores.store(config_map(), **lookup("Secret", "away"))
+    assert await stores.read_manifests(stored.target) == [config_map()]
+    assert await PreparedStores(stores.get_secret(), key=None).read_manifests(stored.target) is None
+
+
 async def test_the_plain_copies_are_removed_when_the_same_objects_move_to_another_cluster():
     stores = PreparedStores()
-    local = await stores.store(login())
-    remote = await stores.store(login(), owner=component(spec=REMOTE, status=status(release=local)))
-    assert stores.get_secret()["data"].keys() == {RECORD_KEY, OBJECTS_KEY, SEALED_KEY, remote.target}
+    remote = await stores.store(login())
+    for _ in range(2):  # the first pass keeps the revision at which the stored status points
+        remote = await stores.store(login(), owner=component(spec=REMOTE, status=status(release=remote)))
+        assert VALUES_KEY not in stores.get_secret()["data"]
+    assert stores.get_secret()["data"].keys() == {RECORD_KEY, OBJECTS_KEY, SIGNATURE_KEY, SEALED_KEY, remote.target}
     assert read_part(stores.get_secret(), remote.target).startswith(SEALED_PREFIX)
 
 
@@ -107,11 +104,19 @@ async def test_the_plain_copies_are_removed_when_the_same_objects_move_to_anothe
     ],
 )
 async def test_notes_are_withheld_if_they_could_repeat_a_secret_from_elsewhere(other, render, is_stored):
+    desired = await PreparedStores().desired(other, **render)
+    assert may_store_notes(render.get("owner", component()), desired.rendered, desired.namespace) == is_stored
+
+
+@pytest.mark.parametrize(("rendered", "allowed"), [(PASSWORD, PASSWORD), (PASSWORD, ""), ("", "")])
+async def test_only_the_notes_of_the_revision_are_stored_and_not_those_of_the_render(rendered, allowed):
     stores = PreparedStores()
-    await stores.store(other, notes=PASSWORD, **render)
+    desired = await stores.desired(login(), notes=rendered)
+    desired = desired._replace(revision=desired.revision._replace(notes=allowed))
+    await ReleaseWriter(component(), desired, await stores.load(), stores).store(operation())
     release = await stores.load()
-    assert (read_stored_notes(release.secret) == PASSWORD) == is_stored
-    assert release.record.withholds_notes != is_stored
+    assert read_stored_notes(release.secret) == allowed
+    assert release.record.withholds_notes == (rendered != allowed)
 
 
 @pytest.mark.parametrize("values", [VALUES, OTHER_VALUES])
@@ -135,8 +140,9 @@ async def test_the_record_has_what_a_restore_needs_to_render_the_same_manifests(
     fields = {"revision": 5, "releaseService": "Helm", "keyFingerprint": "a.b", "createdAt": format_time(EARLIER)}
     stores = PreparedStores()
     owner = component(status=fields)._replace(former_cluster="c0")
-    await stores.store(login(), owner=owner)
+    stored = await stores.store(login(), owner=owner)
     assert (await stores.load()).record == release_record(
+        release=stored,
         looks_up_secrets=False,
         revision=5,
         service="Helm",
@@ -181,53 +187,19 @@ async def test_the_values_are_stored_even_if_the_manifests_do_not_fit(monkeypatc
     stores = PreparedStores()
     stored = await stores.store(login())
     assert stored.problem
-    assert stores.get_secret()["data"].keys() == {RECORD_KEY, OBJECTS_KEY, VALUES_KEY, SEALED_KEY}
+    assert stores.get_secret()["data"].keys() == {RECORD_KEY, OBJECTS_KEY, SIGNATURE_KEY, VALUES_KEY, SEALED_KEY}
 
 
-@pytest.mark.parametrize(("failure", "hooks"), [(UNAVAILABLE, None), (FORBIDDEN, HOOKS)], ids=["temporary", "hooks"])
-async def test_a_failed_write_ends_the_pass_if_it_is_temporary_or_has_hooks(failure, hooks):
+async def test_a_write_that_fails_temporarily_ends_the_pass():
     with pytest.raises(RequestFailed):
-        await PreparedStores(failures={"create Secret": failure}).store(login(), hooks=hooks)
+        await PreparedStores(failures={"create Secret": UNAVAILABLE}).store(login())
 
 
-async def test_the_old_hooks_are_kept_until_the_status_names_the_new_hooks():
+async def test_the_first_pass_after_an_operator_upgrade_stores_the_running_revision():
     stores = PreparedStores()
-    first = await stores.store(during=WITH_HOOKS, hooks=HOOKS)
-    new_hooks = pack_hooks([login("new")])
-    upgrade = operation("PreHooks", 2, storedHooks=digest_of(new_hooks))
-    await stores.store(owner=after(first, WITH_HOOKS), during=upgrade, hooks=new_hooks)
-    for hooks in (HOOKS, new_hooks):
-        assert read_by_digest(stores.get_secret(), digest_of(hooks)) == hooks
-
-
-@pytest.mark.parametrize(("failure", "deleted"), [(None, ["component-hooks-uid-app"]), (FORBIDDEN, [])])
-async def test_the_hooks_of_an_older_operator_are_deleted_only_after_they_were_copied(failure, deleted):
-    legacy = secret("component-hooks-uid-app", {digest_of(HOOKS): HOOKS}, HOOKS_SECRET_TYPE)
-    stores = PreparedStores(legacy, failures={"create Secret": failure})
-    await stores.store(owner=after(None, WITH_HOOKS), during=WITH_HOOKS)
-    assert stores.cluster.deleted == deleted
-    assert await stores.releases.read_hooks(component(), await stores.load(), digest_of(HOOKS)) == [login()]
-
-
-@pytest.mark.parametrize(
-    ("is_deferred", "applied_at", "follows_positions", "is_stored"),
-    [
-        (True, NOW, True, False),
-        (True, NOW, False, True),
-        (True, None, True, True),
-        (True, NOW - timedelta(days=1), True, True),
-        (False, NOW, True, True),
-    ],
-)
-async def test_only_an_operator_upgrade_with_derivable_values_postpones_the_first_write(
-    is_deferred, applied_at, follows_positions, is_stored
-):
-    stores = PreparedStores()
-    owner = component(record(live("Secret", "login"), since=None, lastAppliedAt=applied_at))
-    generated = GeneratedValues(follows_positions=follows_positions)
-    during = operation(converted={"defersRelease": is_deferred})
-    await stores.store(login(), owner=owner, during=during, generated=generated)
-    assert bool(stores.get_secret()) == is_stored
+    owner = component(record(live("Secret", "login"), since=None, lastAppliedAt=NOW))
+    stored = await stores.store(login(), owner=owner, during=operation(converted={"defersRelease": True}))
+    assert await stores.read_manifests(stored.target) == [login()]
 
 
 async def test_an_upgrade_records_its_own_revision_and_seed():
@@ -253,6 +225,7 @@ async def test_a_lost_release_is_written_again_completely():
     stores = PreparedStores()
     assert await stores.store(login(), owner=after(stored)) == stored
     assert stores.get_secret()["data"] == before.get_secret()["data"]
+    assert (before.events, len(stores.events)) == ([], 1)
 
 
 @pytest.mark.parametrize("policy", ["on-object-change", "once"])

@@ -17,7 +17,10 @@ from hooks.component.stored.release import OBJECTS_KEY, pack_json
 from tests.unit.component.engine.deletions import EARLIER, NOW, OTHER, OURS, PVC, component, live, policies, record
 from tests.unit.component.engine.prepared_cluster import FORBIDDEN, UNAVAILABLE
 from tests.unit.component.stores.prepared_stores import (
+    KEY,
+    OTHER_KEY,
     PreparedStores,
+    login,
     operation,
     release_record,
     release_secret,
@@ -117,9 +120,25 @@ async def test_a_failed_request_ends_the_restore(call):
 async def test_a_restore_keeps_the_inputs_of_the_render_and_repeats_no_rollback():
     outcome, _ = await restore([listed(WEB)], WEB, created=EARLIER, revision=4, service="Helm", fingerprint="a.b")
     inputs = {"createdAt": format_time(EARLIER), "revision": 4, "releaseService": "Helm", "keyFingerprint": "a.b"}
-    assert outcome.changes.restored.items() >= inputs.items()
+    assert outcome.changes.fields.items() >= inputs.items()
     assert outcome.changes.inventory[0].digest == "applied"
     assert outcome.changes.handled_rollback == "1"
+
+
+@pytest.mark.parametrize(
+    ("key", "exists", "is_running"),
+    [(KEY, True, True), (OTHER_KEY, True, False), (None, True, False), (KEY, False, False)],
+    ids=["signed", "other key", "no key", "not installed"],
+)
+async def test_only_a_signed_record_of_an_existing_application_gives_a_running_revision(key, exists, is_running):
+    earlier = PreparedStores()
+    stored = await earlier.store(login(), owner=component(uid="uid-earlier"))
+    stores = PreparedStores(earlier.get_secret(), key=key)
+    if exists:
+        stores.put(live("Secret", "login"))
+    outcome = await restore_status(component(), await stores.load(), stores.target, stores)
+    assert bool(outcome.changes.operation) == exists
+    assert outcome.changes.release == (stored if is_running else None)
 
 
 @pytest.mark.parametrize(
@@ -137,7 +156,7 @@ async def test_a_restore_keeps_the_inputs_of_the_render_and_repeats_no_rollback(
 async def test_the_operation_continues_only_if_the_application_exists(items, existing, is_installed):
     outcome, _ = await restore(items, existing)
     assert bool(outcome.changes.operation) == is_installed
-    assert bool(outcome.changes.restored["revision"]) == is_installed
+    assert bool(outcome.changes.fields["revision"]) == is_installed
 
 
 @pytest.mark.parametrize(

@@ -1,17 +1,22 @@
-"""Which missing objects are created from the stored release while an upgrade cannot start."""
+"""Which missing objects are created from the stored release while an upgrade has stopped before its objects."""
 
 import pytest
-from hooks.component.controllers.repair import repair_running_version
 
+from hooks.common.kube_types.keys import Key
 from hooks.component.controllers.desired.rendering import _read_missing_secret
-from hooks.component.engine.report.outcome import failed
+from hooks.component.controllers.stalled import create_missing, is_stalled
+from hooks.component.engine.act.rollout import Rollout
+from hooks.component.engine.report.outcome import Progress, StatusChanges, failed
 from hooks.component.model.names import DROPPED
+from hooks.component.model.status import State
 from hooks.component.stored.release import read_part
 from tests.unit.component.engine.deletions import EARLIER, OTHER, OURS, component, live, record
 from tests.unit.component.engine.manifests import config_map, manifest
-from tests.unit.component.stores.prepared_stores import PreparedStores, login, operation, status
+from tests.unit.component.engine.prepared_cluster import FORBIDDEN, UNAVAILABLE
+from tests.unit.component.stores.prepared_passes import PassPorts
+from tests.unit.component.stores.prepared_stores import PreparedStores, hook, login, operation, status
 
-UPGRADE = operation("Objects", 2)
+UPGRADE = operation("PreHooks", 2)
 MANIFESTS = (config_map("unrecorded"), manifest("Job", "job", "batch/v1"))
 
 
@@ -24,20 +29,25 @@ def hook_run(name="hook", **run):
     return applied("Job", name, hook={"id": "run", "operation": UPGRADE.revision} | run)
 
 
-async def begin_upgrade(stores, *records, **fields):
+async def begin_upgrade(stores, *records, has_finished=True, **fields):
     """Returns the Component during an upgrade from the password `old` to `new`."""
     stored = await stores.store(login("old"), *MANIFESTS)
-    installed = component(status=status(release=stored, operation=operation()))
+    installed = component(status=status(release=stored, operation=operation()) if has_finished else {})
     stored = await stores.store(login("new"), *MANIFESTS, owner=installed, during=UPGRADE)
     return component(*records, status=status(release=stored, operation=UPGRADE), **fields)
 
 
-async def repair(*records, existing=(), **fields):
+async def repair(*records, existing=(), is_preview=False, **fields):
     """Returns the objects that the repair writes."""
     stores = PreparedStores(*existing)
     owner = await begin_upgrade(stores, *records, **fields)
     before = list(stores.cluster.objects.values())
-    await repair_running_version(owner, failed("no source"), await stores.load(), stores.target, stores)
+    stores.cluster.is_preview = is_preview
+    desired = await stores.desired(login("new"), *MANIFESTS, owner=owner, during=UPGRADE)
+    rollout = Rollout(stores.cluster, stores.cluster, "version")
+    await create_missing(
+        owner, desired, failed("a hook has failed"), await stores.load(), rollout, stores.target, stores
+    )
     assert stores.cluster.deleted == []
     return [obj for obj in stores.cluster.objects.values() if obj not in before]
 
@@ -51,8 +61,14 @@ async def test_a_missing_secret_gets_the_password_and_the_namespace_that_it_had(
 
 @pytest.mark.parametrize(
     "item",
-    [applied(since=EARLIER), applied(lastAppliedAt=None), applied(phase="Completed"), applied("Job", "job")],
-    ids=["dropped", "unwritten", "purged", "job"],
+    [
+        applied(since=EARLIER),
+        applied(lastAppliedAt=None),
+        applied(phase="Completed"),
+        applied("Job", "job"),
+        applied(name="other"),
+    ],
+    ids=["dropped", "unwritten", "purged", "job", "unknown"],
 )
 async def test_only_a_lasting_object_of_the_running_version_is_created(item):
     assert await repair(item) == []
@@ -67,6 +83,51 @@ async def test_a_component_that_offers_its_objects_creates_nothing():
     assert await repair(applied(), labels={DROPPED: "true"}) == []
 
 
+async def test_a_preview_creates_nothing():
+    assert await repair(applied(), is_preview=True) == []
+
+
+async def test_an_object_that_the_upgrade_has_not_written_never_gets_its_new_manifest():
+    assert await repair(applied(phase="ScheduledForApplication"), has_finished=False) == []
+
+
+@pytest.mark.parametrize("failure", [None, FORBIDDEN, UNAVAILABLE])
+async def test_a_rollout_whose_pre_hook_has_failed_creates_what_is_missing_and_keeps_its_records(failure):
+    ports = PassPorts()
+    owner = await begin_upgrade(ports, applied(phase="ScheduledForApplication"))
+    ports.cluster.failures["apply Secret"] = failure
+    failed_job = {"status": {"conditions": [{"type": "Failed", "status": "True"}]}}
+    job = hook("pre-upgrade") | {"apiVersion": "batch/v1", "kind": "Job"}
+    for _ in range(4):  # the passes record the hook, create it, store its failure, and report that
+        if created := ports.cluster.objects.get(Key("batch", "Job", "home", "hook")):
+            assert ports.get_secret("login") is None
+            ports.put(created | failed_job)
+        outcome = await ports.roll_out(login("new"), job, owner=owner, during=UPGRADE)
+        fields = status(release=outcome.changes.release, operation=outcome.changes.operation)
+        owner = component(*outcome.changes.inventory, *outcome.changes.hooks, status=fields)
+    assert outcome.state is State.ERROR
+    assert [item.name for item in outcome.changes.inventory] == ["login"]
+    assert read_part(ports.get_secret("login"), "password") == (b"" if failure else b"old")
+    assert ("was repaired" in outcome.message.cause) == (not failure)
+
+
+@pytest.mark.parametrize(
+    ("during", "state", "waits", "expected"),
+    [
+        (UPGRADE, State.ERROR, False, True),
+        (UPGRADE, State.PROCESSING, False, False),
+        (operation("Objects", nothingWritten=True), State.ERROR, False, True),
+        (operation("Objects", nothingWritten=True), State.ERROR, True, False),
+        (operation("Objects"), State.ERROR, False, False),
+        (operation("PostHooks"), State.ERROR, False, False),
+        (None, State.ERROR, False, False),
+    ],
+)
+def test_only_an_operation_that_has_failed_before_its_objects_is_stalled(during, state, waits, expected):
+    outcome = failed("refused").merge(StatusChanges(operation=during), Progress(waits_for_objects=waits))
+    assert is_stalled(outcome._replace(state=state)) == expected
+
+
 @pytest.mark.parametrize(
     ("hooks", "is_repaired"),
     [
@@ -78,8 +139,8 @@ async def test_a_component_that_offers_its_objects_creates_nothing():
         ([hook_run(operation=1)], True),
     ],
 )
-async def test_nothing_is_created_while_a_hook_may_have_deleted_it_on_purpose(hooks, is_repaired):
-    assert bool(await repair(applied(), *hooks)) == is_repaired
+def test_nothing_is_created_while_a_hook_may_have_deleted_it_on_purpose(hooks, is_repaired):
+    assert is_stalled(failed("timeout").merge(StatusChanges(operation=UPGRADE, hooks=tuple(hooks)))) == is_repaired
 
 
 @pytest.mark.parametrize(
