@@ -1,7 +1,7 @@
 """Watches every write to the Kubernetes API, and checks the promise of inventory §1.
 
-Each object with a Component's owner label must be in the stored inventory, or in the release Secret of an operation that
-has just begun, unless it was left behind on purpose.
+Each object with a Component's owner label must be in the stored inventory, or in the release Secret of an
+operation that has just begun, unless it was left behind on purpose.
 A *record* is an entry of the inventory. A *container* is a Namespace or CRD, whose deletion deletes other objects too.
 """
 
@@ -39,6 +39,8 @@ class InventoryObserver:
         self._inventories: dict[str, dict[Key, DeletePolicy]] = {}
         self._ahead: dict[str, set[Key]] = defaultdict(set)
         """The objects of a begun operation that so far only the release Secret names."""
+        self._inputs: dict[tuple[str, int], str | None] = {}
+        """The digest of the values and files with which each revision has begun, by its Component's UID and number."""
         self._released: set[Key] = set()
         """Objects that were left behind because their delete policy says so."""
         self._taken_over: dict[str, set[Key]] = defaultdict(set)
@@ -94,6 +96,10 @@ class InventoryObserver:
         meta, record = secret["metadata"], release.read_record(secret)
         label = self.label(meta["namespace"], meta["name"].removeprefix("component-release-"))
         named = {item.key for item in release.read_items(secret)} if record and record.begun else set()
+        if record and record.begun:
+            begun = record.begun.operation
+            if self._inputs.setdefault((record.uid, begun.revision), begun.digest) != begun.digest:
+                self.problems.append(f"revision {begun.revision} of {meta['name']} has two contents")
         self._ahead[label] = named - self._inventories.get(label, {}).keys()
         self._compare(label)
 

@@ -77,6 +77,12 @@ FAULTS = {
         seed=26,
         finding="the password .* has changed",
     ),
+    "a lost reply is not recovered": PlantedFault(
+        "component.controllers.recovery:recover_status",
+        always(None),
+        seed=1,
+        finding="exists outside the stored inventory|left behind|has two contents",
+    ),
     "a move is ignored": PlantedFault(
         "component.engine.read.helm_hooks:read_objects",
         wrong_result(_without_moved),

@@ -6,7 +6,7 @@ import asyncio
 from collections.abc import Callable
 
 from hooks.common.clock import Random
-from hooks.component.model.names import CONFIRM
+from hooks.component.model.names import CONFIRM, RECONCILE_AT
 from hooks.component.names import KEY_SECRET
 from tests.properties.component_campaign.releases.observer import ReleaseObserver
 from tests.properties.component_campaign.releases.source import (
@@ -86,6 +86,8 @@ class ReleaseUser:
         await self._kubectl.apply(*(item for item in backup if has_key or item["metadata"]["name"] != KEY_SECRET))
         if self._published.block:
             await self._expect_blocked()
+            if has_key:
+                await self._delete_and_expect_repair([("ConfigMap", "settings")])
         else:
             await self._expect_ready()
             await check_reapply(self._cluster, "default", "app")
@@ -138,7 +140,19 @@ class ReleaseUser:
 
     async def _delete_objects_while_blocked(self) -> None:
         await self._block_upgrade()
-        keys = self._rng.sample(sorted(self._running.objects()), self._rng.randint(1, 3))
+        await self._delete_and_expect_repair(self._rng.sample(sorted(self._running.objects()), self._rng.randint(1, 3)))
+        if self._published.block != "failed pre hook":  # after that, only missing objects are created
+            await self._edit_and_expect_correction()
+
+    async def _edit_and_expect_correction(self) -> None:
+        keys = [("ConfigMap", "settings")]
+        before = self._contents(keys)
+        self._log("ConfigMap settings is edited by hand, and a reapply is requested")
+        await self._kubectl.patch("ConfigMap", "settings", {"data": {"text": "by hand"}})
+        await self._kubectl.annotate("Component", "app", {RECONCILE_AT: f"blocked-{self._published.number}"})
+        await self._expect(lambda: self._contents(keys) == before, "the edit of the running version is undone")
+
+    async def _delete_and_expect_repair(self, keys: list[tuple[str, str]]) -> None:
         before = self._contents(keys)
         self._arm_faults()
         for kind, name in keys:
