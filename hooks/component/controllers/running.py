@@ -97,9 +97,9 @@ class StoredRollout(NamedTuple):
         outcome = await roll_out(repaired, desired._replace(objects=objects), release, target, ports)
         if outcome.changes.inventory is not None:
             outcome = outcome.merge(StatusChanges(inventory=(*outcome.changes.inventory, *left_alone)))
-        if not any(item.received and item.is_unwritten for item in left_alone):  # a rollback would prune those
-            outcome = await remediate(component, outcome, release, ports)
-        return with_running_outcome(blocked, outcome, component)
+        outcome = with_running_outcome(blocked, outcome, component)
+        has_received = any(item.received and item.is_unwritten for item in left_alone)  # a rollback would prune those
+        return outcome if has_received else await remediate(component, outcome, release, ports)
 
     async def _validate(self, operation: Operation, revision: StoredRevision) -> Desired:
         """A Secret that the chart looks up keeps a password that was changed by hand, as it does in a render."""

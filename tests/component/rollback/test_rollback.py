@@ -42,6 +42,8 @@ from tests.support.faults import KUBE_FOR_HOOKS, inject, respond_with_status
 from tests.support.rendering import chart
 from tests.support.types import Object
 
+NO_HISTORY = {"rollback": {"history": 0}}
+
 
 async def stored_revisions(user: AppUser) -> list[int]:
     return [entry["revision"] for entry in (await user.status()).get("history", ())]
@@ -271,7 +273,7 @@ async def test_a_rollback_does_not_skip_over_a_revision_that_was_too_large_to_st
 
 async def test_the_history_is_deleted_when_it_is_switched_off_and_with_an_orphaning_deletion(user) -> None:
     await deploy_versions(user, count=2)
-    await user.apply(component("app"))
+    await user.apply(component("app", **NO_HISTORY))
     await user.until_ready(revision=3)
     assert (await history_secrets(user), await stored_revisions(user)) == ([], [])
     await user.apply(component("app", **WITH_QUICK_ROLLBACK))
@@ -365,7 +367,7 @@ async def test_the_rollback_command_ends_a_hanging_upgrade_and_says_what_it_cann
     await user.patch("Component", "app", {"spec": {"suspend": True}})
     with pytest.raises(CommandError, match="is suspended"):
         await Commands(user)("component rollback app --undo")
-    await user.deploy(config_map("a"))
+    await user.deploy(config_map("a"), **NO_HISTORY)
     await user.patch("Component", "app", {"spec": {"suspend": False}})
     await user.until_status("Ready")
     with pytest.raises(CommandError, match=r"keeps no history.*deploy the previous files.*spec"):
@@ -481,7 +483,7 @@ async def test_no_rollback_follows_a_first_installation_a_later_outage_or_an_upg
     await user.deploy(*version_manifests("1", takes="never"), rollback={"history": 3, "retries": 1}, timeout="5s")
     await asyncio.sleep(60)
     assert "rollback" not in await user.until_status("Error/Timeout", within=0)
-    await user.deploy(*version_manifests("2"), timeout="5s")
+    await user.deploy(*version_manifests("2"), timeout="5s", **NO_HISTORY)
     await user.until_status("Ready")
     await user.deploy(*version_manifests("3", takes="never"), **WITH_QUICK_ROLLBACK)
     await user.until_status("Error/Timeout", "deploy or commit the previous files", within=ROLLBACK_TIMEOUT)
@@ -535,7 +537,7 @@ async def test_a_rollback_keeps_a_disabled_history_until_the_missing_values_secr
     await request_rollback(user, value="1")
     await until_rolled_back(user, to=1, state="Pending")
     for suspend in (True, False):
-        await user.deploy(*version_manifests("2"), valuesFrom=[{"name": "gone"}], suspend=suspend)
+        await user.deploy(*version_manifests("2"), valuesFrom=[{"name": "gone"}], suspend=suspend, **NO_HISTORY)
         await asyncio.sleep(5)
     await asyncio.sleep(60)
     assert "default/gone" in await until_rolled_back(user, to=1, state="Pending")

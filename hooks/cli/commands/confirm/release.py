@@ -15,11 +15,10 @@ from hooks.common.kube_types.objects import dig
 from hooks.common.text import list_first
 from hooks.common.times import format_time
 from hooks.component.engine.decide.applying.records import mark_unneeded
-from hooks.component.engine.decide.release.operation import next_operation
 from hooks.component.model.gate import NOW, waiting_release
 from hooks.component.model.keys import entry_of
 from hooks.component.model.names import APPROVE
-from hooks.component.model.status import OperationStage, WaitingRelease
+from hooks.component.model.status import Operation, OperationStage, OperationType, WaitingRelease
 from hooks.component.model.windows import next_opening
 
 _ASKS_LATER = "The release drops objects with data. The approval does not delete them, and the operator will ask"
@@ -72,10 +71,8 @@ async def _find_data(reader: CachedReader, obj: ObjectView, waiting: WaitingRele
     inventory = [mark_unneeded(item, now) if item.key in dropped else item for item in component.status.inventory]
     status = obj.raw["status"] | {"inventory": [item.model_dump(mode="json") for item in inventory]}
     if waiting.next:
-        operation = next_operation(component.status).model_copy(
-            update={"parentRollback": component.parent_is_rolled_back}
-        )
-        status["operation"] = operation.with_stage(OperationStage.DONE).model_dump(mode="json")
+        upgrade = Operation(type=OperationType.UPGRADE, stage=OperationStage.DONE, revision=waiting.next.revision)
+        status["operation"] = upgrade.model_dump(mode="json") | {"parentRollback": component.parent_is_rolled_back}
     released = parse_component(obj.raw | {"status": status})
     try:
         tokens = await find_asked_tokens(reader, released, dropped)

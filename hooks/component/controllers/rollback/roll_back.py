@@ -90,7 +90,7 @@ class RollbackRunner(NamedTuple):
         source = await self._render_source(operation, inputs)
         rendered = source if isinstance(source, Desired) else None
         if request:
-            is_seen = rendered is not None and (were_inputs_shown or rendered.rendered.inputs == operation.digest)
+            is_seen = rendered is not None and (were_inputs_shown or await self._is_last_operation(rendered, operation))
             may_be_fix = not is_seen or _has_waiting_release(component)
             started = await self._start(operation, request, None if may_be_fix else rendered)
             rollback = started.changes.operation
@@ -193,6 +193,10 @@ class RollbackRunner(NamedTuple):
         )
         message = Message(describe_rolling_back(entry.revision, is_requested=True))
         return Outcome(State.PROCESSING, Reason.ROLLING_BACK, message, AT_ONCE, changes)
+
+    async def _is_last_operation(self, rendered: Desired, last: Operation) -> bool:
+        has_same_inputs = rendered.rendered.inputs == last.digest
+        return has_same_inputs or _digest_render(rendered) == await self._digest_last_operation(last)
 
     async def _digest_last_operation(self, last: Operation) -> ManifestDigests | None:
         """Identifies the rejected manifests without the source. A converted operation may not know its result."""

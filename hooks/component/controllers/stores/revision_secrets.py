@@ -55,6 +55,8 @@ class RevisionSecrets(NamedTuple):
         found = await self.client.get(SECRET, component.namespace, name)
         if found and found.get("type") != SECRET_TYPE:
             raise FaultError(refused(f"a Secret of another type has the name {name}: rename that Secret"))
+        if found and found.get("data") == data:
+            return
         if found:
             result = await self.client.replace(SECRET, found | {"data": data})
         else:
