@@ -11,6 +11,7 @@ from hooks.component.model.status import PendingChange, Phase, State
 from hooks.component.stored.release import read_part
 from tests.unit.component.engine.deletions import EARLIER, NOW, component, live, record
 from tests.unit.component.engine.manifests import config_map, manifest
+from tests.unit.component.engine.prepared_cluster import FORBIDDEN
 from tests.unit.component.stores.prepared_passes import PassPorts
 from tests.unit.component.stores.prepared_stores import SOURCE, login, operation, status, with_parts
 
@@ -113,11 +114,25 @@ async def test_a_preview_repairs_nothing():
     assert running.writes == []
 
 
-async def test_an_unfinished_upgrade_continues_with_its_own_revision():
+async def during_upgrade():
     running = await Running().install(login("old"))
     upgrade = operation("Objects", 2, startedAt=NOW)
     stored = await running.store(login("new"), owner=component(status=running.fields), during=upgrade)
     running.fields |= status(operation=upgrade, release=stored)
+    return running
+
+
+@pytest.mark.parametrize("is_received", [False, True])
+async def test_a_failed_upgrade_is_rolled_back_unless_that_would_prune_what_the_next_commit_has_received(is_received):
+    running = await during_upgrade()
+    running.cluster.failures["apply Secret"] = FORBIDDEN
+    running.records.append(record(live("ConfigMap"), since=None, phase="ScheduledForApplication", received=is_received))
+    outcome = await running.repair(spec={"rollback": {"history": 2}})
+    assert ("an automatic rollback follows" in outcome.message.cause) != is_received
+
+
+async def test_an_unfinished_upgrade_continues_with_its_own_revision():
+    running = await during_upgrade()
     outcome = await running.repair()
     assert read_part(running.get_secret("login"), "password") == b"new"
     assert outcome.changes.operation.stage == "Done"

@@ -1,5 +1,7 @@
 """Which missing objects are created from the stored release while an upgrade has stopped before its objects."""
 
+from types import SimpleNamespace
+
 import pytest
 
 from hooks.common.kube_types.keys import Key
@@ -13,7 +15,7 @@ from hooks.component.stored.release import read_part
 from tests.unit.component.engine.deletions import EARLIER, OTHER, OURS, component, live, record
 from tests.unit.component.engine.manifests import config_map, manifest
 from tests.unit.component.engine.prepared_cluster import FORBIDDEN, UNAVAILABLE
-from tests.unit.component.stores.prepared_passes import PassPorts
+from tests.unit.component.stores.prepared_passes import PassPorts, returning
 from tests.unit.component.stores.prepared_stores import PreparedStores, hook, login, operation, status
 
 UPGRADE = operation("PreHooks", 2)
@@ -77,6 +79,21 @@ async def test_only_a_lasting_object_of_the_running_version_is_created(item):
 @pytest.mark.parametrize("owner", [OURS, OTHER, None])
 async def test_an_existing_object_is_not_changed(owner):
     assert await repair(applied(), existing=[live("Secret", "login", owner=owner)]) == []
+
+
+@pytest.mark.parametrize(
+    ("since", "existing"),
+    [(EARLIER, []), (None, [live("ConfigMap", "unrecorded", owner=OTHER)])],
+    ids=["dropped", "taken"],
+)
+async def test_an_object_that_is_left_alone_does_not_stop_the_repair_of_another(since, existing):
+    [created] = await repair(applied(), applied("ConfigMap", "unrecorded", since=since), existing=existing)
+    assert created["metadata"]["name"] == "login"
+
+
+async def test_an_object_that_has_returned_since_the_first_read_is_not_changed(monkeypatch):
+    monkeypatch.setattr(Rollout, "find_existing", returning(SimpleNamespace(live={})))
+    assert await repair(applied(), existing=[live("Secret", "login")]) == []
 
 
 async def test_a_component_that_offers_its_objects_creates_nothing():
