@@ -31,3 +31,4 @@ async def test_a_reapply_keeps_what_admission_has_changed_in_immutable_fields(cl
     inject(cluster.net, KUBE_FOR_HOOKS, change_new_objects, lambda scope: scope["method"] in ("POST", "PATCH"))
     kinds = ("Job", "StatefulSet", "RoleBinding")  # only a real API server has immutable ConfigMaps
     await reapply_keeps_admitted_values(user, "app", policy, kinds)
+    assert "Edited in the cluster" not in await user.message()

@@ -215,8 +215,6 @@ async def test_an_installation_and_a_change_of_a_workload_need_two_passes_each(c
     for number in (1, 2):
         await asyncio.sleep(5)
         before = count_passes(cluster)
-        await (
-            user.set_manifests(*version_manifests("2", takes="0s")) if number > 1 else user.apply(component("app"))
-        )
+        await (user.set_manifests(*version_manifests("2", takes="0s")) if number > 1 else user.apply(component("app")))
         await user.until_ready(number)
         assert count_passes(cluster) - before == 2

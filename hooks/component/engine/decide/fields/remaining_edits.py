@@ -46,4 +46,6 @@ def _is_reverted(edit: FieldEdit, dependent: Dependent, live: Raw) -> bool:
         return False
     if edit.change is FieldChange.ADDED:
         return edit.reclaimed and dependent.update is not UpdatePolicy.SSA_MERGE
+    if not edit.manager and edit.path[0] == "f:spec" and live["metadata"].get("generation") == 1:
+        return False  # nobody has changed the spec, so admission has removed the field
     return bool(edit.manager) or edit.path[0][2:] in live or (edit.path[0] == "f:data" and len(edit.path) == 2)
