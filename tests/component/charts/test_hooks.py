@@ -10,7 +10,6 @@ import pytest
 from hooks.component.engine.decide.release import operation
 from hooks.component.model.names import APPLY_ORDER, RESULT_FINALIZER  # the latter holds Jobs with unsaved results
 from hooks.component.model.status import ConvertedOperation
-from hooks.component.names import KEY_SECRET
 from tests.support.component.app import WIDGET_GROUP, deployment, job, manifest, widget
 from tests.support.component.faults import is_write, restart_operator_after
 from tests.support.component.rollbacks import claim, config_map_text, request_rollback
@@ -137,7 +136,7 @@ async def test_the_secret_and_the_pvc_of_a_hook_are_kept(user, key) -> None:
     await user.remove()
     uids.add((await live_uid(user, "Secret", "key"), await live_uid(user, "PersistentVolumeClaim", "data")))
     assert (len(uids), all(uids.pop())) == (1, True)  # both objects exist, and were never created again
-    assert {secret["metadata"]["name"] for secret in await user.list_secrets()} - {KEY_SECRET} == {"key"}
+    assert {secret["metadata"]["name"] for secret in await user.list_secrets()} == {"key"}
 
 
 async def test_a_delete_policy_spares_the_data_that_a_pvc_had_before_it_became_a_hook(user) -> None:
@@ -480,5 +479,4 @@ async def test_lost_replies_and_restarts_of_the_operator_repeat_and_skip_no_hook
     assert runs.take_started() == ["a", "c", "plain", *["a", "c"] * 5]  # `a` and `c` run for each of the six events
     assert next(call_numbers) > 10 * every  # at least ten losses have happened
     assert runs.killed == runs.overlaps == []
-    for plural in ("api/v1/secrets", "apis/batch/v1/jobs"):
-        assert (await user.client.get(f"/{plural}")).json()["items"] == []
+    assert await user.list_secrets() == (await user.client.get("/apis/batch/v1/jobs")).json()["items"] == []

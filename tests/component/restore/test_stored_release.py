@@ -227,7 +227,7 @@ async def test_a_plain_restore_changes_nothing_and_runs_nothing(has_key) -> None
         assert (await contents(user))[:2] == before[:2]
         assert "hook" in runs.take_started()
         await user.remove()
-        assert [secret["metadata"]["name"] for secret in await user.list_secrets()] == [KEY_SECRET]
+        assert await user.list_secrets() == []
         runs.close()
 
 

@@ -10,6 +10,7 @@ import yaml
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient
 from hooks.component.model.names import API_VERSION, CONFIRM
+from hooks.component.names import KEY_SECRET
 from hooks.component.stored import release_secret_name
 from tests.support.component.user import User, blueprint, component, operator_annotations, whole_message
 from tests.support.types import MERGE_PATCH_HEADERS, Object
@@ -68,7 +69,9 @@ class AppUser(User):
         await self.until_ready(as_revision)
 
     async def list_secrets(self) -> list[Object]:
-        return (await self.client.get("/api/v1/secrets")).json()["items"]
+        """Returns all Secrets but the operator's key."""
+        found = (await self.client.get("/api/v1/secrets")).json()["items"]
+        return [item for item in found if item["metadata"]["name"] != KEY_SECRET]
 
     async def forget_release(self) -> None:
         """Leaves the Component as an operator without stored releases has left it."""
