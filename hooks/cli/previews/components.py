@@ -34,7 +34,6 @@ from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import RequestFailed
 from hooks.common.settings import SettingsWatcher
 from hooks.common.text import list_first
-from hooks.component.engine.act.deletion_preview import PreviewAccess
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.planning.changes import ChangeVerb
 from hooks.component.planning.local_files import LocalFiles
@@ -117,7 +116,7 @@ async def plan_inputs(
         live = await planner.list_components({namespace, *filter(None, named)})
         inputs = inputs.without_applied(live)
         documents, local = inputs.documents(), inputs.local_files(live)
-        pruning = await PruningFinder(inputs, live, PreviewAccess(*await planner.open_cluster())).find()
+        pruning = await PruningFinder(inputs, live, await planner.open_cluster()).find()
     else:
         documents = inputs
         if source_folder:
@@ -137,7 +136,7 @@ async def plan_inputs(
         planner.notes[:0] = inputs.notes
     planner.notes += pruning.notes
     changed = [change.key for plan in plans if plan.is_local for change in plan.changes if change.before]
-    if undescribed := await find_undescribed(changed, PreviewAccess(*await planner.open_cluster())):
+    if undescribed := await find_undescribed(changed, await planner.open_cluster()):
         planner.notes.append(f"{UNDESCRIBED}: {list_first(list(map(str, undescribed)))}")
     planner.direct_changes += pruning.changes
     has_cloud_objects = any(key.group == GROUP for plan in plans for key in plan.unchanged or ())

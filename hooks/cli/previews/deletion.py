@@ -15,10 +15,10 @@ from hooks.component.engine.act.deletion_preview import (
     IN_OTHER_CLUSTER,
     DeletionPreview,
     DeletionRequest,
-    PreviewAccess,
     preview_from_records,
     preview_request,
 )
+from hooks.component.engine.observe.access import ApiAccess
 from hooks.component.model.component import Component
 from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.kinds import is_custom
@@ -31,10 +31,10 @@ from hooks.kube import KubeClient
 UNDESCRIBED = "whether it holds data is unknown, because you cannot read its CRD"
 
 
-async def open_access(cluster: CommandClient) -> PreviewAccess:
+async def open_access(cluster: CommandClient) -> ApiAccess:
     client = KubeClient(cluster.client, cluster.clock, SAP_OPERATOR_NAME)
     client.is_preview = True
-    return PreviewAccess(await client.resources(), client)
+    return ApiAccess(await client.resources(), client)
 
 
 async def preview_deletions(cluster: CommandClient, request: DeletionRequest) -> DeletionPreview:
@@ -60,11 +60,11 @@ async def find_obstacles(component: Component, preview: DeletionPreview) -> Mess
     return preview.forecast.obstacles
 
 
-async def _describe_foreign_instances(component: Component, owner: OwnerId, access: PreviewAccess) -> Message:
+async def _describe_foreign_instances(component: Component, owner: OwnerId, access: ApiAccess) -> Message:
     """Names one blocking object for each CRD. If the user may not list a kind, the operator still checks it."""
 
     async def describe(items: Iterable[Item]) -> Message:
-        return await if_readable(describe_foreign_instance(component, items, owner, *access)) or Message()
+        return await if_readable(describe_foreign_instance(component, items, owner, access)) or Message()
 
     first = await describe(component.status.inventory)
     if not first:
@@ -73,7 +73,7 @@ async def _describe_foreign_instances(component: Component, owner: OwnerId, acce
     return Message.join(dict.fromkeys([first, *per_crd]))
 
 
-async def find_undescribed(keys: Iterable[Key], access: PreviewAccess) -> list[Key]:
+async def find_undescribed(keys: Iterable[Key], access: ApiAccess) -> list[Key]:
     """Returns the custom objects whose kind may have a description that the operator reads, but the user cannot."""
     described = set(default_kinds())
     custom = [key for key in keys if is_custom(key) and key[:2] not in described and key.group != GROUP]

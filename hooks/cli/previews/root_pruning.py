@@ -15,8 +15,8 @@ from hooks.common.advice.subject import Applier
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.common.kube_types.results import RequestFailed
-from hooks.component.engine.act.deletion_preview import PreviewAccess
 from hooks.component.engine.decide.pruning.data_loss import DataLoss, find_loss
+from hooks.component.engine.observe.access import ApiAccess
 from hooks.component.engine.observe.kinds import read_kinds
 from hooks.component.engine.observe.owned_pvcs import PvcFinder
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
@@ -45,7 +45,7 @@ class RootPruning(NamedTuple):
 class PruningFinder:
     """`components` are those in the cluster. What cannot be read becomes a note."""
 
-    def __init__(self, checkout: CheckoutRoots, components: Sequence[Raw], access: PreviewAccess) -> None:
+    def __init__(self, checkout: CheckoutRoots, components: Sequence[Raw], access: ApiAccess) -> None:
         self._checkout = checkout
         self._components = components
         self._access = access

@@ -20,6 +20,7 @@ from hooks.component.controllers.stores.cascade import Propagation
 from hooks.component.engine.decide.handover.progress import is_dropped
 from hooks.component.engine.decide.pruning.consent import annotate_after_deletion
 from hooks.component.engine.decide.pruning.keep_or_delete import delete_policies
+from hooks.component.engine.observe.access import ApiAccess
 from hooks.component.engine.observe.kinds import read_kinds, read_owner
 from hooks.component.engine.report.outcome import DELETED, REQUEUE_NOW, Outcome, failed
 from hooks.component.engine.report.status import build_reply
@@ -317,11 +318,10 @@ class ComponentPasses:
     async def _read_unless_taken(self, item: Item, target: ShadowCluster) -> Raw | None:
         """Returns the object as the plan has left it, unless it is gone or another Component has it."""
         component = read_component(self.raw)
+        if not isinstance(component, Component):
+            return None
         try:
-            resource = (await target.resources()).find(item.group, item.kind)
-            if resource is None or not isinstance(component, Component):
-                return None
-            live = await target.get(resource, item.namespace, item.name)
+            live = await ApiAccess(await target.resources(), target).get(item.key)
             owner = await read_owner(component, self._context.kube)
         except RequestFailed:
             return None

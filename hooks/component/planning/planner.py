@@ -13,7 +13,6 @@ from cachetools import LRUCache
 from hooks.common.advice import Message
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient
-from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import RequestFailed
@@ -29,6 +28,7 @@ from hooks.component.controllers.stores.cascade import CascadeDetector
 from hooks.component.controllers.stores.random_key import RandomKey
 from hooks.component.controllers.stores.revision_secrets import RevisionSecrets
 from hooks.component.controllers.wake_labels import LabelWriter
+from hooks.component.engine.observe.access import ApiAccess
 from hooks.component.engine.observe.kinds import read_kinds
 from hooks.component.engine.read.manifest import Manifest
 from hooks.component.engine.report.outcome import Outcome
@@ -63,7 +63,6 @@ from hooks.component.settings import Settings
 from hooks.component.sources.resolve import SourceResolver
 from hooks.component.stored.revision import StoredRevision
 from hooks.kube import KubeClient
-from hooks.kube.interface import ClusterClient
 from hooks.kube.own_kinds import OwnKinds
 
 
@@ -144,10 +143,10 @@ class ComponentPlanner:
                 found.append((raw, await self._sources.is_local(component.namespace, component.spec)))
         return found
 
-    async def open_cluster(self) -> tuple[ApiResources, ClusterClient]:
+    async def open_cluster(self) -> ApiAccess:
         """Returns what is needed to read the cluster as it is, without the planned writes. Raises `NoPlanError`."""
         with needed_for_plan():
-            return await self._client.real.resources(), self._client.real
+            return ApiAccess(await self._client.real.resources(), self._client.real)
 
     async def plan(
         self,

@@ -9,13 +9,14 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.component.controllers.desired.own_objects import lookups_of
 from hooks.component.controllers.stores.releases import ReleaseStore
-from hooks.component.engine.act.deletion_preview import PreviewAccess, preview_snapshot
+from hooks.component.engine.act.deletion_preview import preview_snapshot
 from hooks.component.engine.act.forecast import RemovalForecast
 from hooks.component.engine.decide.handover.progress import is_dropped
 from hooks.component.engine.decide.pruning.data_loss import NO_LOSS, DataLoss
 from hooks.component.engine.decide.pruning.inventory_verdicts import find_verdicts
 from hooks.component.engine.decide.pruning.keep_or_delete import Deletion, Verdict, consent_token, delete_policies
 from hooks.component.engine.decide.steps import Snapshot
+from hooks.component.engine.observe.access import ApiAccess
 from hooks.component.engine.observe.kinds import read_owner
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.report.outcome import DELETED, Outcome
@@ -201,7 +202,7 @@ class ComponentRun(ComponentPasses):
         keys = {*remaining, *self._deleted}
         records = [item for key, item in self._items.items() if key in keys]
         with needed_for_plan():
-            access = PreviewAccess(await target.resources(), target)
+            access = ApiAccess(await target.resources(), target)
             snapshot = _as_if_confirmed(snapshot, records, remaining)
             preview = await preview_snapshot(records, snapshot, access, kept=self._context.kept)
         return preview.forecast

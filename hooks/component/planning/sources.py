@@ -11,6 +11,7 @@ from hooks.common.parsing.documents import read_map
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.text import list_first
 from hooks.component.archive import CHART_FILE
+from hooks.component.engine.observe.access import ApiAccess
 from hooks.component.model.diff import changed_fields
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.planning.local_files import Files, LocalFiles
@@ -161,8 +162,7 @@ class PlannedSources:
         if key not in self._live:
             real = self._own.real
             try:
-                resource = (await real.resources()).find(key.group, key.kind)
-                self._live[key] = resource and await real.get(resource, key.namespace, key.name)
+                self._live[key] = await ApiAccess(await real.resources(), real).get(key)
             except RequestFailed:
                 self._live[key] = None
         return _Versions(self._live[key], self._own.state.objects.get(key, self._live[key]))

@@ -45,7 +45,7 @@ async def forecast_deletion(cluster: CommandClient, component: Component) -> Com
         return ComponentForecast(forecasts)
     undescribed = await find_undescribed((entry.key for entry in forecasts if entry.deleted), preview.access)
     forecasts = [_with_remark(entry, UNDESCRIBED) if entry.key in undescribed else entry for entry in forecasts]
-    leftovers = [hook for hook in component.hooks if await if_readable(preview.access.read(hook))]
+    leftovers = [hook for hook in component.hooks if await if_readable(preview.access.read(hook.key))]
     forecasts += (Forecast(hook.key, False, "from a Helm hook") for hook in leftovers)
     return ComponentForecast(forecasts, await find_obstacles(component, preview), preview.deleted_objects)
 

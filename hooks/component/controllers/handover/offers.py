@@ -11,19 +11,13 @@ from hooks.common.text import list_first
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.act.forecast import forecast_deletion
-from hooks.component.engine.decide.handover.offers import (
-    Giver,
-    Offers,
-    find_contested,
-    find_offers,
-    find_predecessor,
-    other_owner,
-)
+from hooks.component.engine.decide.handover.offers import Giver, Offers, find_contested, find_offers, find_predecessor
 from hooks.component.engine.decide.handover.takers import can_hand_over
 from hooks.component.engine.decide.pruning.inventory_verdicts import Deletions
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.kinds import read_owner_and_kinds
 from hooks.component.engine.observe.live import read_live_objects
+from hooks.component.engine.observe.ownership import other_owner
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.report.outcome import Outcome, StatusChanges
 from hooks.component.model.component import Component, read_component

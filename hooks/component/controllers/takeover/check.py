@@ -21,6 +21,7 @@ from hooks.component.engine.decide.applying.shared_crds import uses_shared_crd
 from hooks.component.engine.decide.fields.drift import without_fields_of_controllers
 from hooks.component.engine.decide.fields.ignored_fields import with_live_values
 from hooks.component.engine.decide.fields.managed_fields import is_managed_by_argo, is_managed_by_other_tool
+from hooks.component.engine.observe.access import ApiAccess
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.kinds import find_kinds
 from hooks.component.engine.observe.ownership import refuses_adoption
@@ -120,7 +121,7 @@ async def describe_update(dependent: Dependent, live: Raw, existing: NewDependen
     resource = existing.resources.find(key.group, key.kind, dependent.version)
     if resource is None or live["apiVersion"] != resource.api_version:
         return f"move {key} to the API version {dependent.version}"
-    kinds = await find_kinds({key: dependent}, {key: live}, existing.resources, client)
+    kinds = await find_kinds({key: dependent}, {key: live}, ApiAccess(existing.resources, client))
     dependent = dependent._replace(instructions=kinds.instructions)
     update = without_fields_of_controllers(with_live_values(dependent, live), live)
     # As in the real update: a Job that has no label at all would get those of its template.

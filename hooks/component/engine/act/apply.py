@@ -21,6 +21,7 @@ from hooks.component.engine.decide.fields.admitted_values import is_reapply, wit
 from hooks.component.engine.decide.fields.exclusive_fields import without_displaced
 from hooks.component.engine.decide.fields.managed_fields import prepare_managed_fields
 from hooks.component.engine.decide.steps import Step, WriteAction
+from hooks.component.engine.observe.access import ApiAccess
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import remedies
@@ -313,6 +314,7 @@ class DependentWriter:
     ) -> Blocked | Kept | RefusedWrite | None:
         """Checks that the replacement can be created, and that no needed object is deleted along with this one."""
         item = step.item
+        access = ApiAccess(self.resources, self.client)
         if step.dependent is not None:
             try:
                 await self.client.try_create(resource, self._with_ownership(step.dependent))
@@ -321,11 +323,10 @@ class DependentWriter:
                     text = f"it is kept, because its new manifest failed a dry run: {error}"
                     raise RequestFailed(error.failure._replace(text=text)) from None
         if item.managedTypes:
-            blocked = await check_crd(item, live, self.resources, self.advisor, self.client)
+            blocked = await check_crd(item, live, self.advisor, access)
             return Kept(blocked.text, needed_by="the objects of its kind") if blocked and step.may_keep else blocked
         if item.key[:2] in APPLIED_KINDS:
-            flux = FluxObject(live)
-            return await check_flux_object(flux, self.resources, self.advisor, self.client)
+            return await check_flux_object(FluxObject(live), self.advisor, access)
         if item.key[:2] != NAMESPACE:
             return None
         found = await check_namespace(live, self.owner, self.kinds, self.advisor, self.client)

@@ -7,19 +7,18 @@ from collections.abc import Iterable, Mapping
 
 from hooks.common.kube_types.confirmed_data import ConfirmedData, Identity
 from hooks.common.kube_types.keys import Key
-from hooks.component.engine.act.deletion_preview import DeletedObject, DeletionPreview, PreviewAccess, preview_snapshot
+from hooks.component.engine.act.deletion_preview import DeletedObject, DeletionPreview, preview_snapshot
 from hooks.component.engine.decide.pruning.advance_consent import has_advance_consent
 from hooks.component.engine.decide.pruning.inventory_verdicts import find_verdicts
 from hooks.component.engine.decide.pruning.keep_or_delete import Verdict, consent_token
 from hooks.component.engine.decide.rules import Ask
 from hooks.component.engine.decide.steps import Snapshot
+from hooks.component.engine.observe.access import ApiAccess
 from hooks.component.model.kinds import COMPONENT_KIND, NAMESPACE, PROJECT
 from hooks.component.model.status import Item
 
 
-async def find_cleared(
-    inventory: Iterable[Item], snapshot: Snapshot, access: PreviewAccess
-) -> dict[Key, ConfirmedData]:
+async def find_cleared(inventory: Iterable[Item], snapshot: Snapshot, access: ApiAccess) -> dict[Key, ConfirmedData]:
     """Returns the dropped children and Namespaces that need no confirmation, each with the data that it may delete."""
     inventory = list(inventory)
     verdicts = find_verdicts((item for item in inventory if item.since), snapshot)

@@ -9,9 +9,10 @@ from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.component.engine.act.contents import find_data_at_risk
-from hooks.component.engine.act.deletion_preview import PreviewAccess, preview_snapshot
+from hooks.component.engine.act.deletion_preview import preview_snapshot
 from hooks.component.engine.act.forecast import observe_deletion
 from hooks.component.engine.decide.pruning.keep_or_delete import DeleteReason, Verdict, decide_deletion, delete_policies
+from hooks.component.engine.observe.access import ApiAccess
 from hooks.component.engine.observe.kinds import read_owner_and_kinds
 from hooks.component.engine.observe.live import find_instance, read_live_objects
 from hooks.component.model import remedies
@@ -46,8 +47,7 @@ async def find_data(component: Component, consent: Consent, client: ClusterClien
 
     Once the operator has asked, an empty container counts too, so that only a person ends the question.
     """
-    snapshot, resources = await observe_deletion(component, client, kube)
-    access = PreviewAccess(resources, client)
+    snapshot, access = await observe_deletion(component, client, kube)
     preview = await preview_snapshot(component.status.inventory, snapshot, access)
     found = []
     if consent is not Consent.APPLIED:
@@ -62,34 +62,34 @@ async def find_data(component: Component, consent: Consent, client: ClusterClien
 async def find_foreign_instance(component: Component, client: ClusterClient, kube: OwnCluster) -> Message | None:
     """Describes an object of another owner whose kind would be deleted with the Component, if there is one."""
     owner, resources = await read_owner_and_kinds(component, client, kube)
-    return await describe_foreign_instance(component, component.status.inventory, owner, resources, client)
+    return await describe_foreign_instance(component, component.status.inventory, owner, ApiAccess(resources, client))
 
 
 async def describe_foreign_instance(
-    component: Component, items: Iterable[Item], owner: OwnerId, resources: ApiResources, client: ClusterClient
+    component: Component, items: Iterable[Item], owner: OwnerId, access: ApiAccess
 ) -> Message | None:
     """Describes the first foreign object of the kinds that `items` define, or of `spec.additionalManagedTypes`."""
     crds = [item for item in items if item.managedTypes]
-    live = await read_live_objects(crds, {}, owner, resources, client)
+    live = await read_live_objects(crds, {}, owner, *access)
     owned = (item for item in crds if item.key in live and is_owned_by(live[item.key], owner))
     policies = delete_policies(component)
     decided = ((item, decide_deletion(DeleteReason.DELETE, item, live[item.key], policies)) for item in owned)
     deleted = [item for item, deletion in decided if deletion.verdict is Verdict.YES]
     for item in deleted:
-        api_unavailable = any(managed.group in resources.unavailable for managed in item.managedTypes)
+        api_unavailable = any(managed.group in access.resources.unavailable for managed in item.managedTypes)
         if api_unavailable and not live[item.key]["metadata"].get("deletionTimestamp"):
             cause = f"the server behind {item.key} cannot list its objects"
             return about(item.key, f"{cause}: repair the server, or delete {item.key}")
-    return await _search_instances(component, deleted, f"{OWNER_ID}!={owner.label}", resources, client)
+    return await _search_instances(component, deleted, f"{OWNER_ID}!={owner.label}", access)
 
 
 async def _search_instances(
-    component: Component, deleted: list[Item], selector: str, resources: ApiResources, client: ClusterClient
+    component: Component, deleted: list[Item], selector: str, access: ApiAccess
 ) -> Message | None:
     """Searches the kinds that the `deleted` objects define, and then those of `spec.additionalManagedTypes`."""
     advisor = component.advisor
     types = [managed for item in deleted for managed in item.managedTypes]
-    found = await find_instance(types, resources, client, selector)
+    found = await find_instance(types, access, selector)
     if isinstance(found, Key):
         kinds = {(found.group, found.kind), (found.group, "*")}
         defining = (item for item in deleted if kinds & {(entry.group, entry.kind) for entry in item.managedTypes})
@@ -97,8 +97,8 @@ async def _search_instances(
         cause = "its kind would be deleted with this Component"
     else:
         # A wildcard does not mean the Component itself.
-        other_kinds = ApiResources(resource for resource in resources if resource.group != GROUP)
-        found = await find_instance(component.additional_types, other_kinds, client, selector)
+        other_kinds = ApiResources(resource for resource in access.resources if resource.group != GROUP)
+        found = await find_instance(component.additional_types, access._replace(resources=other_kinds), selector)
         keep = advisor.for_component(remedies.IGNORE_TYPES, {"spec": {"additionalManagedTypes": None}})
         cause = "spec.additionalManagedTypes selects it"
     if found is None:

@@ -5,11 +5,12 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from hooks.common.advice import Message
-from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import RequestFailed
+from hooks.component.engine.observe.access import ApiAccess
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.live import find_instance
 from hooks.component.engine.observe.ownership import describe_owner
@@ -107,17 +108,15 @@ def _reason_to_keep(live: Raw, namespace: Raw, owner: OwnerId, kinds: Kinds) -> 
     return protection or ("is kept" if was_kept else "")
 
 
-async def check_crd(
-    item: Item, live: Raw, resources: ApiResources, advisor: Advisor, client: ClusterClient
-) -> Blocked | None:
+async def check_crd(item: Item, live: Raw, advisor: Advisor, access: ApiAccess) -> Blocked | None:
     """Returns None if this CRD or APIService may be deleted, because no object of its kinds exists."""
     orphan = advisor.for_dependent(remedies.ORPHAN, item.key)
     if item.key[:2] == CRD and _may_have_objects(live):
         (managed,) = item.managedTypes
-        if resources.find(managed.group, managed.kind) is None:
+        if access.resources.find(managed.group, managed.kind) is None:
             text = "is kept, because the API server does not serve its kind and objects of that kind may still exist"
             return Blocked(f"{item.key} {text}: set served to true for one of its versions", orphan)
-    instance = await find_instance(item.managedTypes, resources, client)
+    instance = await find_instance(item.managedTypes, access)
     if isinstance(instance, Key):
         advice = Message.join((orphan, advisor.for_dependent(remedies.DELETE_OBJECT, instance)))
         return Blocked(f"{item.key} is kept, because deleting it would also delete {instance}", advice)
@@ -130,16 +129,14 @@ def _may_have_objects(crd: Raw) -> bool:
     return established.get("status") == "True" and not crd["metadata"].get("deletionTimestamp")
 
 
-async def check_flux_object(
-    flux: FluxObject, resources: ApiResources, advisor: Advisor, client: ClusterClient
-) -> Blocked | None:
+async def check_flux_object(flux: FluxObject, advisor: Advisor, access: ApiAccess) -> Blocked | None:
     """Returns None unless Flux would delete the objects of a Component together with this Kustomization or HelmRelease.
 
     During a switch, the object may have been resumed or created again after a Component has replaced it.
     """
-    if flux.get("suspend") or not flux.deletes or resources.find(COMPONENT.group, COMPONENT.kind) is None:
+    if flux.get("suspend") or not flux.deletes or access.resources.find(COMPONENT.group, COMPONENT.kind) is None:
         return None
-    components = await client.as_itself().list(COMPONENT, namespace=flux.key.namespace)
+    components = await access.client.as_itself().list(COMPONENT, namespace=flux.key.namespace)
     successor = next(filter(flux.shares_objects_with, components), None)
     if successor is None:
         return None

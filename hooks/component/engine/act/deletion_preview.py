@@ -7,10 +7,9 @@ from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 from typing import NamedTuple
 
-from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig, is_deleting
-from hooks.common.kube_types.results import KubeFailure, RequestFailed
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import list_first
 from hooks.component.engine.act.forecast import RemovalForecast, forecast_removal, forecast_without_reading, read_pvcs
 from hooks.component.engine.decide.pruning.data_loss import (
@@ -23,6 +22,7 @@ from hooks.component.engine.decide.pruning.data_loss import (
 from hooks.component.engine.decide.pruning.keep_or_delete import DeletePolicies, Deletion, delete_policies
 from hooks.component.engine.decide.pruning.related_objects import Removal
 from hooks.component.engine.decide.steps import Snapshot
+from hooks.component.engine.observe.access import ApiAccess
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.kinds import read_kinds
 from hooks.component.engine.observe.owned_pvcs import may_own_pvcs
@@ -33,22 +33,8 @@ from hooks.component.model.component import Component, read_component
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.owners import OwnerId, owner_id, owner_of
 from hooks.component.model.status import Item, State
-from hooks.kube.interface import ClusterClient
 
 IN_OTHER_CLUSTER = "it is in another cluster"
-
-
-class PreviewAccess(NamedTuple):
-    """What the engine's functions need to read the cluster."""
-
-    resources: ApiResources
-    client: ClusterClient
-
-    async def read(self, item: Item) -> Raw | None:
-        resource = self.resources.find(item.group, item.kind)
-        if resource is None and any(name.partition("/")[0] == item.group for name in self.resources.unavailable):
-            raise RequestFailed(KubeFailure("its API group is down"))
-        return await self.client.get(resource, item.namespace, item.name) if resource else None
 
 
 class DeletionRequest(NamedTuple):
@@ -86,7 +72,7 @@ class DeletionPreview(NamedTuple):
     unread: Mapping[Key, str]
     """Why only the record of an object is known."""
     deleted: Sequence[DeletedObject]
-    access: PreviewAccess | None = None
+    access: ApiAccess | None = None
     """None if no object could be read."""
 
     @property
@@ -95,7 +81,7 @@ class DeletionPreview(NamedTuple):
         return [obj for obj in self.forecast.deleted_objects if Key.of(obj) not in self.unread]
 
 
-async def preview_request(request: DeletionRequest, access: PreviewAccess, now: datetime) -> DeletionPreview:
+async def preview_request(request: DeletionRequest, access: ApiAccess, now: datetime) -> DeletionPreview:
     """Raises `RequestFailed` if a temporary failure hides which objects have data, or what depends on them."""
     if dig(request.component.raw, "spec", "kubeConfig"):
         return preview_from_records(request, IN_OTHER_CLUSTER, now)
@@ -108,7 +94,7 @@ async def preview_request(request: DeletionRequest, access: PreviewAccess, now: 
 async def preview_snapshot(
     inventory: Iterable[Item],
     snapshot: Snapshot,
-    access: PreviewAccess,
+    access: ApiAccess,
     unread: Mapping[Key, str] | None = None,
     kept: Container[Key] = (),
 ) -> DeletionPreview:
@@ -118,7 +104,7 @@ async def preview_snapshot(
     """
     unread = unread or {}
     # When the operator looks into a dropped child, it must find what `confirm` would list.
-    forecast = await forecast_removal(inventory, _without_limits(snapshot), *access, as_preview=not snapshot.deleting)
+    forecast = await forecast_removal(inventory, _without_limits(snapshot), access, as_preview=not snapshot.deleting)
     deleted = await _ChildPreviewer(forecast, access, kept).descend(_list_deleted(forecast, unread))
     deleted += _list_parts(forecast)
     return DeletionPreview(_with_inner_losses(forecast, deleted), unread, deleted, access)
@@ -137,7 +123,7 @@ class _ChildPreviewer:
     does not know what else is deleted. But the parent cannot keep an object of a child, so the child must agree.
     """
 
-    def __init__(self, parent: RemovalForecast, access: PreviewAccess, kept: Container[Key]) -> None:
+    def __init__(self, parent: RemovalForecast, access: ApiAccess, kept: Container[Key]) -> None:
         self._parent = parent
         self._kept = kept
         self._access = access
@@ -170,7 +156,7 @@ class _ChildPreviewer:
     async def _preview_objects(self, child: Key, request: DeletionRequest) -> list[DeletedObject]:
         live, unread = await _read_objects(request.items, self._access)
         snapshot = _without_limits(_build_snapshot(request, live, unread, self._parent.snapshot.now))
-        snapshot = snapshot._replace(owned_pvcs=await read_pvcs(live, snapshot, *self._access))
+        snapshot = snapshot._replace(owned_pvcs=await read_pvcs(live, snapshot, self._access))
         objects = _list_deleted(forecast_without_reading(request.items, snapshot), unread)
         snapshot = snapshot._replace(related=snapshot.related._replace(relatives=self._find_relatives(child)))
         own = forecast_without_reading(request.items, snapshot).deletions.removal
@@ -250,12 +236,12 @@ def _with_loss(deletion: Deletion, root: DeletedObject, inner: Sequence[DeletedO
     return deletion._replace(loss=DataLoss(lost, unknown=not lost, detail=details))
 
 
-async def _read_objects(items: Sequence[Item], access: PreviewAccess) -> tuple[dict[Key, Raw], dict[Key, str]]:
+async def _read_objects(items: Sequence[Item], access: ApiAccess) -> tuple[dict[Key, Raw], dict[Key, str]]:
     """Returns the objects that exist, and why each of the others that may exist cannot be read."""
 
     async def read(item: Item) -> Raw | str | None:
         try:
-            return await access.read(item)
+            return await access.read(item.key)
         except RequestFailed as error:
             return "you cannot read it" if error.failure.permanent else error.failure.text
 

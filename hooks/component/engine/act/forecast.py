@@ -5,7 +5,6 @@ from contextlib import suppress
 from typing import NamedTuple
 
 from hooks.common.advice import Message
-from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.common.kube_types.results import RequestFailed
@@ -23,6 +22,7 @@ from hooks.component.engine.decide.pruning.keep_or_delete import (
 )
 from hooks.component.engine.decide.pruning.obstacle_messages import describe_obstacles
 from hooks.component.engine.decide.steps import Snapshot
+from hooks.component.engine.observe.access import ApiAccess
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.kinds import find_kinds, read_owner_and_kinds
 from hooks.component.engine.observe.live import read_live_objects
@@ -51,17 +51,17 @@ async def forecast_writes(
     """Returns a verb for each object that would be written. `wanted` is empty in a deletion."""
     unmanaged = frozenset(key for key, obj in wanted.items() if obj.unmanaged)
     wanted = {key: obj for key, obj in wanted.items() if not obj.unmanaged}
-    resources = await client.resources()
-    live = await read_live_objects(component.status.inventory, wanted, owner, resources, client)
-    kinds = await find_kinds(wanted, live, resources, client)
+    access = ApiAccess(await client.resources(), client)
+    live = await read_live_objects(component.status.inventory, wanted, owner, *access)
+    kinds = await find_kinds(wanted, live, access)
     items, policies = {item.key: item for item in component.status.inventory}, delete_policies(component, kinds)
     verbs = {key: _predict_verb(obj, items.get(key), live.get(key), owner, policies) for key, obj in wanted.items()}
     in_sync = [key for key, verb in verbs.items() if verb == _IN_SYNC]
-    reapplied = await run_concurrently(_try_reapply(wanted[key], resources, client) for key in in_sync)
+    reapplied = await run_concurrently(_try_reapply(wanted[key], access) for key in in_sync)
     verbs.update(zip(in_sync, reapplied, strict=True))
     now = client.transport.time.now()
     snapshot = Snapshot(wanted, live, owner, component.deleting, (), now, policies=policies, unmanaged=unmanaged)
-    removal = await forecast_removal(component.status.inventory, snapshot, resources, client)
+    removal = await forecast_removal(component.status.inventory, snapshot, access)
     for key in removal.deleted:
         verbs[key] = "delete, with all data," if removal.deletions.objects[key].loss.objects else "delete"
     return {key: verb for key, verb in sorted(verbs.items()) if verb}
@@ -96,34 +96,28 @@ class RemovalForecast(NamedTuple):
 
 async def forecast_deletion(component: Component, client: ClusterClient, kube: OwnCluster) -> Deletions:
     """Returns what the deletion of the Component would do to its objects."""
-    snapshot, resources = await observe_deletion(component, client, kube)
-    return (await forecast_removal(component.status.inventory, snapshot, resources, client)).deletions
+    snapshot, access = await observe_deletion(component, client, kube)
+    return (await forecast_removal(component.status.inventory, snapshot, access)).deletions
 
 
-async def observe_deletion(
-    component: Component, client: ClusterClient, kube: OwnCluster
-) -> tuple[Snapshot, ApiResources]:
+async def observe_deletion(component: Component, client: ClusterClient, kube: OwnCluster) -> tuple[Snapshot, ApiAccess]:
     owner, resources = await read_owner_and_kinds(component, client, kube)
     live = await read_live_objects(component.status.inventory, {}, owner, resources, client)
-    policies = delete_policies(component, await find_kinds({}, live, resources, client))
-    return Snapshot({}, live, owner, True, (), kube.now(), policies=policies), resources
+    access = ApiAccess(resources, client)
+    policies = delete_policies(component, await find_kinds({}, live, access))
+    return Snapshot({}, live, owner, True, (), kube.now(), policies=policies), access
 
 
 async def forecast_removal(
-    inventory: Iterable[Item],
-    snapshot: Snapshot,
-    resources: ApiResources,
-    client: ClusterClient,
-    *,
-    as_preview: bool = False,
+    inventory: Iterable[Item], snapshot: Snapshot, access: ApiAccess, *, as_preview: bool = False
 ) -> RemovalForecast:
     """Reads the PVCs and the relatives of the objects that the manifests lack, and decides about these objects."""
     inventory = list(inventory)
     snapshot = snapshot.with_live(snapshot.live)
     verdicts = find_verdicts((item for item in _mark_dropped(inventory, snapshot).values() if item.since), snapshot)
     candidates = {key: snapshot.live[key] for key, verdict in verdicts.items() if verdict is not Verdict.NO}
-    pvcs = await read_pvcs(candidates, snapshot, resources, client)
-    relatives = await read_relatives(candidates, snapshot.policies.kinds, resources, client)
+    pvcs = await read_pvcs(candidates, snapshot, access)
+    relatives = await read_relatives(candidates, snapshot.policies.kinds, access)
     if as_preview:
         relatives = relatives._replace(is_preview=True)
     snapshot = snapshot._replace(owned_pvcs=pvcs, related=snapshot.related._replace(relatives=relatives))
@@ -145,11 +139,9 @@ def _mark_dropped(inventory: Iterable[Item], snapshot: Snapshot) -> dict[Key, It
     return records
 
 
-async def read_pvcs(
-    owners: Mapping[Key, Raw], snapshot: Snapshot, resources: ApiResources, client: ClusterClient
-) -> dict[Key, OwnedPvcs]:
+async def read_pvcs(owners: Mapping[Key, Raw], snapshot: Snapshot, access: ApiAccess) -> dict[Key, OwnedPvcs]:
     """Adds to the PVCs that the snapshot knows. A preview reports a failed read as unknown, and a pass ends with it."""
-    finder = PvcFinder(snapshot.owner, snapshot.dependents, resources, client, snapshot.policies.kinds)
+    finder = PvcFinder(snapshot.owner, snapshot.dependents, *access, snapshot.policies.kinds)
     found = dict(snapshot.owned_pvcs)
     for key, live in owners.items():
         is_checked = key[:2] == NAMESPACE or needs_pvc_check(key, snapshot.policies.kinds, snapshot.deleting)
@@ -159,7 +151,7 @@ async def read_pvcs(
             await finder.find([live])
             pvcs = finder.found[key]
         except RequestFailed:
-            if not client.is_preview:
+            if not access.client.is_preview:
                 raise
             pvcs = OwnedPvcs(unknown=may_hold_data(key))
         found[key] = pvcs if is_checked else _without_protection(pvcs)
@@ -193,14 +185,14 @@ def _predict_verb(
     return "" if dependent.digest == ONCE_DIGEST or dependent.tracks_result else _IN_SYNC
 
 
-async def _try_reapply(dependent: Dependent, resources: ApiResources, client: ClusterClient) -> str:
+async def _try_reapply(dependent: Dependent, access: ApiAccess) -> str:
     """Finds drift and differences from SAP's render with a dry run: only the API server knows the defaults."""
     group, kind, namespace, name = dependent.key
-    resource = resources.find(group, kind, dependent.version)
+    resource = access.resources.find(group, kind, dependent.version)
     before = after = None
     with suppress(RequestFailed):
-        before = resource and await client.get(resource, namespace, name)
-        after = resource and await client.try_apply(resource, dependent.body)
+        before = resource and await access.client.get(resource, namespace, name)
+        after = resource and await access.client.try_apply(resource, dependent.body)
     if not isinstance(before, dict) or not isinstance(after, dict):
         return "possibly fail to reapply"
     ignored = {"metadata": None, "status": None}

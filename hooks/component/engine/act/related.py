@@ -5,14 +5,12 @@ from contextlib import suppress
 from datetime import timedelta
 from functools import partial
 
-from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.confirmed_data import ConfirmedData
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig, is_deleting
 from hooks.common.kube_types.results import RequestFailed, RequestRefused
 from hooks.common.text import MAX_LISTED
 from hooks.component.engine.act.contents import find_cleared
-from hooks.component.engine.act.deletion_preview import PreviewAccess
 from hooks.component.engine.act.pod_causes import read_pod_cause
 from hooks.component.engine.act.resizing import VolumeResizer
 from hooks.component.engine.decide.fields.autoscaling import changes_replicas, scale_targets
@@ -23,6 +21,7 @@ from hooks.component.engine.decide.pruning.keep_or_delete import Verdict
 from hooks.component.engine.decide.rollback.irreversible import RollbackManifests, adapt_to_rollback, find_missing
 from hooks.component.engine.decide.steps import Plan, RelatedState, Snapshot, WriteAction
 from hooks.component.engine.decide.volumes.volume_growth import VolumeGrowth, needs_growth_check
+from hooks.component.engine.observe.access import ApiAccess
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.leaving_parents import find_leaving_with_parent
 from hooks.component.engine.observe.relations import Relatives
@@ -37,7 +36,6 @@ from hooks.component.model.resources import WORKLOAD_KINDS
 from hooks.component.model.status import Item, Readiness
 from hooks.component.model.workloads import claim_names, config_sources, values_at
 from hooks.kube.answers import Answers
-from hooks.kube.interface import ClusterClient
 
 POD_GRACE = timedelta(seconds=15)
 """The Pods of a workload are read only after this time, because a normal start needs no explanation."""
@@ -53,13 +51,11 @@ class RelatedReader:
         dependents: Mapping[Key, Dependent],
         inventory: Iterable[Item],
         custom_kinds: Container[tuple[str, str]],
-        resources: ApiResources,
-        client: ClusterClient,
+        access: ApiAccess,
     ) -> None:
         self._dependents = dependents
         self._items = {item.key: item for item in inventory if item.key[:2] == STATEFUL_SET}
-        self._resources = resources
-        self._client = client
+        self._access = access
         self._objects: Answers[Raw | None] = Answers()
         self._lists: dict[tuple[tuple[str, str], str, str, bool], list[Raw] | None] = {}
         self._growth: dict[tuple[Key, str], VolumeGrowth | None] = {}
@@ -108,7 +104,7 @@ class RelatedReader:
             late = sorted(item.key for item in plan.inventory if _is_late_workload(item, snapshot))
             for key in late[:MAX_LISTED]:
                 if key not in self._pod_causes:
-                    self._pod_causes[key] = await read_pod_cause(snapshot.live[key], self._client)
+                    self._pod_causes[key] = await read_pod_cause(snapshot.live[key], self._access.client)
         return {key: cause for key, cause in self._pod_causes.items() if cause}
 
     async def _find_relatives(self, plan: Plan | None, snapshot: Snapshot) -> Relatives | None:
@@ -123,9 +119,9 @@ class RelatedReader:
         new = {key: snapshot.live[key] for key in keys if has_related or key[:2] == COMPONENT_KIND}
         if new.keys() - self._candidates.keys():
             self._candidates |= new
-            found = await read_relatives(self._candidates, kinds, self._resources, self._client)
+            found = await read_relatives(self._candidates, kinds, self._access)
             if snapshot.deleting:
-                found = await add_peers(found, self._candidates, snapshot.owner, kinds, self._resources, self._client)
+                found = await add_peers(found, self._candidates, snapshot.owner, kinds, self._access)
             outside = {key: obj for key, obj in found.objects.items() if key not in snapshot.live}
             self._relatives = found._replace(objects=outside)
         return self._relatives
@@ -133,8 +129,7 @@ class RelatedReader:
     async def _find_cleared(self, plan: Plan | None, snapshot: Snapshot) -> Mapping[Key, ConfirmedData]:
         """Looks into the dropped children and Namespaces once in a pass, when its pruning would ask about them."""
         if self._cleared is None and plan and plan.unconfirmed and not snapshot.deleting:
-            access = PreviewAccess(self._resources, self._client)
-            self._cleared = await find_cleared(plan.inventory, snapshot, access)
+            self._cleared = await find_cleared(plan.inventory, snapshot, self._access)
         return self._cleared or {}
 
     async def _read_config(self) -> dict[Key, Raw]:
@@ -205,10 +200,10 @@ class RelatedReader:
         return frozenset(stuck)
 
     async def _check_growth(self, growing: Iterable[Dependent], snapshot: Snapshot) -> dict[Key, VolumeGrowth]:
-        resizer = VolumeResizer(self._client, snapshot.owner)
+        resizer = VolumeResizer(self._access.client, snapshot.owner)
         growths = {}
         for manifest in growing:
-            live, resource = snapshot.live[manifest.key], self._resources.find(*STATEFUL_SET, manifest.version)
+            live, resource = snapshot.live[manifest.key], self._access.resources.find(*STATEFUL_SET, manifest.version)
             version = manifest.key, live["metadata"]["resourceVersion"]
             if resource and version not in self._growth:
                 update = with_kept_fields(manifest, self._items.get(manifest.key), snapshot).dependent
@@ -219,28 +214,24 @@ class RelatedReader:
 
     async def _get(self, key: Key) -> Raw | None:
         """Reads each object once in a pass, also if that fails."""
-        if resource := self._resources.find(key.group, key.kind):
-            return await self._objects.get(key, partial(self._client.get, resource, key.namespace, key.name))
-        return None
+        return await self._objects.get(key, partial(self._access.get, key))
 
     async def _list(
         self, kind: tuple[str, str], namespace: str, selector: str = "", metadata_only: bool = False
     ) -> list[Raw] | None:
         """Returns None if the Component may not list the objects."""
         query = kind, namespace, selector, metadata_only
-        if query not in self._lists and (resource := self._resources.find(*kind)):
+        if query not in self._lists and (resource := self._access.resources.find(*kind)):
             found = None
             with suppress(RequestRefused):
-                found = await self._client.list(
+                found = await self._access.client.list(
                     resource, namespace=namespace, selector=selector, metadata_only=metadata_only
                 )
             self._lists[query] = found
         return self._lists.get(query)
 
 
-async def prepare_rollback(
-    snapshot: Snapshot, inventory: Collection[Item], resources: ApiResources, client: ClusterClient
-) -> RollbackManifests:
+async def prepare_rollback(snapshot: Snapshot, inventory: Collection[Item], access: ApiAccess) -> RollbackManifests:
     """Returns the manifests that a rollback applies.
 
     It lists the kinds of the missing objects that have a resource, and those that may take a password from a Secret.
@@ -248,7 +239,7 @@ async def prepare_rollback(
     missing, secrets = find_missing(snapshot), [key for key in snapshot.live if key[:2] == SECRET]
     namespaces = sorted({key.namespace for key in (*missing, *secrets)} - {""})
     wanted = {key[:2] for key in missing} | (snapshot.policies.kinds.followers if secrets else frozenset())
-    others = await list_kinds(wanted, namespaces, resources, client)
+    others = await list_kinds(wanted, namespaces, access)
     return adapt_to_rollback(snapshot, inventory, others.objects)
 
 

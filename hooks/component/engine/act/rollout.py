@@ -19,7 +19,7 @@ from hooks.component.engine.act.wave_check import WaveChecker
 from hooks.component.engine.decide.applying.shared_crds import is_shared_with
 from hooks.component.engine.decide.applying.waves import plan_taking_offers, plan_waves
 from hooks.component.engine.decide.fields.remaining_edits import find_remaining_edits
-from hooks.component.engine.decide.handover.offers import NO_OFFERS, Offers, other_owner
+from hooks.component.engine.decide.handover.offers import NO_OFFERS, Offers
 from hooks.component.engine.decide.handover.takers import Takers, without_replaced
 from hooks.component.engine.decide.pruning.inventory_verdicts import find_dropped, find_tenant_namespaces
 from hooks.component.engine.decide.pruning.keep_or_delete import delete_policies, find_limit
@@ -29,9 +29,11 @@ from hooks.component.engine.decide.rollback.irreversible import READ_WHOLE, Roll
 from hooks.component.engine.decide.rollback.reverts import plan_paused_deletion, with_reverted_renames
 from hooks.component.engine.decide.rules import Guard
 from hooks.component.engine.decide.steps import Plan, Snapshot, WriteAction
+from hooks.component.engine.observe.access import ApiAccess
 from hooks.component.engine.observe.kinds import find_kinds, read_owner_and_kinds
 from hooks.component.engine.observe.live import read_live_objects
 from hooks.component.engine.observe.owned_pvcs import PvcFinder, needs_pvc_check
+from hooks.component.engine.observe.ownership import other_owner
 from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import remedies
@@ -153,14 +155,14 @@ class Rollout(NamedTuple):
     ) -> Plan:
         build_check = None if for_hooks else self.build_readiness
         client, kube, existing = self.client, self.kube, component.status.existingObjects
-        snapshot, resources, adapted = await self._observe(component, inventory, dependents, for_hooks)
+        snapshot, access, adapted = await self._observe(component, inventory, dependents, for_hooks)
         owner, kinds, spec = snapshot.owner, snapshot.policies.kinds, component.spec
         snapshot = snapshot._replace(dependents=(dependents := adapted.dependents)).with_live(snapshot.live)
         adds_namespaces = spec is not None and spec.missingNamespacesPolicy is not MissingNamespacesPolicy.DO_NOT_CREATE
-        writer = DependentWriter(client, resources, owner, adds_namespaces, kube, component.advisor, kinds)
-        pvc_finder = PvcFinder(owner, dependents, resources, client, kinds)
+        writer = DependentWriter(client, access.resources, owner, adds_namespaces, kube, component.advisor, kinds)
+        pvc_finder = PvcFinder(owner, dependents, *access, kinds)
         checked = snapshot.checked_kinds
-        related = RelatedReader({} if for_hooks else dependents, inventory, checked, resources, client)
+        related = RelatedReader({} if for_hooks else dependents, inventory, checked, access)
         checker = WaveChecker(writer)
         write_counts: Counter[tuple[Key, WriteAction]] = Counter()
         while True:
@@ -205,9 +207,10 @@ class Rollout(NamedTuple):
 
     async def _observe(
         self, component: Component, inventory: Sequence[Item], dependents: Mapping[Key, Dependent], for_hooks: bool
-    ) -> tuple[Snapshot, ApiResources, RollbackManifests]:
+    ) -> tuple[Snapshot, ApiAccess, RollbackManifests]:
         client, policies = self.client, delete_policies(component)
         owner, resources = await read_owner_and_kinds(component, client, self.kube)
+        access = ApiAccess(resources, client)
         now = self.kube.now()  # before the objects are read: one that is missing may exist when they have been read
         absent = frozenset(self.absent_cache or ())
         if self.absent_cache:
@@ -215,13 +218,11 @@ class Rollout(NamedTuple):
         checked_kinds = frozenset(rules_of(component.spec))
         keeps_fields = Guard.IRREVERSIBLE in policies.rules.guard
         whole = [*checked_kinds, *(READ_WHOLE if keeps_fields else ())]
-        live = await read_live_objects(
-            inventory, dependents, owner, resources, client, custom_kinds=whole, absent=absent
-        )
+        live = await read_live_objects(inventory, dependents, owner, *access, custom_kinds=whole, absent=absent)
         if self.listener:
             self.listener.on_read(len(live))
         fresh = keeps_fields and not policies.finished
-        kinds = await find_kinds(dependents, live, resources, client, fresh)
+        kinds = await find_kinds(dependents, live, access, fresh)
         operation = component.status.operation
         snapshot = Snapshot(
             {key: obj._replace(instructions=kinds.instructions) for key, obj in dependents.items()},
@@ -245,9 +246,8 @@ class Rollout(NamedTuple):
             checked_kinds=checked_kinds,
         )
         if for_hooks or not keeps_fields:
-            return snapshot, resources, RollbackManifests(with_reverted_renames(snapshot, inventory), {})
-        adapted = await prepare_rollback(snapshot, inventory, resources, client)
-        return (snapshot, resources, adapted)
+            return snapshot, access, RollbackManifests(with_reverted_renames(snapshot, inventory), {})
+        return snapshot, access, await prepare_rollback(snapshot, inventory, access)
 
     async def _next_plan(
         self,

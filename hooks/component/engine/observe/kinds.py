@@ -13,6 +13,7 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
 from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.common.kube_types.results import RequestRefused
+from hooks.component.engine.observe.access import ApiAccess
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.component import Component
 from hooks.component.model.descriptions import Kinds, default_kinds
@@ -37,17 +38,13 @@ async def read_kinds(resources: ApiResources, client: ClusterClient, fresh: bool
 
 
 async def find_kinds(
-    dependents: Mapping[Key, Dependent],
-    live: Mapping[Key, Raw],
-    resources: ApiResources,
-    client: ClusterClient,
-    fresh: bool = False,
+    dependents: Mapping[Key, Dependent], live: Mapping[Key, Raw], access: ApiAccess, fresh: bool = False
 ) -> Kinds:
     """Returns the descriptions for these objects. The deletion of a custom object does not rely on cached ones."""
     if not _needs_descriptions(dependents, live):
         return default_kinds()
     fresh = fresh or any(is_custom(key) and not is_deleting(live[key]) for key in live.keys() - dependents.keys())
-    return await read_kinds(resources, client, fresh)
+    return await read_kinds(*access, fresh)
 
 
 def _needs_descriptions(dependents: Mapping[Key, Dependent], live: Mapping[Key, Raw]) -> bool:

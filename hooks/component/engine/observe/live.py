@@ -14,6 +14,7 @@ from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, RequestRefused
+from hooks.component.engine.observe.access import ApiAccess
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.descriptions import GroupKind
@@ -182,13 +183,11 @@ async def get_objects(dependents: Iterable[Dependent], client: ClusterClient) ->
     return {Key.of(live): live for live in found if live}
 
 
-async def find_instance(
-    types: Sequence[ManagedType], resources: ApiResources, client: ClusterClient, selector: str = ""
-) -> Key | None:
+async def find_instance(types: Sequence[ManagedType], access: ApiAccess, selector: str = "") -> Key | None:
     """Returns an object of one of these types that matches the label selector, or None if there is none."""
-    for resource in resources:
+    for resource in access.resources:
         if "list" in resource.verbs and covers_kind(types, resource.group, resource.version, resource.kind):
-            found = await client.list(resource, selector=selector, metadata_only=True, limit=1)
+            found = await access.client.list(resource, selector=selector, metadata_only=True, limit=1)
             if found:
                 return Key.of(found[0])
     return None

@@ -13,6 +13,7 @@ from hooks.common.text import list_first
 from hooks.component.engine.observe.kstatus import quote_message
 from hooks.component.model import remedies
 from hooks.component.model.advisor import Advisor
+from hooks.component.model.keys import component_key, has_valid_name
 from hooks.component.model.kinds import CONFIG_MAP, SECRET, is_custom
 from hooks.component.model.messages import ObjectWait, explain, object_wait
 from hooks.component.model.names import ADOPTION_POLICY, FINALIZERS
@@ -20,6 +21,7 @@ from hooks.component.model.owners import (
     OwnerId,
     has_former_label,
     has_owner,
+    is_foreign,
     is_of_other_cluster,
     is_owned_by,
     owner_of,
@@ -58,6 +60,15 @@ def describe_owner(live: Raw, viewer: OwnerId) -> str:
             return f"Component {namespace}/{name}{suffix}"
         case _:
             return f"the Component with the ID {owner_of(live)}"
+
+
+def other_owner(live: Raw, owner: OwnerId) -> Key | None:
+    """Returns the object's owner, if that is another Component in the same cluster."""
+    parts = owner_of(live).split("/")
+    if not is_foreign(live, owner) or len(parts) != 3 or parts[0] != owner.cluster:
+        return None
+    name = component_key(*parts[1:])
+    return name if has_valid_name(name) else None
 
 
 def refuses_adoption(live: Raw, owner: OwnerId, policy: AdoptionPolicy) -> bool:

@@ -7,17 +7,19 @@ from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, 
 from contextlib import suppress
 from typing import TypeVar
 
-from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, RequestRefused
+from hooks.component.engine.observe.access import ApiAccess
 from hooks.component.engine.observe.concurrency import run_concurrently
+from hooks.component.engine.observe.ownership import other_owner
 from hooks.component.engine.observe.relations import Relations, Relatives
 from hooks.component.engine.read.described import content_parents
 from hooks.component.model.descriptions import GroupKind, Kinds, target_kind
 from hooks.component.model.keys import record_key
 from hooks.component.model.kinds import COMPONENT_KIND
-from hooks.component.model.owners import OwnerId, has_owner, is_foreign, owner_of
+from hooks.component.model.owners import OwnerId, has_owner, owner_of
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT, NAMESPACES
 from hooks.component.model.status import State
@@ -28,12 +30,10 @@ T = TypeVar("T")
 _DELETING_POLICIES = (DeletePolicy.DELETE, DeletePolicy.ORPHAN_ON_APPLY)
 
 
-async def read_relatives(
-    candidates: Mapping[Key, Raw], kinds: Kinds, resources: ApiResources, client: ClusterClient
-) -> Relatives:
+async def read_relatives(candidates: Mapping[Key, Raw], kinds: Kinds, access: ApiAccess) -> Relatives:
     """Reads the related kinds, the Namespaces with their settings, and the inventories of child Components."""
     components = {key: obj for key, obj in candidates.items() if key[:2] == COMPONENT_KIND}
-    records = await _read_members(components, kinds, client)
+    records = await _read_members(components, kinds, access.client)
     recorded = dict(records)
     keys = [key for key in (*candidates, *recorded) if key[:2] in kinds.related]
     deleted = {key[:2] for key in keys}
@@ -44,11 +44,11 @@ async def read_relatives(
 
     async def get_namespace(name: str) -> Raw | None:
         try:
-            return await client.as_itself().get(NAMESPACES, "", name)
+            return await access.client.as_itself().get(NAMESPACES, "", name)
         except RequestRefused:
             return None
 
-    listed = await list_kinds(wanted, namespaces, resources, client)
+    listed = await list_kinds(wanted, namespaces, access)
     found = await run_concurrently(map(get_namespace, namespaces))
     objects = {**listed.objects, **{Key.of(obj): obj for obj in found if obj}}
     members = {key: child for key, child in records if not _has_left(objects.get(key), child)}
@@ -61,19 +61,17 @@ def _has_left(obj: Raw | None, child: Key) -> bool:
     return len(parts) == 3 and parts[1:] != [child.namespace, child.name]
 
 
-async def list_kinds(
-    wanted: Collection[GroupKind], namespaces: Sequence[str], resources: ApiResources, client: ClusterClient
-) -> Relatives:
+async def list_kinds(wanted: Collection[GroupKind], namespaces: Sequence[str], access: ApiAccess) -> Relatives:
     """Lists the kinds in all Namespaces, or without that permission in as many of the `namespaces` as possible."""
     unread: dict[GroupKind, frozenset[str]] = {}
 
     async def list_in(resource: ApiResource, namespace: str) -> list[Raw] | None:
         return await _try_identities(
-            client, lambda reader: reader.list(resource, namespace=namespace, summary=_without_bulk)
+            access.client, lambda reader: reader.list(resource, namespace=namespace, summary=_without_bulk)
         )
 
     async def list_kind(kind: GroupKind) -> list[Raw]:
-        if (resource := resources.find(*kind)) is None:
+        if (resource := access.resources.find(*kind)) is None:
             return []
         if (found := await list_in(resource, "")) is not None:
             return found
@@ -81,11 +79,11 @@ async def list_kinds(
         unread[kind] = frozenset(name for name, listing in zip(namespaces, lists, strict=True) if listing is not None)
         return [obj for listing in lists for obj in listing or ()]
 
-    if down := sorted({group for group, _ in wanted} & resources.unavailable):
+    if down := sorted({group for group, _ in wanted} & access.resources.unavailable):
         raise RequestFailed(KubeFailure(f"API discovery is currently unavailable for {down[0]}"))
     lists = await run_concurrently(map(list_kind, sorted(wanted)))
     objects = {Key.of(obj): obj for listing in lists for obj in listing}
-    return Relatives(objects, unread=unread, is_preview=client.is_preview)
+    return Relatives(objects, unread=unread, is_preview=access.client.is_preview)
 
 
 async def _try_identities(client: ClusterClient, read: Callable[[ClusterClient], Awaitable[T]]) -> T | None:
@@ -101,35 +99,26 @@ async def _try_identities(client: ClusterClient, read: Callable[[ClusterClient],
 
 
 async def add_peers(
-    relatives: Relatives,
-    candidates: Mapping[Key, Raw],
-    owner: OwnerId,
-    kinds: Kinds,
-    resources: ApiResources,
-    client: ClusterClient,
+    relatives: Relatives, candidates: Mapping[Key, Raw], owner: OwnerId, kinds: Kinds, access: ApiAccess
 ) -> Relatives:
     """Adds the objects of the Components that are being deleted too, and would delete a user of the `candidates`."""
-    access = resources, client
     objects = {**relatives.objects, **candidates}
     relations = Relations(objects, (), kinds)
     users = [key for key in relatives.objects if key not in candidates and relations.needed_by(key) & candidates.keys()]
     unowned = (key for key in users if not has_owner(objects[key]))
-    parents = await _read_all({key for user in unowned for key in relations.parents[user]} - candidates.keys(), *access)
-    owners = (
-        owner_of(obj).split("/") for obj in (*map(objects.__getitem__, users), *parents) if is_foreign(obj, owner)
-    )
-    names = {Key(*COMPONENT_KIND, *parts[1:]) for parts in owners if len(parts) == 3 and parts[0] == owner.cluster}
-    components = await _read_all(names, *access)
+    parents = await _read_all({key for user in unowned for key in relations.parents[user]} - candidates.keys(), access)
+    owners = (other_owner(obj, owner) for obj in (*map(objects.__getitem__, users), *parents))
+    components = await _read_all(set(filter(None, owners)), access)
     peers = {Key.of(obj): obj for obj in components if dig(obj, "status", "state") == State.DELETING}
     if not peers:
         return relatives
-    more = await read_relatives({**candidates, **peers}, kinds, *access)
+    more = await read_relatives({**candidates, **peers}, kinds, access)
     return more._replace(members=relatives.members, peers=frozenset(more.members.keys() - relatives.members.keys()))
 
 
-async def _read_all(keys: Iterable[Key], resources: ApiResources, client: ClusterClient) -> list[Raw]:
-    served = ((resources.find(*key[:2]), key) for key in sorted(keys))
-    found = await run_concurrently(_get(resource, key, client) for resource, key in served if resource)
+async def _read_all(keys: Iterable[Key], access: ApiAccess) -> list[Raw]:
+    served = ((access.resources.find(*key[:2]), key) for key in sorted(keys))
+    found = await run_concurrently(_get(resource, key, access.client) for resource, key in served if resource)
     return [obj for obj in found if obj]
 
 

@@ -7,6 +7,7 @@ from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.act.deletion_checks import Consent, find_data, find_foreign_instance
 from hooks.component.engine.act.deletion_guards import Blocked, Kept, check_crd, check_flux_object, check_namespace
+from hooks.component.engine.observe.access import ApiAccess
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.descriptions import Kinds
 from hooks.component.model.flux import FluxObject
@@ -118,7 +119,7 @@ async def test_a_kind_that_is_not_deleted_with_a_namespace_need_not_be_readable(
 
 async def check_definition(definition, *objects, **more):
     cluster = PreparedCluster(*objects, **more)
-    return await check_crd(record(definition), definition, cluster.served, Advisor(), cluster)
+    return await check_crd(record(definition), definition, Advisor(), ApiAccess(cluster.served, cluster))
 
 
 @pytest.mark.parametrize("definition", [DEFINITION, live("APIService")])
@@ -143,7 +144,7 @@ async def check_kustomization(entry="home_a__ConfigMap", failures=None, **spec):
     raw = live("Kustomization", spec={"prune": True} | spec, status={"inventory": {"entries": [{"id": entry}]}})
     flux = FluxObject(raw | {"apiVersion": "kustomize.toolkit.fluxcd.io/v1"})
     cluster = PreparedCluster(component(record(live("ConfigMap"))).raw, failures=failures)
-    return await check_flux_object(flux, SERVED, Advisor(), cluster)
+    return await check_flux_object(flux, Advisor(), ApiAccess(SERVED, cluster))
 
 
 async def test_a_kustomization_is_kept_while_flux_may_delete_the_objects_of_a_component_with_it():
@@ -157,7 +158,7 @@ async def test_a_kustomization_is_kept_while_flux_may_delete_the_objects_of_a_co
 async def test_a_kustomization_is_deleted_in_a_cluster_that_does_not_serve_components():
     flux = FluxObject(live("Kustomization", spec={"prune": True}) | {"apiVersion": "kustomize.toolkit.fluxcd.io/v1"})
     cluster = PreparedCluster(failures={"list Component": FORBIDDEN})
-    assert await check_flux_object(flux, ApiResources([]), Advisor(), cluster) is None
+    assert await check_flux_object(flux, Advisor(), ApiAccess(ApiResources([]), cluster)) is None
 
 
 # Components

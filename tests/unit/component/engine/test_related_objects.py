@@ -8,6 +8,7 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import RequestFailed
 from hooks.component.engine.act.related import RelatedReader
 from hooks.component.engine.decide.steps import WriteAction
+from hooks.component.engine.observe.access import ApiAccess
 from tests.unit.component.engine.deletions import EARLIER, PVC, live, record, snapshot
 from tests.unit.component.engine.prepared_cluster import FORBIDDEN, SERVED, UNAVAILABLE, PreparedCluster
 
@@ -20,7 +21,7 @@ async def read_related(cluster, state, item, action=None):
     """Reads for a plan with one step. Without an `action`, the plan is about to prune."""
     steps = [SimpleNamespace(item=item, action=action)] if action else []
     plan = SimpleNamespace(inventory=[item], steps=steps, waits=(), prunes=not steps, unconfirmed=())
-    return await RelatedReader(state.dependents, [item], (), SERVED, cluster).read(state, plan)
+    return await RelatedReader(state.dependents, [item], (), ApiAccess(SERVED, cluster)).read(state, plan)
 
 
 async def find_remaining_pvcs(spec, applied_at, failure=None):

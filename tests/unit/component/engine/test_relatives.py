@@ -5,6 +5,7 @@ import pytest
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import RequestFailed
+from hooks.component.engine.observe.access import ApiAccess
 from hooks.component.engine.observe.relatives import read_relatives
 from hooks.component.model.owners import owner_id
 from tests.unit.component.engine.deletions import KINDS, by_key, component, live, record
@@ -29,7 +30,7 @@ class Account(PreparedCluster):
 
 
 async def read(obj, client, served=SERVED):
-    return await read_relatives(by_key([obj]), KINDS, served, client)
+    return await read_relatives(by_key([obj]), KINDS, ApiAccess(served, client))
 
 
 @pytest.mark.parametrize(

@@ -23,12 +23,13 @@ from hooks.component.engine.decide.applying.shared_crds import uses_shared_crd
 from hooks.component.engine.decide.handover.progress import guards_data, is_dropped, pending_change
 from hooks.component.engine.decide.other_components.parents import are_related, has_read
 from hooks.component.engine.decide.rules import find_rules
+from hooks.component.engine.observe.ownership import other_owner
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.component import Component
 from hooks.component.model.dependencies import qualified_source
-from hooks.component.model.keys import component_key, entry_of, has_valid_name
+from hooks.component.model.keys import entry_of
 from hooks.component.model.kinds import COMPONENT_KIND
-from hooks.component.model.owners import OwnerId, has_owner, is_foreign, owner_of
+from hooks.component.model.owners import OwnerId, has_owner, owner_of
 from hooks.component.model.parents import has_rendered
 from hooks.component.model.policies import AdoptionPolicy
 from hooks.component.model.status import Item, PendingChange
@@ -81,15 +82,6 @@ def find_contested(dependents: Mapping[Key, Dependent], live: Mapping[Key, Raw],
         if name and not uses_shared_crd(dependent, obj, owner):
             contested[key] = name
     return contested
-
-
-def other_owner(live: Raw, owner: OwnerId) -> Key | None:
-    """Returns the object's owner, if that is another Component in the same cluster."""
-    parts = owner_of(live).split("/")
-    if not is_foreign(live, owner) or len(parts) != 3 or parts[0] != owner.cluster:
-        return None
-    name = component_key(*parts[1:])
-    return name if has_valid_name(name) else None
 
 
 def find_offers(taker: Component, owners: Mapping[Key, Giver], live: Mapping[Key, Raw], now: datetime) -> Offers:

@@ -1,0 +1,28 @@
+"""`ApiAccess`, with which the engine reads objects of any kind."""
+
+from typing import NamedTuple
+
+from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.keys import Key
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
+from hooks.kube.interface import ClusterClient
+
+
+class ApiAccess(NamedTuple):
+    """A client, and the kinds that its cluster serves."""
+
+    resources: ApiResources
+    client: ClusterClient
+
+    async def get(self, key: Key) -> Raw | None:
+        """Returns None if the object does not exist, or if its kind is not served."""
+        resource = self.resources.find(key.group, key.kind)
+        return await self.client.get(resource, key.namespace, key.name) if resource else None
+
+    async def read(self, key: Key) -> Raw | None:
+        """Works like `get`, but raises `RequestFailed` if the kind may only seem unserved, because its API is down."""
+        is_down = any(name.partition("/")[0] == key.group for name in self.resources.unavailable)
+        if is_down and self.resources.find(key.group, key.kind) is None:
+            raise RequestFailed(KubeFailure("its API group is down"))
+        return await self.get(key)
