@@ -30,7 +30,7 @@ from hooks.component.render.files import (
     resolve_path,
 )
 from hooks.component.render.helm import ignore
-from hooks.component.render.kustomize_paths import OutsideSourceError, kustomization_in, named_paths
+from hooks.component.render.kustomize_paths import OutsideSourceError, UsedFiles, kustomization_in, named_paths
 from hooks.component.render.manifest_files import (
     MANIFEST_SUFFIXES,
     find_manifests,
@@ -194,7 +194,7 @@ def _read_kustomization(
         entries = [posixpath.join(path, name) for name in find_resources(manifests)]
         load([*entries, *(posixpath.join(entry, name) for entry in entries for name in KUSTOMIZATION_FILES)])
     try:
-        return kustomize.build(dict(files), path, load, False, is_limited=True)
+        return kustomize.Builder(load, UsedFiles({}, {}), is_limited=True).build(dict(files), path)
     except TooManyObjects:  # the operator decides, because the Component may have a patch that deletes some
         return []
 

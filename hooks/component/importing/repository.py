@@ -144,7 +144,7 @@ class Repository:
         try:
             folder = entry_folder(self._files, build.path)
             tree = select_path(self._files, folder)
-            objects = kustomize.build_as_flux(tree, folder, load, changes, trace=False, used=used)
+            objects = kustomize.Builder(load, used).build_as_flux(tree, folder, changes, keyring=None)
         except BadInput as fault:
             return fault
         kustomize.add_common_metadata(objects, changes.get("commonMetadata", {}))

@@ -11,9 +11,9 @@ import subprocess
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Any
+from typing import Any, NamedTuple
 
-from hooks.common.kube_types.objects import dict_at, dig
+from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kustomize_program import kustomize_command, read_error
 from hooks.component.render.documents import find_objects, read_map, read_objects
 from hooks.component.render.fault import BadInput
@@ -36,81 +36,61 @@ BATCH_SIZE = 400
 """Names of objects for one run with patches. Kustomize compares each object with all others."""
 
 
-def build(
-    tree: Mapping[str, bytes],
-    folder: str,
-    load: LoadFiles,
-    trace: bool,
-    used: UsedFiles | None = None,
-    *,
-    is_limited: bool = False,
-) -> list[dict[str, Any]]:
-    """Returns the objects of a folder. If there is no kustomization in it or below it, kustomize does not run.
+class Builder(NamedTuple):
+    """Builds folders. `load` gets the files outside of a tree, and `used` collects the files that were read."""
 
-    With `is_limited`, it raises `TooManyObjects` instead of running kustomize on more than a Component may have.
-    """
-    if kustomization_in(tree, folder) is None:
-        paths = [posixpath.join(folder, name) for name in find_resources(files_below(tree, folder))]
-        if not all(path in tree for path in paths):
-            return build(with_kustomization(dict(tree), folder), folder, load, trace, used, is_limited=is_limited)
-        manifests = {path: tree[path] for path in paths}
-        if used is not None:
-            used.contents.update(manifests)
-        objects = read_objects(manifests)
-        if any(obj["apiVersion"].startswith("kustomize.config.k8s.io/") for obj in objects):
-            raise BadInput(
-                f"a kustomization cannot be applied as an object: rename its file to {KUSTOMIZATION_FILES[0]}, or "
-                "leave it out"
-            )
-        return objects
-    file, collected = _collect_files(tree, folder, load, used, is_limited)
-    _write_trace(trace)
-    return _build_objects(collected, folder, file)
+    load: LoadFiles
+    used: UsedFiles
+    trace: bool = False
+    is_limited: bool = False
+    """It raises `TooManyObjects` instead of running kustomize on more than a Component may have."""
 
+    def build(self, tree: Mapping[str, bytes], folder: str) -> list[Raw]:
+        """Returns the objects of a folder. If there is no kustomization in it or below it, kustomize does not run."""
+        if kustomization_in(tree, folder) is None:
+            paths = [posixpath.join(folder, name) for name in find_resources(files_below(tree, folder))]
+            if not all(path in tree for path in paths):
+                return self.build(with_kustomization(dict(tree), folder), folder)
+            manifests = {path: tree[path] for path in paths}
+            self.used.contents.update(manifests)
+            objects = read_objects(manifests)
+            if any(obj["apiVersion"].startswith("kustomize.config.k8s.io/") for obj in objects):
+                raise BadInput(
+                    f"a kustomization cannot be applied as an object: rename its file to {KUSTOMIZATION_FILES[0]}, or "
+                    "leave it out"
+                )
+            return objects
+        file, collected = self._collect_files(tree, folder)
+        _write_trace(self.trace)
+        return _build_objects(collected, folder, file)
 
-def build_as_flux(
-    tree: Mapping[str, bytes],
-    folder: str,
-    load: LoadFiles,
-    changes: dict[str, Any],
-    trace: bool,
-    used: UsedFiles | None = None,
-    keyring: Keyring | None = None,
-    *,
-    is_limited: bool = False,
-) -> list[dict[str, Any]]:
-    """Returns the objects of a folder as Flux builds it: always with kustomize, and with `changes` in that run."""
-    generated, components = kustomization_in(tree, folder) is None, changes.get("components", ())
-    if generated and not components and not find_resources(files_below(tree, folder), flux=True):
-        return []
-    tree = with_kustomization(dict(tree), folder, flux=True)
-    file, collected = _collect_files(tree, folder, load, used, is_limited, components)
-    check_patches("spec.postBuild", changes)
-    collected[file] = _to_yaml(_add_post_build(read_map(file, collected[file]), changes))
-    _write_trace(trace)
-    origin = f'the folder "{folder or "."}"' if generated else file
-    if keyring is None:
-        return _build_objects(collected, folder, origin)
-    return decrypt_objects(keyring, _build_objects(decrypt_sources(keyring, collected, folder), folder, origin))
+    def build_as_flux(self, tree: Mapping[str, bytes], folder: str, changes: Raw, keyring: Keyring | None) -> list[Raw]:
+        """Returns the objects of a folder as Flux builds it: always with kustomize, and with `changes` in that run."""
+        generated, components = kustomization_in(tree, folder) is None, changes.get("components", ())
+        if generated and not components and not find_resources(files_below(tree, folder), flux=True):
+            return []
+        tree = with_kustomization(dict(tree), folder, flux=True)
+        file, collected = self._collect_files(tree, folder, components)
+        check_patches("spec.postBuild", changes)
+        collected[file] = _to_yaml(_add_post_build(read_map(file, collected[file]), changes))
+        _write_trace(self.trace)
+        origin = f'the folder "{folder or "."}"' if generated else file
+        if keyring is None:
+            return _build_objects(collected, folder, origin)
+        return decrypt_objects(keyring, _build_objects(decrypt_sources(keyring, collected, folder), folder, origin))
 
-
-def _collect_files(
-    tree: Mapping[str, bytes],
-    folder: str,
-    load: LoadFiles,
-    used: UsedFiles | None,
-    is_limited: bool,
-    components: Sequence[str] = (),
-) -> tuple[str, dict[str, bytes]]:
-    """Returns the path of the folder's kustomization, and the tree with all files that it needs."""
-    file = kustomization_in(tree, folder)
-    assert file is not None, "the caller has found or generated it"
-    collector = FileCollector(dict(tree), load, _run_kustomize, used or UsedFiles({}, {}), [], {})
-    collector.collect(file)
-    collector.collect_added(file, "spec.postBuild.components", components)
-    if is_limited:
-        check_resources(collector.kustomizations, collector.resources)
-    return file, collector.tree
+    def _collect_files(
+        self, tree: Mapping[str, bytes], folder: str, components: Sequence[str] = ()
+    ) -> tuple[str, dict[str, bytes]]:
+        """Returns the path of the folder's kustomization, and the tree with all files that it needs."""
+        file = kustomization_in(tree, folder)
+        assert file is not None, "the caller has found or generated it"
+        collector = FileCollector(dict(tree), self.load, _run_kustomize, self.used, [], {})
+        collector.collect(file)
+        collector.collect_added(file, "spec.postBuild.components", components)
+        if self.is_limited:
+            check_resources(collector.kustomizations, collector.resources)
+        return file, collector.tree
 
 
 def _add_post_build(kustomization: dict[str, Any], changes: dict[str, Any]) -> dict[str, Any]:

@@ -370,14 +370,11 @@ def _render_folder(templates: FolderRenderer, values: dict[str, Any], used: Used
         if templates.markers:
             tree = without_broken_documents(tree)
         is_limited = has_final_objects(job, templates.context)
+        builder = kustomize.Builder(templates.load_verbatim, used, job.trace, is_limited)
         if job.flux_syntax:
-            keyring = keyring_for_flux(job, templates.context)
-            load = templates.load_verbatim
-            objects = kustomize.build_as_flux(
-                tree, job.folder, load, job.changes, job.trace, used, keyring, is_limited=is_limited
-            )
+            objects = builder.build_as_flux(tree, job.folder, job.changes, keyring_for_flux(job, templates.context))
         else:
-            objects = kustomize.build(tree, job.folder, templates.load_verbatim, job.trace, used, is_limited=is_limited)
+            objects = builder.build(tree, job.folder)
     except TooManyObjects:
         raise
     except BadInput as fault:
