@@ -24,9 +24,9 @@ from hooks.component.model.pods import (
     find_problem,
     pull_secrets,
     pvcs,
-    required_config,
 )
 from hooks.component.model.status import Readiness
+from hooks.component.model.workloads import config_sources
 from hooks.component.sources import flux
 from hooks.component.sources.flux_origins import origins_of
 
@@ -196,7 +196,8 @@ async def _reference_causes(context: SearchContext, obj: Candidate, reason: str,
     elif reason == "Unschedulable":
         refs = pvcs(obj.raw) if "persistentvolumeclaim" in message.lower() else []
     else:
-        refs = required_config(obj.raw) if reason in NOT_CREATED_REASONS else []
+        sources = config_sources(obj.raw) if reason in NOT_CREATED_REASONS else {}
+        refs = [(source.kind, source.name) for source, is_optional in sources.items() if not is_optional]
     causes: list[Cause] = []
     for kind, name in dict.fromkeys(refs):
         key = Key("", kind, obj.key.namespace, name)

@@ -11,15 +11,6 @@ PULL_ERRORS = ("ImagePullBackOff", "ErrImagePull", "InvalidImageName", "ErrImage
 STARTING_REASONS = ("ContainerCreating", "PodInitializing")
 NOT_CREATED_REASONS = (*STARTING_REASONS, "CreateContainerConfigError")
 """Reasons that a missing Secret or ConfigMap can have."""
-_REFERENCES = (
-    ("Secret", "secret", "secretName"),
-    ("Secret", "secret", "name"),
-    ("Secret", "secretRef", "name"),
-    ("Secret", "secretKeyRef", "name"),
-    ("ConfigMap", "configMap", "name"),
-    ("ConfigMap", "configMapRef", "name"),
-    ("ConfigMap", "configMapKeyRef", "name"),
-)
 
 
 class PodProblem(NamedTuple):
@@ -145,17 +136,3 @@ def pvcs(pod: Raw) -> list[tuple[str, str]]:
 
 def pull_secrets(pod: Raw) -> list[tuple[str, str]]:
     return [("Secret", item["name"]) for item in list_at(pod, "spec", "imagePullSecrets") if item.get("name")]
-
-
-def required_config(pod: Raw) -> list[tuple[str, str]]:
-    """Returns the Secrets and ConfigMaps without which its containers cannot start."""
-    volumes = list_at(pod, "spec", "volumes")
-    refs = [*volumes, *(item for volume in volumes for item in list_at(volume, "projected", "sources"))]
-    for container in (*list_at(pod, "spec", "initContainers"), *list_at(pod, "spec", "containers")):
-        refs += [*list_at(container, "envFrom"), *(var.get("valueFrom") or {} for var in list_at(container, "env"))]
-    return [
-        (kind, name)
-        for source in refs
-        for kind, field, part in _REFERENCES
-        if (name := dig(source, field, part)) and not dig(source, field, "optional")
-    ]

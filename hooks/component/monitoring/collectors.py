@@ -9,11 +9,11 @@ from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metri
 from prometheus_client.registry import Collector
 
 from hooks.common.deadline import own_deadline
-from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import RequestFailed
 from hooks.component.clusters.remotes import RemoteClusterCache
 from hooks.component.model.descriptions import may_hold_data
+from hooks.component.model.keys import record_key
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Phase, State
 from hooks.component.monitoring.counters import CONTROLLER, SAP_PREFIX
@@ -142,5 +142,4 @@ def _count_held_data(status: Raw) -> int:
         return 0
     removed = (item for item in status.get("inventory") or () if item.get("phase") == Phase.SCHEDULED_FOR_DELETION)
     held = (item for item in removed if not item.get("keptFor"))
-    keys = (Key(*(item.get(name, "") for name in Key._fields)) for item in held)
-    return sum(map(may_hold_data, keys))
+    return sum(may_hold_data(record_key(item)) for item in held)

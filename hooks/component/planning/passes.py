@@ -29,7 +29,7 @@ from hooks.component.model.component import Component, read_component, waits_for
 from hooks.component.model.confirmation import confirmed_tokens
 from hooks.component.model.dependencies import dependency_names
 from hooks.component.model.descriptions import Kinds, default_kinds
-from hooks.component.model.keys import component_key_of
+from hooks.component.model.keys import component_key_of, record_key
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.names import CONFIRM, LOCAL
 from hooks.component.model.owners import is_foreign
@@ -108,8 +108,7 @@ class ComponentPasses:
     @property
     def children(self) -> list[Key]:
         """The Components in its inventory. They follow their sources even if this run has failed."""
-        records = self.raw["status"].get("inventory") or ()
-        keys = (Key(*(record.get(name, "") for name in Key._fields)) for record in records)
+        keys = map(record_key, self.raw["status"].get("inventory") or ())
         is_local = self.is_local and not self.raw["spec"].get("kubeConfig")
         return [key for key in keys if is_local and key[:2] == COMPONENT_KIND]
 
@@ -225,7 +224,8 @@ class ComponentPasses:
             if not isinstance(component, Component):
                 return failed(component.text)
             self._observed.awaits_child = False
-            outcome = await self._run_pass(component._replace(redactor=context.own.redactor), ports)
+            prepared = component._replace(redactor=context.own.redactor, default_prune=ports.options().prune)
+            outcome = await self._run_pass(prepared, ports)
             delay = self._record(component, outcome)
             if self._waits_for_others(outcome):
                 self.is_waiting = True
@@ -250,7 +250,6 @@ class ComponentPasses:
         try:
             with own_deadline(ports.clock, PASS_TIMEOUT):
                 if self.is_deleted:
-                    component = component._replace(default_prune=ports.options().prune)
                     return await delete_inventory(component, Propagation.DELETE, ports)
                 return await self._apply(component, ports)
         except RequestRefused as error:

@@ -53,7 +53,9 @@ from hooks.component.planning.ports import (
     ReleaseSecrets,
     needed_for_plan,
 )
+from hooks.component.planning.release import ReleaseRun
 from hooks.component.planning.remote_charts import DownloadChart
+from hooks.component.planning.rollback import ReachedRun, RollbackRun
 from hooks.component.planning.schedule import ProgressCallback, Schedule
 from hooks.component.planning.shadow import ShadowCluster, ShadowState, dry_run_client
 from hooks.component.planning.sources import PlannedSources
@@ -184,17 +186,16 @@ class ComponentPlanner:
 
     async def plan_rollback(self, component: Component, revision: int, stored: StoredRevision) -> list[ComponentPlan]:
         """Plans a rollback to the revision with these manifests. The first plan is that of `component`."""
-        self._schedule.add_rollback(component.raw, revision, stored)
-        return await self._run_stored(component)
+        return await self._run_stored(component, RollbackRun(component.raw, self._schedule.context, revision, stored))
 
     async def plan_release(
         self, component: Component, stored: StoredRevision, consent: Sequence[str]
     ) -> list[ComponentPlan]:
         """Plans the waiting release, which has these manifests. The first plan is that of `component`."""
-        self._schedule.add_release(component, stored, consent)
-        return await self._run_stored(component)
+        return await self._run_stored(component, ReleaseRun(component, self._schedule.context, stored, consent))
 
-    async def _run_stored(self, component: Component) -> list[ComponentPlan]:
+    async def _run_stored(self, component: Component, run: ReachedRun) -> list[ComponentPlan]:
+        self._schedule.add_stored(run)
         if component.status.cluster in (None, LOCAL):
             self._kube.known_cluster_id = component.status.clusterID
         self._kube.namespaces.add(component.namespace)

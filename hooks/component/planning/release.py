@@ -29,7 +29,6 @@ class ReleaseRun(ReachedRun):
         self._stored = stored
 
     async def _apply(self, component: Component, ports: Ports) -> Outcome:
-        component = component._replace(default_prune=ports.options().prune)
         last = component.status.operation
         operation = last if last and last.result == self._operation.result and not last.rollback else self._operation
         try:

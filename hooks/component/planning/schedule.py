@@ -7,7 +7,7 @@ Components do not wait for that.
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import suppress
 
 from hooks.common.kube_types.keys import Key
@@ -27,13 +27,11 @@ from hooks.component.planning.input_files import INPUT_KINDS, inputs_of
 from hooks.component.planning.passes import RunContext
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.planning.ports import NoPlanError, OperatorObjects, PlannedKube
-from hooks.component.planning.release import ReleaseRun
-from hooks.component.planning.rollback import ReachedRun, RollbackRun
+from hooks.component.planning.rollback import ReachedRun
 from hooks.component.planning.run import ComponentRun
 from hooks.component.planning.shadow import ShadowWrite
 from hooks.component.planning.sources import PlannedSources
 from hooks.component.sources.flux_origins import FLUX_GROUPS
-from hooks.component.stored.revision import StoredRevision
 
 ProgressCallback = Callable[[str, int, int], None]
 """Is called with a label, the number of newly finished items, and their total."""
@@ -44,7 +42,7 @@ class Schedule:
 
     def __init__(self, ports: Ports, own: OperatorObjects, kube: PlannedKube, sources: PlannedSources) -> None:
         self.notes: list[str] = []
-        self._context = RunContext(ports, own, kube, self._is_unfinished, self._holds_parent, set())
+        self.context = RunContext(ports, own, kube, self._is_unfinished, self._holds_parent, set())
         self._own = own
         self._run_type = ComponentRun
         self._sources = sources
@@ -78,7 +76,7 @@ class Schedule:
     async def _list_own_namespaces(self, failure: KubeFailure) -> list[Raw]:
         found: list[Raw] = []
         listed = []
-        for namespace in sorted(self._context.kube.namespaces) if failure.code == 403 else ():
+        for namespace in sorted(self.context.kube.namespaces) if failure.code == 403 else ():
             with suppress(RequestFailed):
                 found += await self._own.real.list(COMPONENT, namespace=namespace)
                 listed.append(namespace)
@@ -92,20 +90,13 @@ class Schedule:
         if name in self._runs:
             self._runs[name].update(raw)
         else:
-            self._runs[name] = self._run_type(raw, self._context, is_requested=is_requested)
+            self._runs[name] = self._run_type(raw, self.context, is_requested=is_requested)
             if self._is_resuming:
                 self._runs[name].begin_resuming()
         self._queue[name] = None
 
-    def add_rollback(self, raw: Raw, revision: int, stored: StoredRevision) -> None:
-        """Plans the rollback of a Component. `stored` has the manifests of the revision."""
-        self._add_stored(RollbackRun(raw, self._context, revision, stored))
-
-    def add_release(self, component: Component, stored: StoredRevision, consent: Sequence[str]) -> None:
-        """Plans the release that waits at the gate of a Component, as it would run after an approval."""
-        self._add_stored(ReleaseRun(component, self._context, stored, consent))
-
-    def _add_stored(self, run: ReachedRun) -> None:
+    def add_stored(self, run: ReachedRun) -> None:
+        """Plans a rollback or a waiting release, which applies a stored revision."""
         self._runs[run.name] = run
         self._queue[run.name] = None
         self._run_type = ReachedRun
@@ -209,13 +200,14 @@ class Schedule:
         return is_dropped(child) or not written.isdisjoint(inputs_of(child)) or await self._has_new_source(child)
 
     async def _has_new_source(self, raw: Raw, *, only_unknown: bool = False) -> bool:
+        """Says whether the Component may get other files than it has."""
         component = read_component(raw)
         if not isinstance(component, Component) or component.spec is None:
             return False
         source = component.namespace, component.spec
-        if only_unknown:
-            return await self._sources.explain_unknown(*source) is not None
-        return await self._sources.is_changed(*source)
+        if not only_unknown and await self._sources.is_local(*source):
+            return True
+        return await self._sources.explain_unknown(*source) is not None
 
     async def _add_by_name(self, name: Key, *, is_requested: bool = False) -> None:
         if name in self._runs:

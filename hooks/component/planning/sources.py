@@ -72,12 +72,6 @@ class PlannedSources:
             return False
         return await self._stands_for(source)
 
-    async def is_changed(self, namespace: str, spec: ComponentSpec) -> bool:
-        """Says whether the Component may get other files than it has."""
-        if await self.is_local(namespace, spec):
-            return True
-        return await self.explain_unknown(namespace, spec) is not None
-
     async def explain_unknown(self, namespace: str, spec: ComponentSpec) -> str | None:
         """Says why Flux would fetch files that the plan does not have."""
         source = find_source(namespace, spec.sourceRef)

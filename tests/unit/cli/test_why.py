@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.component.model.pods import blocks_workload, find_problem, required_config
+from hooks.component.model.pods import blocks_workload, find_problem
+from hooks.component.model.workloads import config_sources
 from tests.support.component import pod_states as states
 from tests.support.component.pod_states import container, crashing, scheduled_pod, terminated, waiting
 
@@ -64,4 +65,6 @@ def test_optional_secrets_are_not_part_of_the_required_config_of_a_pod():
     volumes = [{"secret": {"secretName": "a"}}, {"projected": {"sources": [{"configMap": {"name": "b"}}]}}]
     env = [{"value": "x"}, {"valueFrom": {"secretKeyRef": {"name": "c", "optional": True}}}]
     spec = {"volumes": volumes, "containers": [{"env": env, "envFrom": [{"secretRef": {"name": "d"}}]}]}
-    assert required_config({"spec": spec}) == [("Secret", "a"), ("ConfigMap", "b"), ("Secret", "d")]
+    sources = config_sources({"kind": "Pod", "metadata": {}, "spec": spec})
+    required = [(key.kind, key.name) for key, is_optional in sources.items() if not is_optional]
+    assert required == [("Secret", "a"), ("ConfigMap", "b"), ("Secret", "d")]

@@ -1,7 +1,7 @@
 """Expands the PVCs of a StatefulSet, and deletes the StatefulSet without its Pods. See `decide.volumes`."""
 
 from collections.abc import Callable, Container
-from typing import Any
+from typing import Any, NamedTuple
 
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
@@ -29,10 +29,9 @@ from hooks.kube.interface import ClusterClient, WriteResult
 _NO_EXPANSION_ERROR = "must support resize"
 
 
-class VolumeResizer:
-    def __init__(self, client: ClusterClient, owner: OwnerId) -> None:
-        self._client = client
-        self._owner = owner
+class VolumeResizer(NamedTuple):
+    client: ClusterClient
+    owner: OwnerId
 
     async def check(
         self, manifest: Dependent, update: Dependent, live: Raw, resource: ApiResource, wanted: Container[Key]
@@ -46,7 +45,7 @@ class VolumeResizer:
             return VolumeGrowth(refusal)
         same_sizes = with_live_values(update._replace(ignored=(CLAIM_SIZES,)), live)
         try:
-            updated = fail_if_stale(await try_update(same_sizes, live, resource, self._client))
+            updated = fail_if_stale(await try_update(same_sizes, live, resource, self.client))
         except RequestRefused:
             return None
         if holds_back_pods(updated, live):
@@ -63,8 +62,8 @@ class VolumeResizer:
         if not isinstance(claims, list):
             return claims
         try:
-            await self._client.try_create(resource, update.body)
-            await self._client.try_delete(resource, live)
+            await self.client.try_create(resource, update.body)
+            await self.client.try_delete(resource, live)
         except RequestRefused as error:
             return _refusal(key, f"it cannot be replaced: {error}")
         return VolumeGrowth(carried=carried_fields(manifest.body, updated), claims=tuple(claims))
@@ -75,14 +74,14 @@ class VolumeResizer:
         """Returns the PVCs to expand. A PVC that has a manifest of its own gets its size from that manifest."""
         key = update.key
         try:
-            pvcs = await self._client.list(PVCS, namespace=key.namespace)
+            pvcs = await self.client.list(PVCS, namespace=key.namespace)
         except RequestRefused as error:
             return _refusal(key, f"its PersistentVolumeClaims cannot be listed: {error}")
-        own = [pvc for pvc in pvcs if not (has_manifest(pvc) or is_foreign(pvc, self._owner) or is_deleting(pvc))]
+        own = [pvc for pvc in pvcs if not (has_manifest(pvc) or is_foreign(pvc, self.owner) or is_deleting(pvc))]
         claims = []
         for pvc, size in claims_to_expand(live, size_changes(update.body, live), own):
             try:
-                await self._client.try_patch(PVCS, pvc, size_patch(size))
+                await self.client.try_patch(PVCS, pvc, size_patch(size))
             except RequestRefused as error:
                 return _refusal(key, _describe_claim_error(pvc, error.failure))
             claims.append((Key.of(pvc), size))
@@ -101,17 +100,17 @@ class VolumeResizer:
                 "metadata": {"namespace": key.namespace, "name": key.name},
             }
             try:
-                await self._client.patch(PVCS, pvc, size_patch(size))
+                await self.client.patch(PVCS, pvc, size_patch(size))
             except RequestFailed as error:
                 raise RequestFailed(error.failure._replace(text=f"cannot expand {key}: {error}")) from None
         meta = live["metadata"]
         if deletes_pvcs(live, "whenDeleted"):
             policy = {"persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Retain"}}
             change = {"metadata": {"resourceVersion": meta["resourceVersion"]}, "spec": policy}
-            return await self._client.patch(resource, live, change)
+            return await self.client.patch(resource, live, change)
         if (dig(live, "status", "observedGeneration") or meta["generation"]) < meta["generation"]:
             return Blocked(f"{Key.of(live)} is replaced as soon as its controller has seen the latest change")
-        return await self._client.delete(resource, live, orphan=True)
+        return await self.client.delete(resource, live, orphan=True)
 
 
 def size_patch(size: Any) -> Raw:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from enum import Flag, auto
 from typing import NamedTuple
 
-from hooks.component.model.status import Operation, OperationStage, OperationType
+from hooks.component.model.status import Operation, OperationStage
 
 
 class Prune(Flag):
@@ -86,18 +86,13 @@ class Rules(NamedTuple):
         return Rules(self.prune | other.prune, self.ask | other.ask, self.take | other.take, self.guard | other.guard)
 
 
-INSTALLATION = Rules(
-    prune=Prune.REVERTIBLE,
-    ask=Ask.UNCONSENTED_DATA,
-    take=Take.OFFERED | Take.OFFER_PRUNED,
-    guard=Guard.NOTHING,
-)
 UPGRADE = Rules(
     prune=Prune.REVERTIBLE,
     ask=Ask.UNCONSENTED_DATA,
     take=Take.OFFERED | Take.OFFER_PRUNED,
     guard=Guard.NOTHING,
 )
+"""It holds for an installation too."""
 ROLLBACK = Rules(
     prune=Prune.KEEP_ADOPTED | Prune.KEEP_USED | Prune.OLD_SUCCESSORS,
     ask=Ask.UNCONSENTED_DATA | Ask.ALL_DATA | Ask.RESOURCES,
@@ -129,7 +124,7 @@ CONVERTED = Rules(
 def find_rules(operation: Operation | None, parent_is_rolled_back: bool = False) -> Rules:
     """Returns the rules under which this operation applies and prunes its objects."""
     if operation is None:
-        return INSTALLATION
+        return UPGRADE
     rules = _find_row(operation, parent_is_rolled_back)
     return rules.combine(CONVERTED) if operation.facts.gated else rules
 
@@ -138,7 +133,7 @@ def _find_row(operation: Operation, parent_is_rolled_back: bool) -> Rules:
     if operation.rollback:
         return ROLLBACK.combine(PARENT_ROLLBACK) if operation.parentRollback else ROLLBACK
     if not operation.parentRollback:
-        return INSTALLATION if operation.type is OperationType.INSTALL else UPGRADE
+        return UPGRADE
     if parent_is_rolled_back or operation.stage is not OperationStage.DONE:
         return PARENT_ROLLBACK
     # The parent has moved on, so the next change that reaches a child is no part of its rollback.

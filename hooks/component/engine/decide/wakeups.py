@@ -4,12 +4,13 @@ from datetime import datetime
 from enum import Enum, auto
 
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.decide.fields.managed_fields import own_metadata
 from hooks.component.engine.decide.release.hook_steps import is_settled
 from hooks.component.engine.observe.readiness import assess_readiness
 from hooks.component.engine.read.status_hints import HintFault
 from hooks.component.model.component import Component
-from hooks.component.model.names import DIGEST, DRIFT, SAP_OPERATOR_NAME
+from hooks.component.model.names import DIGEST, DRIFT
 from hooks.component.model.status import Phase, State
 
 
@@ -33,16 +34,9 @@ def react_to_workload(component: Component, live: Raw, now: datetime) -> Reactio
     if has_expression or DRIFT in annotations or DRIFT in component.annotations or isinstance(found, HintFault):
         return Reaction.WAKE
     is_written = item.phase is not Phase.SCHEDULED_FOR_APPLICATION and annotations.get(DIGEST) == item.digest
+    has_own_digest = DIGEST in own_metadata(live, "annotations")  # and not one from `kubectl rollout undo`
     # The pass that writes a workload is always followed by another one.
-    pass_follows = not is_written and (component.status.state is State.PROCESSING or _has_own_digest(live))
+    pass_follows = not is_written and (component.status.state is State.PROCESSING or has_own_digest)
     if pass_follows or (is_written and found.readiness is item.status):
         return Reaction.NONE if found.ready else Reaction.LOOK_AGAIN
     return Reaction.WAKE
-
-
-def _has_own_digest(live: Raw) -> bool:
-    """Says whether the operator has written the digest, and not `kubectl rollout undo`, which restores an old one."""
-    entries = (
-        entry for entry in live["metadata"].get("managedFields") or () if entry.get("manager") == SAP_OPERATOR_NAME
-    )
-    return any(dig(entry, "fieldsV1", "f:metadata", "f:annotations", f"f:{DIGEST}") is not None for entry in entries)

@@ -29,12 +29,6 @@ class StatusHints(NamedTuple):
     """The object is ready whatever its status says."""
 
 
-def check_hints(text: str) -> str | None:
-    """Returns what is wrong with the value of the annotation, or None."""
-    hints = read_hints(text)
-    return hints.text if isinstance(hints, HintFault) else None
-
-
 def read_hints(text: str) -> StatusHints | HintFault:
     hints = StatusHints()
     for hint in filter(None, map(str.strip, text.split(","))):

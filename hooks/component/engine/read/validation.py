@@ -14,7 +14,7 @@ from hooks.common.text import list_first
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.known_kinds import KindDefinition, KnownKinds, Scope, UnknownKind, read_kind_definition
 from hooks.component.engine.read.manifest import Manifest, read_manifest
-from hooks.component.engine.read.status_hints import check_hints
+from hooks.component.engine.read.status_hints import HintFault, read_hints
 from hooks.component.model import names, remedies
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.annotations import AnnotationReader, own_delete_policy, read_interval
@@ -245,8 +245,8 @@ def _build_dependent(
     purge_order = reader.order(names.PURGE_ORDER)
     if purge_order is not None and key[:2] in (NAMESPACE, CRD, API_SERVICE):
         reader.faults.append(f"objects of this kind cannot have the annotation {names.PURGE_ORDER}: remove it")
-    if hint_fault := check_hints(manifest.annotations.get(names.STATUS_HINT, "")):
-        reader.faults.append(hint_fault)
+    if isinstance(hints := read_hints(manifest.annotations.get(names.STATUS_HINT, "")), HintFault):
+        reader.faults.append(hints.text)
     try:
         digest = object_digest(body, reconcile, defaults.component_digest)
     except RecursionError:

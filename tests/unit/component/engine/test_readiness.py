@@ -9,7 +9,7 @@ import pytest
 
 from hooks.component.engine.observe.kstatus import ReadinessResult
 from hooks.component.engine.observe.readiness import assess_readiness
-from hooks.component.engine.read.status_hints import HintFault, check_hints
+from hooks.component.engine.read.status_hints import HintFault, read_hints
 from hooks.component.model.names import STATUS_HINT
 from hooks.component.model.status import Readiness
 from tests.support.ready_objects import READY, ready_object
@@ -106,7 +106,7 @@ def test_all_conditions_of_the_hint_are_needed() -> None:
     "text", ["", OBSERVED_GENERATION, "hasObservedGeneration", "HasReadyCondition, Conditions=A;B", "conditions=A; B,"]
 )
 def test_valid_hints(text: str) -> None:
-    assert check_hints(text) is None  # it returns an error text for an invalid hint
+    assert not isinstance(read_hints(text), HintFault)
 
 
 @pytest.mark.parametrize(
@@ -130,7 +130,7 @@ def test_invalid_hints_are_a_fault_that_names_the_annotation(text: str) -> None:
         f'the annotation component-operator.cs.sap.com/status-hint contains "{text}": expected a '
         "comma-separated list of always-ready, has-observed-generation, has-ready-condition and conditions=A;B"
     )
-    assert check_hints(text) == fault.text
+    assert read_hints(text) == fault
 
 
 # Paths into the conditions of the ready objects. Pod: PodScheduled, Ready. Deployment: Available, Progressing.
