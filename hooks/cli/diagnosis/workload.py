@@ -196,7 +196,8 @@ async def _reference_causes(context: SearchContext, obj: Candidate, reason: str,
     elif reason == "Unschedulable":
         refs = pvcs(obj.raw) if "persistentvolumeclaim" in message.lower() else []
     else:
-        sources = config_sources(obj.raw) if reason in NOT_CREATED_REASONS else {}
+        pod = obj.raw | {"kind": "Pod"}  # the items of a list have no kind
+        sources = config_sources(pod) if reason in NOT_CREATED_REASONS else {}
         refs = [(source.kind, source.name) for source, is_optional in sources.items() if not is_optional]
     causes: list[Cause] = []
     for kind, name in dict.fromkeys(refs):
