@@ -11,11 +11,11 @@ from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import list_first, one_line
 from hooks.component.controllers.desired.origin import MAX_TEXT_LENGTH
 from hooks.component.controllers.desired.revision import Desired
-from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.ports import PassContext, Ports
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.controllers.stores.revision_secrets import next_secret_name
 from hooks.component.controllers.storing import ReleaseWriter
-from hooks.component.engine.decide.rollback.history import add_revision, digest_manifests, surplus_revisions
+from hooks.component.engine.decide.rollback.history import add_revision, surplus_revisions
 from hooks.component.engine.report.outcome import AT_ONCE, Outcome, StatusChanges, retry_soon
 from hooks.component.model.component import Component, keeps_history
 from hooks.component.model.faults import FaultError, refused
@@ -30,28 +30,20 @@ MAX_SHARING_BYTES = 64 * 2**10
 _MAX_CHANGES_LENGTH = 500
 
 
-async def record_revision(
-    component: Component, desired: Desired, outcome: Outcome, writer: ReleaseWriter, ports: Ports
-) -> Outcome:
+async def record_revision(context: PassContext, desired: Desired, outcome: Outcome, writer: ReleaseWriter) -> Outcome:
     """Adds the revision to the history as soon as its objects are ready, because pruning starts then.
 
     A revision whose manifests cannot be stored still gets an entry, so that no rollback skips it.
     """
-    if (
-        not keeps_history(component.raw)
-        or ports.client.is_preview
-        or not _is_due(desired, component.status.operation, outcome)
-    ):
+    component, ports = context.component, context.ports
+    is_due = _is_due(desired, component.status.operation, outcome)
+    if not (is_due and keeps_history(component.raw)) or ports.client.is_preview:
         return outcome
     digests = [dependent.digest for dependent in desired.objects.values() if not dependent.unmanaged]
     contents = {"objects": len(digests), "manifests": combined_digest(digests)}
     existing = find_revision(writer.history, desired.operation.revision)
     # A lookup can change the objects within one revision.
-    if (
-        existing
-        and existing.manifests == contents["manifests"]
-        and await _is_stored(component, existing, writer, ports)
-    ):
+    if existing and existing.manifests == contents["manifests"] and await _is_stored(context, existing):
         return outcome
     revision = await desired.prepare_stored()
     entry = existing or Revision(
@@ -59,12 +51,12 @@ async def record_revision(
         readyAt=ports.clock.now().replace(microsecond=0),
         sourceRevision=revision.source_revision,
         chart=revision.chart,
-        changes=await _compare_with_previous(component, desired, revision, writer.release, ports),
+        changes=await _compare_with_previous(context, desired, revision),
     )
-    content = digest_manifests(revision.objects, revision.crds, revision.namespace).objects
+    content = revision.digests().objects
     entry = entry.model_copy(update=contents | {"content": content, "secret": None, "digest": None, "message": None})
     try:
-        entry = await _store(component, entry, revision, writer, ports)
+        entry = await _store(context, entry, revision, writer.status.target)
     except (FaultError, RequestFailed) as error:
         entry = entry.model_copy(update={"message": one_line(str(error), MAX_TEXT_LENGTH)})
         outcome = outcome.with_sentences(after=f"This revision cannot be stored for a rollback: {entry.message}")
@@ -75,32 +67,33 @@ async def record_revision(
     return outcome.merge(StatusChanges(history=tuple(other for other in history if other not in ended)))
 
 
-async def _store(
-    component: Component, entry: Revision, revision: StoredRevision, writer: ReleaseWriter, ports: Ports
-) -> Revision:
-    """Returns the entry with the place of its revision. The default history reveals no more than the release does."""
+async def _store(context: PassContext, entry: Revision, revision: StoredRevision, digest: str | None) -> Revision:
+    """Returns the entry with the place of its revision. The default history reveals no more than the release does.
+
+    `digest` is that of the revision in the release Secret.
+    """
+    component, release, _, ports = context
     is_sealed, name = revision.has_foreign_secrets, release_secret_name(component.name)
     if not _has_copies(component):
-        packed = read_by_digest(writer.release.secret, writer.status.target)
+        packed = read_by_digest(release.secret, digest)
         if packed is None:
             raise FaultError(refused(f"its manifests are not in the Secret {name}"))
         is_sealed = packed.startswith(SEALED_PREFIX)
         if len(packed) <= MAX_SHARING_BYTES:
-            return entry.model_copy(
-                update={"secret": name, "digest": writer.status.target, "encrypted": is_sealed or None}
-            )
+            return entry.model_copy(update={"secret": name, "digest": digest, "encrypted": is_sealed or None})
     name = next_secret_name(component)
     digest = await ports.revisions.write(component, name, revision._replace(operation=None), is_sealed=is_sealed)
     return entry.model_copy(update={"secret": name, "digest": digest, "encrypted": is_sealed or None})
 
 
-async def _is_stored(component: Component, entry: Revision, writer: ReleaseWriter, ports: Ports) -> bool:
+async def _is_stored(context: PassContext, entry: Revision) -> bool:
     """A revision whose Secret is lost is stored again. The writer has checked those in the release Secret."""
+    component, release, _, ports = context
     if not _has_own_secret(component, entry):
         return entry.secret is not None and not _has_copies(component)
     try:
         with suppress(RequestFailed):
-            await ports.releases.check(component, writer.release, entry)
+            await ports.releases.check(component, release, entry)
     except FaultError:
         return False
     return True
@@ -121,10 +114,9 @@ def _is_due(desired: Desired, last: Operation | None, outcome: Outcome) -> bool:
     return not operation.rollback and (not was_done or (outcome.state is State.READY and not desired.is_held))
 
 
-async def _compare_with_previous(
-    component: Component, desired: Desired, revision: StoredRevision, release: Release, ports: Ports
-) -> str | None:
+async def _compare_with_previous(context: PassContext, desired: Desired, revision: StoredRevision) -> str | None:
     """Describes what has changed since the revision that was in use. Returns None if that revision cannot be read."""
+    component, release, _, ports = context
     history, previous = component.status.history, None
     with suppress(RequestFailed):
         previous = await ports.releases.find(component, release, *history[-1:])
@@ -179,9 +171,6 @@ async def delete_revisions(component: Component, release: Release, ports: Ports)
         await ports.revisions.clear_gate(component)
     target = component.status.release and component.status.release.target
     is_large = len(read_part(release.secret, target or "")) > MAX_SHARING_BYTES
-    if (
-        is_large
-        or _has_copies(component)
-        or any(_has_own_secret(component, entry) for entry in component.status.history)
-    ):
+    has_secrets = any(_has_own_secret(component, entry) for entry in component.status.history)
+    if is_large or has_secrets or _has_copies(component):
         await ports.revisions.clear_history(component)

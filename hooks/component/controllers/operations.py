@@ -5,7 +5,7 @@ An operation that does not apply returns None, and the pass continues with the n
 
 from collections.abc import Coroutine
 from functools import partial
-from typing import Any, NamedTuple
+from typing import Any
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import RequestFailed, RequestRefused
@@ -18,16 +18,14 @@ from hooks.component.controllers.desired.revision import Desired
 from hooks.component.controllers.desired.state import render_or_ask
 from hooks.component.controllers.gate.gatekeeper import Gatekeeper
 from hooks.component.controllers.handover.offers import check_handed_over
-from hooks.component.controllers.handover.takers import TakerReader
 from hooks.component.controllers.parents import has_waited_long, wait_for_parent, wake_parent_after_handover
-from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.release import ask_about_values, roll_out
+from hooks.component.controllers.ports import PassContext, Ports
+from hooks.component.controllers.release import ask_about_values, roll_out_with_takers
 from hooks.component.controllers.restore import restore_status
 from hooks.component.controllers.rollback.remediation import remediate
-from hooks.component.controllers.rollback.roll_back import FetchResult, RollbackRunner
-from hooks.component.controllers.running import StoredRollout
+from hooks.component.controllers.rollback.roll_back import FetchResult, run_rollback
+from hooks.component.controllers.running import repair_running
 from hooks.component.controllers.slots import WorkResult, run_in_cluster
-from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.handover.offers import find_pending_change, without_offers
 from hooks.component.engine.decide.rollback.history import pending_rollback
 from hooks.component.engine.report.outcome import (
@@ -64,135 +62,132 @@ async def hand_over(component: Component, target: TargetCluster, ports: Ports) -
     return handed_over
 
 
-class Operations(NamedTuple):
-    """The operations that need the stored release."""
+async def restore(context: PassContext) -> Outcome:
+    """Rebuilds the status from the release that an earlier Component of this name has stored."""
+    return await _run(context, restore_status(context))
 
-    component: Component
-    stored: Release
-    target: TargetCluster
-    ports: Ports
 
-    async def restore(self) -> Outcome:
-        """Rebuilds the status from the release that an earlier Component of this name has stored."""
-        return await self._run(restore_status(self.component, self.stored, self.target, self.ports))
-
-    async def roll_back(self, inputs: FetchResult, *, were_inputs_shown: bool) -> Outcome | None:
-        """Applies a revision of the history. Returns None if a newer change supersedes the rollback."""
-        component, status = self.component, self.component.status
-        if isinstance(inputs, Inputs):
-            if inputs.digest != status.processingDigest:
-                return RESTARTING
-        elif pending_rollback(component) and (digest := component_digest(component.raw, {})) != status.processingDigest:
-            attempt = Attempt(digest, status.sourceRef or SourceStatus(), self.ports.clock.now())
-            return RESTARTING.merge(StatusChanges(attempt=attempt))
-        runner = RollbackRunner(component, self.stored, self.target, self.ports)
-        return await self._run(runner.run(inputs, were_inputs_shown=were_inputs_shown))
-
-    async def wait(self, inputs: Inputs, dependencies: LiveDependencies) -> Outcome | Key | None:
-        """Waits until the status has noted changed inputs, and then for the dependencies and for the parent.
-
-        If one of them holds the same commit back at its gate, the result is its name. The running release continues.
-        """
-        component, ports = self.component, self.ports
-        if component.status.processingDigest not in (None, inputs.digest):
+async def roll_back(context: PassContext, inputs: FetchResult, *, were_inputs_shown: bool) -> Outcome | None:
+    """Applies a revision of the history. Returns None if a newer change supersedes the rollback."""
+    component, status = context.component, context.component.status
+    if isinstance(inputs, Inputs):
+        if inputs.digest != status.processingDigest:
             return RESTARTING
-        source = inputs.source.status
-        # A sticky Component finishes its version, also if a dependency already has the next one.
-        synced_with = None if source == component.sticky_source(ports.clock.now()) else source.artifact
-        waiting = check_dependencies(component, dependencies, synced_with)
-        if waiting is None:
-            awaited = await wait_for_parent(component, ports)
-            if not isinstance(awaited, Outcome):
-                holders = (
-                    name for name, raw in dependencies.items() if is_held_by_dependency(component.raw, raw, synced_with)
-                )
-                return awaited or next(holders, None)
-            waiting = awaited
-            if not has_waited_long(component, ports):
-                return waiting
-        known = (component.status.operation, component.status.pendingChange)
-        if any(record and record.processingDigest == inputs.digest for record in known):
+    elif pending_rollback(component) and (digest := component_digest(component.raw, {})) != status.processingDigest:
+        attempt = Attempt(digest, status.sourceRef or SourceStatus(), context.ports.clock.now())
+        return RESTARTING.merge(StatusChanges(attempt=attempt))
+    return await _run(context, run_rollback(context, inputs, were_inputs_shown=were_inputs_shown))
+
+
+async def wait(context: PassContext, inputs: Inputs, dependencies: LiveDependencies) -> Outcome | Key | None:
+    """Waits until the status has noted changed inputs, and then for the dependencies and for the parent.
+
+    If one of them holds the same commit back at its gate, the result is its name. The running release continues.
+    """
+    component, ports = context.component, context.ports
+    if component.status.processingDigest not in (None, inputs.digest):
+        return RESTARTING
+    source = inputs.source.status
+    # A sticky Component finishes its version, also if a dependency already has the next one.
+    synced_with = None if source == component.sticky_source(ports.clock.now()) else source.artifact
+    waiting = check_dependencies(component, dependencies, synced_with)
+    if waiting is None:
+        awaited = await wait_for_parent(component, ports)
+        if not isinstance(awaited, Outcome):
+            holders = (
+                name for name, raw in dependencies.items() if is_held_by_dependency(component.raw, raw, synced_with)
+            )
+            return awaited or next(holders, None)
+        waiting = awaited
+        if not has_waited_long(component, ports):
             return waiting
+    known = (component.status.operation, component.status.pendingChange)
+    if any(record and record.processingDigest == inputs.digest for record in known):
+        return waiting
+    try:
+        announced = await _run(context, _announce_change(context, waiting, inputs))
+    except RequestFailed:
+        return waiting
+    return announced if announced.changes.pending_change else waiting
+
+
+async def install_or_upgrade(context: PassContext, inputs: Inputs, holder: Key | None) -> Outcome:
+    """Installs or upgrades: renders the manifests, rolls them out, and remediates a failure.
+
+    `holder` is the Component whose waiting release must begin first.
+    Lookups are polled also if the manifests are refused, because the cause may be an object that is still missing.
+    """
+    polls_lookups = False
+
+    async def render(cache_key: str, job: RenderJob, ask: ResolveQuery) -> RenderResult:
+        nonlocal polls_lookups
+        result = await context.ports.steps.render(cache_key, job, ask)
+        polls_lookups |= needs_polling(result, context.component)
+        return result
+
+    noting_ports = context.ports._replace(steps=context.ports.steps._replace(render=render))
+    outcome = await _run(context, _render_and_apply(context._replace(ports=noting_ports), inputs, holder))
+    return outcome.merge(NextPass(follows_config=polls_lookups))
+
+
+async def repair(context: PassContext, blocked: Outcome) -> Outcome:
+    """Repairs the running revision. If that fails, the `blocked` outcome remains."""
+    try:
+        repaired = await _run(context, repair_running(context, blocked))
+    except RequestFailed:
+        return blocked
+    return repaired if repaired.progress.cannot_start or repaired.progress.is_repair else blocked
+
+
+async def _run(context: PassContext, work: Coroutine[Any, Any, WorkResult]) -> WorkResult | Outcome:
+    return await run_in_cluster(work, context.component, context.target, context.ports)
+
+
+async def _render_and_apply(context: PassContext, inputs: Inputs, holder: Key | None) -> Outcome:
+    component = context.component
+    rendered: Desired | Question | Fault
+    if component.fault:
+        rendered = refused(component.fault)
+    else:
         try:
-            announced = await self._run(self._announce_change(waiting, inputs))
-        except RequestFailed:
-            return waiting
-        return announced if announced.changes.pending_change else waiting
+            rendered = await render_or_ask(context, inputs)
+        except FaultError as error:
+            rendered = error.fault
+        except RequestRefused as error:
+            return not_permitted(error.failure, component.namespace)
+    apply = partial(_apply_render, context, rendered, inputs)
+    if not (component.has_gate or component.status.gate or holder):
+        return await apply()
+    return await Gatekeeper(context, inputs, holder).run(rendered, apply)
 
-    async def release(self, inputs: Inputs, holder: Key | None) -> Outcome:
-        """Installs or upgrades: renders the manifests, rolls them out, and remediates a failure.
 
-        `holder` is the Component whose waiting release must begin first.
-        Lookups are polled also if the manifests are refused, because the cause may be an object that is still missing.
-        """
-        polls_lookups = False
+async def _apply_render(context: PassContext, desired: Desired | Question | Fault, inputs: Inputs) -> Outcome:
+    component = context.component
+    # Marks the rollback annotation as handled. With a pending request, this pass would have rolled back instead.
+    handled = StatusChanges(handled_rollback=component.annotations.get(ROLLBACK, ""))
+    if isinstance(desired, Fault):
+        return not_started(desired).merge(handled)
+    if isinstance(desired, Question):
+        result = await ask_about_values(context, desired)
+    else:
+        result = await roll_out_with_takers(context, desired, inputs.source)
+        if desired.operation.parentRollback and component.parent_is_rolled_back:
+            result = result.without_advice(*MANIFEST_EDITS)
+        result = await remediate(context, result)
+    change = find_pending_change(desired.objects, result.inventory_of(component), inputs.digest)
+    return result.merge(StatusChanges(pending_change=change), handled)
 
-        async def render(cache_key: str, job: RenderJob, ask: ResolveQuery) -> RenderResult:
-            nonlocal polls_lookups
-            result = await self.ports.steps.render(cache_key, job, ask)
-            polls_lookups |= needs_polling(result, self.component)
-            return result
 
-        noting_ports = self.ports._replace(steps=self.ports.steps._replace(render=render))
-        outcome = await self._run(self._render_and_apply(inputs, holder, noting_ports))
-        return outcome.merge(NextPass(follows_config=polls_lookups))
+async def _announce_change(context: PassContext, waiting: Outcome, inputs: Inputs) -> Outcome:
+    """Says what the manifests add and drop, because a hand-over must not wait for a dependency or for the parent.
 
-    async def repair(self, blocked: Outcome) -> Outcome:
-        """Repairs the running revision. If that fails, the `blocked` outcome remains."""
-        try:
-            repaired = await self._run(StoredRollout(*self).repair(blocked))
-        except RequestFailed:
-            return blocked
-        return repaired if repaired.progress.cannot_start or repaired.progress.is_repair else blocked
-
-    async def _run(self, work: Coroutine[Any, Any, WorkResult]) -> WorkResult | Outcome:
-        return await run_in_cluster(work, self.component, self.target, self.ports)
-
-    async def _render_and_apply(self, inputs: Inputs, holder: Key | None, ports: Ports) -> Outcome:
-        component = self.component
-        rendered: Desired | Question | Fault
-        if component.fault:
-            rendered = refused(component.fault)
-        else:
-            try:
-                rendered = await render_or_ask(component, inputs, self.stored, self.target, ports)
-            except FaultError as error:
-                rendered = error.fault
-            except RequestRefused as error:
-                return not_permitted(error.failure, component.namespace)
-        apply = partial(self._apply_render, rendered, inputs, ports)
-        if not (component.has_gate or component.status.gate or holder):
-            return await apply()
-        return await Gatekeeper(component, inputs, holder, self.stored, self.target, ports).run(rendered, apply)
-
-    async def _apply_render(self, desired: Desired | Question | Fault, inputs: Inputs, ports: Ports) -> Outcome:
-        component = self.component
-        # Marks the rollback annotation as handled. With a pending request, this pass would have rolled back instead.
-        handled = StatusChanges(handled_rollback=component.annotations.get(ROLLBACK, ""))
-        if isinstance(desired, Fault):
-            return not_started(desired).merge(handled)
-        if isinstance(desired, Question):
-            result = await ask_about_values(component, desired, self.target, ports)
-        else:
-            takers = TakerReader(component, inputs.source, ports)
-            result = await roll_out(component, desired, self.stored, self.target, ports, takers.read)
-            await takers.wake_claimants()
-            if desired.operation.parentRollback and component.parent_is_rolled_back:
-                result = result.without_advice(*MANIFEST_EDITS)
-            result = await remediate(component, result, self.stored, ports)
-        change = find_pending_change(desired.objects, result.inventory_of(component), inputs.digest)
-        return result.merge(StatusChanges(pending_change=change), handled)
-
-    async def _announce_change(self, waiting: Outcome, inputs: Inputs) -> Outcome:
-        """Says what the manifests add and drop, because a hand-over must not wait for a dependency or for the parent.
-
-        The dependency may be its giver, and the parent may hold the giver's new spec back until the taker is ready.
-        It is tried once for each version, because the templates may need what the dependency creates.
-        """
-        component = self.component
-        try:
-            desired = await render_or_ask(component, inputs, self.stored, self.target, self.ports)
-        except (FaultError, RequestFailed):
-            return waiting.merge(StatusChanges(pending_change=PendingChange(processingDigest=inputs.digest)))
-        change = find_pending_change(desired.objects, component.status.inventory, inputs.digest)
-        return waiting.merge(StatusChanges(pending_change=without_offers(change) if component.has_gate else change))
+    The dependency may be its giver, and the parent may hold the giver's new spec back until the taker is ready.
+    It is tried once for each version, because the templates may need what the dependency creates.
+    """
+    component = context.component
+    try:
+        desired = await render_or_ask(context, inputs)
+    except (FaultError, RequestFailed):
+        return waiting.merge(StatusChanges(pending_change=PendingChange(processingDigest=inputs.digest)))
+    change = find_pending_change(desired.objects, component.status.inventory, inputs.digest)
+    return waiting.merge(StatusChanges(pending_change=without_offers(change) if component.has_gate else change))

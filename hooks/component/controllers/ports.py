@@ -12,7 +12,7 @@ from hooks.component.controllers.dependencies import DependencyChecker, LiveDepe
 from hooks.component.controllers.health_checks import HealthChecker
 from hooks.component.controllers.search import ComponentSearch
 from hooks.component.controllers.stores.cascade import CascadeDetector
-from hooks.component.controllers.stores.releases import ReleaseStore
+from hooks.component.controllers.stores.releases import Release, ReleaseStore
 from hooks.component.controllers.stores.revision_secrets import RevisionSecrets
 from hooks.component.controllers.wake_labels import LabelWriter
 from hooks.component.engine.observe.readiness import ReadinessCheck
@@ -78,3 +78,12 @@ class Ports(NamedTuple):
     def clock(self) -> OwnCluster:
         """The API server's time, so that replicas agree."""
         return self.kube
+
+
+class PassContext(NamedTuple):
+    """What a pass has read before it chooses an operation, and its ports."""
+
+    component: Component
+    release: Release
+    target: TargetCluster
+    ports: Ports

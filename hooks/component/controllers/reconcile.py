@@ -26,9 +26,9 @@ from hooks.component.controllers.deletion.finalize import delete_component
 from hooks.component.controllers.dependencies import LiveDependencies, Subscribe, check_dependencies
 from hooks.component.controllers.desired.inputs import Inputs, fetch_inputs
 from hooks.component.controllers.history import trim_history
-from hooks.component.controllers.operations import Operations, hand_over
+from hooks.component.controllers.operations import hand_over, install_or_upgrade, repair, restore, roll_back, wait
 from hooks.component.controllers.parents import explain_dropped
-from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.ports import PassContext, Ports
 from hooks.component.controllers.recovery import recover_status
 from hooks.component.controllers.restore import needs_restore, with_former_cluster
 from hooks.component.controllers.rollback.roll_back import has_shown_inputs, wants_rollback
@@ -97,47 +97,47 @@ async def _run_operations(component: Component, ports: Ports, subscribe: Subscri
         return handed_over
 
     component = with_former_cluster(component, stored, target)
-    operations = Operations(component, stored, target, ports)
+    context = PassContext(component, stored, target, ports)
     if needs_restore(component, stored):
-        return explain_dropped(component, await operations.restore())
+        return explain_dropped(component, await restore(context))
 
-    outcome = await _roll_back_or_release(operations, dependencies)
+    outcome = await _roll_back_or_release(context, dependencies)
     if outcome.progress.cannot_start:
-        outcome = await operations.repair(outcome)
+        outcome = await repair(context, outcome)
     return explain_dropped(component, outcome)
 
 
-async def _roll_back_or_release(operations: Operations, dependencies: LiveDependencies) -> Outcome:
+async def _roll_back_or_release(context: PassContext, dependencies: LiveDependencies) -> Outcome:
     """Fetches the source, and runs the operations that depend on what it contains."""
-    component = operations.component
+    component, _, target, ports = context
     try:
         # While the source fails, these are the files of the last version, as long as they are available.
-        inputs = await fetch_inputs(component, operations.target, operations.ports)
+        inputs = await fetch_inputs(component, target, ports)
     except (FaultError, RequestFailed) as error:
-        return await _without_inputs(operations, error)
+        return await _without_inputs(context, error)
 
-    attempt = Attempt(inputs.digest, inputs.source.status, operations.ports.clock.now())
-    if await _begins_at_once(component, inputs, operations.ports):
-        operations = operations._replace(component=with_attempt(component, attempt))
+    attempt = Attempt(inputs.digest, inputs.source.status, ports.clock.now())
+    if await _begins_at_once(component, inputs, ports):
+        context = context._replace(component=with_attempt(component, attempt))
     outcome: Outcome | Key | None = None
     if wants_rollback(component):
-        outcome = await operations.roll_back(inputs, were_inputs_shown=has_shown_inputs(component, inputs))
+        outcome = await roll_back(context, inputs, were_inputs_shown=has_shown_inputs(component, inputs))
     if outcome is None:
-        outcome = await operations.wait(inputs, dependencies)
+        outcome = await wait(context, inputs, dependencies)
     if not isinstance(outcome, Outcome):
-        outcome = await operations.release(inputs, holder=outcome)
+        outcome = await install_or_upgrade(context, inputs, holder=outcome)
     return _with_stale_source(outcome, component, inputs).merge(StatusChanges(attempt=attempt))
 
 
-async def _without_inputs(operations: Operations, error: FaultError | RequestFailed) -> Outcome:
+async def _without_inputs(context: PassContext, error: FaultError | RequestFailed) -> Outcome:
     """A rollback continues while the source is unavailable."""
-    if wants_rollback(operations.component) and (outcome := await operations.roll_back(error, were_inputs_shown=False)):
+    if wants_rollback(context.component) and (outcome := await roll_back(context, error, were_inputs_shown=False)):
         return outcome
     if isinstance(error, FaultError):
         return not_started(error.fault)
     if not error.failure.permanent:
         raise error
-    return not_permitted(error.failure, operations.component.namespace)
+    return not_permitted(error.failure, context.component.namespace)
 
 
 async def _begins_at_once(component: Component, inputs: Inputs, ports: Ports) -> bool:
@@ -162,9 +162,8 @@ def _with_settings(component: Component, ports: Ports) -> Component:
 
 def _with_stale_source(outcome: Outcome, component: Component, inputs: Inputs) -> Outcome:
     """Adds why the revision of the source that the pass has seen may be outdated."""
-    assert component.spec is not None, "the pass has checked the spec"
     stale = inputs.source.stale
     if stale is None or stale.fetch is Fetch.ROUTINE:
         return outcome
-    cause = Message(stale.text, objects=source_objects(component.namespace, component.spec.sourceRef))
+    cause = Message(stale.text, objects=source_objects(component.namespace, component.checked_spec.sourceRef))
     return with_stale_source(outcome, cause, stale.revision, stale.outdated, stale.fetch is Fetch.FAILED)

@@ -15,17 +15,16 @@ from functools import partial
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import RequestFailed, RequestRefused
-from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.chart_tests import handle_test_request
 from hooks.component.controllers.config_users import wake_config_users
 from hooks.component.controllers.desired.passwords import Question
 from hooks.component.controllers.desired.revision import Desired, knows_delete_hooks
 from hooks.component.controllers.handover.offers import OfferReader
+from hooks.component.controllers.handover.takers import TakerReader
 from hooks.component.controllers.history import record_revision
-from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.ports import PassContext, Ports
 from hooks.component.controllers.release_stages import BEFORE_HOOKS, StageRunner
 from hooks.component.controllers.stalled import create_missing, is_stalled
-from hooks.component.controllers.stores.releases import Release
 from hooks.component.controllers.storing import ReleaseWriter
 from hooks.component.controllers.takeover.check import check_takeover
 from hooks.component.controllers.takeover.replaced import ReplacedReader
@@ -54,19 +53,14 @@ from hooks.component.model.helm import DELETE_EVENTS
 from hooks.component.model.owners import is_foreign
 from hooks.component.model.status import HookResult, Operation, OperationStage, State
 from hooks.component.render.text_warnings import describe_warnings
+from hooks.component.sources.source import FetchedSource
 from hooks.component.stored.release import BegunOperation
 
 
-async def roll_out(
-    component: Component,
-    desired: Desired,
-    release: Release,
-    target: TargetCluster,
-    ports: Ports,
-    read_takers: ReadTakers | None = None,
-) -> Outcome:
+async def roll_out(context: PassContext, desired: Desired, read_takers: ReadTakers | None = None) -> Outcome:
     """Runs the steps of a release, and wakes the Components that its writes concern."""
-    component = component._replace(is_chart=desired.rendered.crds is not None)
+    target, ports = context.target, context.ports
+    component = context.component._replace(is_chart=desired.rendered.crds is not None)
     ports.note_manifests(desired.prepare_stored)
     offers = OfferReader(component, ports)
     created: set[Key] = set()
@@ -84,7 +78,7 @@ async def roll_out(
         note_created=created.update,
     )
     try:
-        outcome = await _Steps(component, desired, release, rollout, target, ports).run()
+        outcome = await _Steps(context._replace(component=component), desired, rollout).run()
     except RequestFailed:
         await offers.wake_givers()  # objects may have been taken over before the failure
         raise
@@ -101,34 +95,36 @@ async def roll_out(
     return with_repairs(outcome, component) if is_stalled(outcome) and not desired.is_held else outcome
 
 
+async def roll_out_with_takers(context: PassContext, desired: Desired, source: FetchedSource) -> Outcome:
+    """Works like `roll_out`, and leaves the dropped objects to the Components that take them from `source`."""
+    takers = TakerReader(context.component, source, context.ports)
+    outcome = await roll_out(context, desired, takers.read)
+    await takers.wake_claimants()
+    return outcome
+
+
 class _Steps:
     """The steps of one rollout. Each may replace the Component's records and the desired state for the next one."""
 
-    def __init__(
-        self,
-        component: Component,
-        desired: Desired,
-        release: Release,
-        rollout: Rollout,
-        target: TargetCluster,
-        ports: Ports,
-    ) -> None:
-        self._component = component
+    def __init__(self, context: PassContext, desired: Desired, rollout: Rollout) -> None:
+        self._context = context
         self._desired = desired
-        self._release = release
         self._rollout = rollout
-        self._target = target
-        self._ports = ports
         self._are_new_absent = True
         """No new object exists, or has a record that says otherwise."""
+
+    @property
+    def _component(self) -> Component:
+        return self._context.component
 
     async def run(self) -> Outcome:
         try:
             plan = await self._admit()
             if isinstance(plan, Outcome):
                 return plan.merge(Progress(cannot_start=plan.state is State.ERROR))
-            writer = ReleaseWriter(self._component, self._desired, self._release, self._ports)
-            operation = await self._store(plan, writer)
+            writer = ReleaseWriter(self._context, self._desired)
+            operation = _with_delete_hooks(self._component, self._desired)
+            operation = await writer.store(operation, self._describe_beginning(operation, plan))
         except FaultError as error:
             return not_started(error.fault)
         except RequestRefused as error:
@@ -142,14 +138,13 @@ class _Steps:
     async def _admit(self) -> Plan | Outcome | None:
         """Returns the plan that records the new objects, or None if there are none."""
         component, desired = self._component, self._desired
-        await _build_readiness(component, self._ports, {})  # validates the health checks before a hook runs
+        await _build_readiness(component, self._context.ports, {})  # validates the health checks before a hook runs
         if new := _find_new_objects(component, desired):
             existing = await self._rollout.find_existing(component, new)
-            self._are_new_absent = not existing.live and new.keys().isdisjoint(
-                item.key for item in component.status.inventory
-            )
+            is_recorded = any(item.key in new for item in component.status.inventory)
+            self._are_new_absent = not (existing.live or is_recorded)
             self._desired = desired = _without_foreign(desired, existing)
-            replaced = ReplacedReader(component, self._target, self._ports)
+            replaced = ReplacedReader(self._context)
             is_first = not component.status.inventory
             losses = await replaced.find_losses(desired.objects, existing.live, component.is_chart) if is_first else []
             admitted = await check_takeover(
@@ -162,7 +157,7 @@ class _Steps:
         if _is_reversal(component.status.operation) and not _is_reversal(desired.operation):
             # The rollback may have kept live values, so even objects with unchanged manifests are applied again.
             component = component.with_inventory(mark_for_reapply(component.status.inventory))
-        self._component = component
+        self._context = self._context._replace(component=component)
         if not _find_new_objects(component, desired):
             return None
         plan = await self._plan_records()
@@ -175,19 +170,16 @@ class _Steps:
         component = self._component.with_operation(self._desired.operation)
         return await self._rollout.apply_waves(component, self._desired.objects, BEFORE_HOOKS, dry=True)
 
-    async def _store(self, plan: Plan | None, writer: ReleaseWriter) -> Operation:
-        """Returns the operation with which the stages run."""
-        component, desired, operation = self._component, self._desired, self._desired.operation
-        assert component.spec is not None, "the pass has checked the spec"
-        if component.spec.skipHooks or not knows_delete_hooks(operation):
-            namespaces = {hook.key.namespace for event in DELETE_EVENTS for hook in desired.hooks.get(event, ())}
-            operation = operation.model_copy(update={"deleteHooksIn": tuple(sorted(namespaces))})
-        has_simple_records = plan is None or (plan.must_store and self._are_new_absent)
-        is_plain = not (desired.is_held or _is_reversal(operation) or _is_reversal(component.status.operation))
-        if not (self._begins and is_plain and has_simple_records and component.status.sourceRef):
-            return await writer.store(operation)
-        begun = BegunOperation(operation=operation, source=component.status.sourceRef, location=self._target.location)
-        return await writer.store(operation, begun)
+    def _describe_beginning(self, operation: Operation, plan: Plan | None) -> BegunOperation | None:
+        """Returns None unless the pass begins an operation whose reply `recovery` could rebuild."""
+        status = self._component.status
+        if not self._begins or self._desired.is_held or status.sourceRef is None:
+            return None
+        if _is_reversal(operation) or _is_reversal(status.operation):
+            return None
+        if plan and not (plan.must_store and self._are_new_absent):
+            return None
+        return BegunOperation(operation=operation, source=status.sourceRef, location=self._context.target.location)
 
     @property
     def _begins(self) -> bool:
@@ -208,15 +200,13 @@ class _Steps:
             return await self._finish(operation, outcome, writer)
         if is_stalled(outcome):
             with suppress(FaultError, RequestFailed):  # the records of this pass must still be stored
-                return await create_missing(
-                    component, desired, outcome, self._release, rollout, self._target, self._ports
-                )
+                return await create_missing(self._context._replace(component=component), desired, outcome, rollout)
         return outcome
 
     async def _finish(self, operation: Operation, outcome: Outcome, writer: ReleaseWriter) -> Outcome:
         """Also drops the records of hooks that no pass needs. A converted revision may lack its hooks."""
         component, desired = self._component, self._desired
-        outcome = await record_revision(component, desired, outcome, writer, self._ports)
+        outcome = await record_revision(self._context._replace(release=writer.release), desired, outcome, writer)
         await writer.store_finished(operation, outcome.changes.history or writer.history)
         records = outcome.hooks_of(component)
         known = (item for item in records if desired.is_held or (item.kind, item.name) in desired.hook_names)
@@ -226,8 +216,9 @@ class _Steps:
         return await handle_test_request(component, desired, outcome, self._rollout)
 
 
-async def ask_about_values(component: Component, question: Question, target: TargetCluster, ports: Ports) -> Outcome:
+async def ask_about_values(context: PassContext, question: Question) -> Outcome:
     """Takes over what other Components offer, and then asks. An offer would end long before anybody answers."""
+    component, _, target, ports = context
     if operation := component.status.operation:
         offers = OfferReader(component, ports)
         rollout = Rollout(target.client, ports.kube, operation.version, read_offers=offers.read)
@@ -245,6 +236,14 @@ async def _build_readiness(component: Component, ports: Ports, live: Mapping[Key
 def _find_new_objects(component: Component, desired: Desired) -> dict[Key, Dependent]:
     recorded = {item.key for item in component.status.inventory if item.is_needed}
     return {key: obj for key, obj in desired.objects.items() if key not in recorded and not obj.unmanaged}
+
+
+def _with_delete_hooks(component: Component, desired: Desired) -> Operation:
+    """Returns the operation with the Namespaces in which a deletion runs Helm hooks."""
+    if knows_delete_hooks(desired.operation) and not component.checked_spec.skipHooks:
+        return desired.operation
+    namespaces = {hook.key.namespace for event in DELETE_EVENTS for hook in desired.hooks.get(event, ())}
+    return desired.operation.model_copy(update={"deleteHooksIn": tuple(sorted(namespaces))})
 
 
 def _is_reversal(operation: Operation | None) -> bool:

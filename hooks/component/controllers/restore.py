@@ -12,25 +12,27 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, is_deleting
 from hooks.common.times import format_time
 from hooks.component.clusters.target import TargetCluster
-from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.restored_history import restore_history
+from hooks.component.controllers.ports import PassContext, Ports
+from hooks.component.controllers.stores.conversion import read_history_names, read_index
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.release.operation import last_operation
+from hooks.component.engine.decide.rollback.history import kept_revisions
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.kinds import read_owner_and_kinds
 from hooks.component.engine.observe.live import read_live_objects
 from hooks.component.engine.report.outcome import RESTARTING, Outcome, StatusChanges
 from hooks.component.model.annotations import applied_digest
-from hooks.component.model.component import Component
+from hooks.component.model.component import Component, history_size
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.faults import fail_if_stale
 from hooks.component.model.names import LOCAL, ROLLBACK
 from hooks.component.model.owners import OwnerId, is_owned_by, owner_id
 from hooks.component.model.policies import DeletePolicy
-from hooks.component.model.resources import WORKLOAD_KINDS
+from hooks.component.model.resources import COMPONENT, WORKLOAD_KINDS
 from hooks.component.model.revisions import find_revision
-from hooks.component.model.status import Item, OperationStage, Phase
-from hooks.component.stored.release import ReleaseRecord, read_items
+from hooks.component.model.status import Item, OperationStage, OperationType, Phase, Revision
+from hooks.component.stored.release import ReleaseRecord, read_items, release_secret_name
+from hooks.component.stored.revision import find_revision_key
 
 
 def with_former_cluster(component: Component, release: Release, target: TargetCluster) -> Component:
@@ -48,11 +50,12 @@ def needs_restore(component: Component, release: Release) -> bool:
     return release.record is not None and release.record.uid != component.uid and not has_past
 
 
-async def restore_status(component: Component, release: Release, target: TargetCluster, ports: Ports) -> Outcome:
+async def restore_status(context: PassContext) -> Outcome:
     """Takes over the restored objects. The operation continues only if the application exists.
 
     A rollback to a restored revision continues in any case, because an installation would apply what was rejected.
     """
+    component, release, target, ports = context
     record, items = release.record, read_items(release.secret)
     assert record is not None, "`needs_restore` has checked that"
     owner, resources = await read_owner_and_kinds(component, target.client, ports.kube)
@@ -70,7 +73,7 @@ async def restore_status(component: Component, release: Release, target: TargetC
         await _take_objects(live, owner, resources, target)
         inventory += [_restored_item(item, live[item.key], ports) for item in items if item.key in live]
     is_signed = await ports.releases.is_signed(component, release)
-    history = await restore_history(component, release, ports, is_signed=is_signed)
+    history = await _restore_history(context, record, is_signed=is_signed)
     rollback = record.operation.rollback
     continues = is_installed or bool(rollback and find_revision(history, rollback.to))
     # A new installation must not reuse the numbers of the history.
@@ -120,3 +123,43 @@ def _restored_item(item: Item, live: Raw, ports: Ports) -> Item:
     """If the source no longer has the object, its data is pruned only after a confirmation."""
     changes = {"digest": str(applied_digest(live) or item.digest), "lastAppliedAt": ports.clock.now(), "vanished": True}
     return item.model_copy(update=changes | {"phase": Phase.CREATING})
+
+
+async def _restore_history(context: PassContext, record: ReleaseRecord, *, is_signed: bool) -> tuple[Revision, ...]:
+    """Returns the revisions that are intact, deletes the other Secrets, and reports a loss as an Event.
+
+    An entry that never had a Secret is kept, so that no rollback skips it.
+    """
+    component, release, _, ports = context
+    names = [*(entry.secret or "" for entry in record.revisions), *read_history_names(release.secret).values()]
+    if not names and not (component.spec and component.spec.rollback):
+        return ()
+    secrets = await ports.revisions.find_secrets(component, record.uid, filter(None, names))
+    recorded = list(record.revisions)
+    if not is_signed:
+        recorded = await read_index(component, secrets.values(), release.secret, ports.releases.key)
+    expected = kept_revisions(recorded, history_size(component.raw) or 1)
+    holders = secrets | {release_secret_name(component.name): release.secret}
+    history = tuple(
+        entry
+        for entry in expected
+        if entry.secret is None or find_revision_key(holders.get(entry.secret), entry.digest)
+    )
+    unused = secrets.keys() - {entry.secret for entry in history}
+    await run_concurrently(ports.revisions.remove(component, name) for name in sorted(unused))
+    if loss := _describe_loss(expected, history, record):
+        ports.kube.record_event(component.raw, COMPONENT.kind, True, "HistoryLost", loss)
+    return history
+
+
+def _describe_loss(expected: list[Revision], history: tuple[Revision, ...], record: ReleaseRecord) -> str:
+    if lost := [str(entry.revision) for entry in expected if entry not in history]:
+        return f"These revisions were not restored, because their Secrets are missing or changed: {', '.join(lost)}"
+    last = record.operation
+    was_ready = last.type is not OperationType.INSTALL or last.stage is OperationStage.DONE
+    if history or not was_ready:
+        return ""
+    return (
+        "The history was not restored, so no rollback to an earlier revision is possible. The backup lacks the Secrets "
+        "component-history-* or the operator's key, or those Secrets cannot be verified"
+    )

@@ -1,17 +1,14 @@
 """Rolls out the running revision from its Secret, while the source has a release that waits or cannot start."""
 
 from functools import partial
-from typing import NamedTuple
 
-from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.damaged_text import was_applied
 from hooks.component.controllers.desired.revision import Desired, validate_revision
-from hooks.component.controllers.handover.takers import TakerReader
-from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.release import roll_out
+from hooks.component.controllers.ports import PassContext
+from hooks.component.controllers.release import roll_out, roll_out_with_takers
 from hooks.component.controllers.rollback.remediation import remediate
-from hooks.component.controllers.rollback.roll_back import RollbackRunner
-from hooks.component.controllers.stores.releases import Release, point_at
+from hooks.component.controllers.rollback.roll_back import apply_rollback
+from hooks.component.controllers.stores.releases import point_at
 from hooks.component.engine.decide.handover.progress import is_dropped
 from hooks.component.engine.decide.release.operation import last_operation
 from hooks.component.engine.decide.rollback.history import with_recovery_noted
@@ -29,88 +26,80 @@ from hooks.component.stored.release import release_secret_name
 from hooks.component.stored.revision import StoredRevision
 
 
-class StoredRollout(NamedTuple):
-    """Rolls out stored revisions in one pass."""
+async def read_running(context: PassContext) -> StoredRevision | None:
+    """Returns the revision of the last operation, or None if it is not stored. A gate has a copy of it."""
+    component, release, _, ports = context
+    find = partial(ports.releases.find, component, release)
+    operation, stored = last_operation(component.status), component.status.release or StoredRelease()
+    if operation is None:
+        return None
+    if operation.rollback:
+        return await find(find_revision(component.status.history, operation.rollback.to))
+    target = point_at(component, stored.target)
+    passed = component.status.gate and component.status.gate.passed
+    copy = passed if passed and passed.revision == operation.revision else None
+    if stored.revision == operation.revision:
+        return await find(target, copy)
+    # A converted status does not say to which operation its manifests belong, and they have no Helm hooks.
+    is_converted = stored.revision is None and not stored.problem and operation.stage is OperationStage.DONE
+    return await find(copy, target if is_converted else None)
 
-    component: Component
-    release: Release
-    target: TargetCluster
-    ports: Ports
 
-    async def read_running(self) -> StoredRevision | None:
-        """Returns the revision of the last operation, or None if it is not stored. A gate has a copy of it."""
-        component, find = self.component, partial(self.ports.releases.find, self.component, self.release)
-        operation, stored = last_operation(component.status), component.status.release or StoredRelease()
-        if operation is None:
-            return None
-        if operation.rollback:
-            return await find(find_revision(component.status.history, operation.rollback.to))
-        target = point_at(component, stored.target)
-        passed = component.status.gate and component.status.gate.passed
-        copy = passed if passed and passed.revision == operation.revision else None
-        if stored.revision == operation.revision:
-            return await find(target, copy)
-        # A converted status does not say to which operation its manifests belong, and they have no Helm hooks.
-        is_converted = stored.revision is None and not stored.problem and operation.stage is OperationStage.DONE
-        return await find(copy, target if is_converted else None)
+async def roll_out_stored(
+    context: PassContext, operation: Operation, revision: StoredRevision, source: FetchedSource
+) -> Outcome:
+    """Finishes, repairs and prunes. Other Components that may take the dropped objects have read `source`."""
+    outcome = await roll_out_with_takers(context, await _validate(context, operation, revision), source)
+    return await remediate(context, outcome)
 
-    async def roll_out(self, operation: Operation, revision: StoredRevision, source: FetchedSource) -> Outcome:
-        """Finishes, repairs and prunes. Other Components that may take the dropped objects have read `source`."""
-        component, release, target, ports = self
-        takers = TakerReader(component, source, ports)
-        outcome = await roll_out(
-            component, await self._validate(operation, revision), release, target, ports, takers.read
-        )
-        await takers.wake_claimants()
-        return await remediate(component, outcome, release, ports)
 
-    async def continue_rollback(self, operation: Operation) -> Outcome:
-        """The rollback has been undone or superseded, and lasts only until the next release begins."""
-        outcome = await RollbackRunner(*self).apply(with_recovery_noted(operation, self.component), None)
-        handled = StatusChanges(handled_rollback=self.component.annotations.get(ROLLBACK, ""))
-        return outcome.without_advice(remedies.UNDO_ROLLBACK, remedies.RETRY_UPGRADE).merge(handled)
+async def continue_rollback(context: PassContext, operation: Operation) -> Outcome:
+    """The rollback has been undone or superseded, and lasts only until the next release begins."""
+    outcome = await apply_rollback(context, with_recovery_noted(operation, context.component), None)
+    handled = StatusChanges(handled_rollback=context.component.annotations.get(ROLLBACK, ""))
+    return outcome.without_advice(remedies.UNDO_ROLLBACK, remedies.RETRY_UPGRADE).merge(handled)
 
-    async def repair(self, blocked: Outcome) -> Outcome:
-        """Rolls out the running revision without pruning. `blocked` says why the wanted release cannot start.
 
-        It leaves alone the objects that only one of the two has, because other Components may be handing them over.
-        No finished Job runs again, because somebody may have deleted it to make room for its successor.
-        """
-        component, release, target, ports = self
-        operation, inventory = last_operation(component.status), component.status.inventory
-        if operation is None or is_dropped(component.raw) or ports.client.is_preview:
-            return blocked
-        if operation.rollback:
-            return with_running_outcome(blocked, await self.continue_rollback(operation), component)
-        if (revision := await self.read_running()) is None:
-            return blocked.with_sentences(after=describe_unstored(component) if inventory else "")
+async def repair_running(context: PassContext, blocked: Outcome) -> Outcome:
+    """Rolls out the running revision without pruning. `blocked` says why the wanted release cannot start.
 
-        desired = await self._validate(operation, revision)
-        pending = blocked.changes.pending_change or component.status.pendingChange
-        offered = pending.dropped if pending else ()
-        finished = {item.key for item in inventory if item.key[:2] in RUN_KINDS and item.phase is Phase.READY}
-        objects = {
-            key: obj for key, obj in desired.objects.items() if not (key in finished or entry_of(key) in offered)
-        }
-        repaired = component.with_inventory(tuple(item for item in inventory if item.key in objects))
-        left_alone = [item for item in inventory if item.key not in objects]
-        outcome = await roll_out(repaired, desired._replace(objects=objects), release, target, ports)
-        if outcome.changes.inventory is not None:
-            outcome = outcome.merge(StatusChanges(inventory=(*outcome.changes.inventory, *left_alone)))
-        outcome = with_running_outcome(blocked, outcome, component)
-        has_received = any(item.received and item.is_unwritten for item in left_alone)  # a rollback would prune those
-        return outcome if has_received else await remediate(component, outcome, release, ports)
+    It leaves alone the objects that only one of the two has, because other Components may be handing them over.
+    No finished Job runs again, because somebody may have deleted it to make room for its successor.
+    """
+    component = context.component
+    operation, inventory = last_operation(component.status), component.status.inventory
+    if operation is None or is_dropped(component.raw) or context.ports.client.is_preview:
+        return blocked
+    if operation.rollback:
+        return with_running_outcome(blocked, await continue_rollback(context, operation), component)
+    if (revision := await read_running(context)) is None:
+        return blocked.with_sentences(after=describe_unstored(component) if inventory else "")
 
-    async def _validate(self, operation: Operation, revision: StoredRevision) -> Desired:
-        """A Secret that the chart looks up keeps a password that was changed by hand, as it does in a render."""
-        component, release = self.component, self.release
-        desired = await validate_revision(component, operation, revision, release.private, self.target)
-        objects = dict(desired.objects)
-        if release.record is None or release.record.looks_up_secrets is not False:
-            for item in component.status.inventory:
-                if item.key[:2] == SECRET and item.key in objects and was_applied(objects[item.key], item):
-                    objects[item.key] = objects[item.key]._replace(create_only=True)
-        return desired._replace(objects=objects, is_held=True)
+    desired = await _validate(context, operation, revision)
+    pending = blocked.changes.pending_change or component.status.pendingChange
+    offered = pending.dropped if pending else ()
+    finished = {item.key for item in inventory if item.key[:2] in RUN_KINDS and item.phase is Phase.READY}
+    objects = {key: obj for key, obj in desired.objects.items() if not (key in finished or entry_of(key) in offered)}
+    repaired = component.with_inventory(tuple(item for item in inventory if item.key in objects))
+    left_alone = [item for item in inventory if item.key not in objects]
+    outcome = await roll_out(context._replace(component=repaired), desired._replace(objects=objects))
+    if outcome.changes.inventory is not None:
+        outcome = outcome.merge(StatusChanges(inventory=(*outcome.changes.inventory, *left_alone)))
+    outcome = with_running_outcome(blocked, outcome, component)
+    has_received = any(item.received and item.is_unwritten for item in left_alone)  # a rollback would prune those
+    return outcome if has_received else await remediate(context, outcome)
+
+
+async def _validate(context: PassContext, operation: Operation, revision: StoredRevision) -> Desired:
+    """A Secret that the chart looks up keeps a password that was changed by hand, as it does in a render."""
+    component, release = context.component, context.release
+    desired = await validate_revision(component, operation, revision, release.private, context.target)
+    objects = dict(desired.objects)
+    if release.record is None or release.record.looks_up_secrets is not False:
+        for item in component.status.inventory:
+            if item.key[:2] == SECRET and item.key in objects and was_applied(objects[item.key], item):
+                objects[item.key] = objects[item.key]._replace(create_only=True)
+    return desired._replace(objects=objects, is_held=True)
 
 
 def describe_unstored(component: Component) -> str:

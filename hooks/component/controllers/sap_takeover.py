@@ -20,7 +20,7 @@ from hooks.common.webhook_api.requests import SyncCall
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.inputs import fetch_inputs
 from hooks.component.controllers.desired.state import render_desired
-from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.ports import PassContext, Ports
 from hooks.component.controllers.release import pending_hooks
 from hooks.component.engine.act.forecast import forecast_writes
 from hooks.component.engine.conversion.hook_records import convert_hook_records
@@ -148,7 +148,7 @@ async def _describe_changes(target: TargetCluster, component: Component, ports: 
     if not component.deleting:
         inputs = await fetch_inputs(component, target, ports)
         release = await ports.releases.load(component)
-        desired = await render_desired(component, inputs, release, target, ports)
+        desired = await render_desired(PassContext(component, release, target, ports), inputs)
         objects = desired.objects
         component = convert_hook_records(component, desired.hook_names, objects)
         if inputs.digest != component.status.processingDigest:

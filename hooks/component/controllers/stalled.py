@@ -4,15 +4,12 @@ The operation may have changed something already, such as a database's schema. S
 pruned, and no Job runs again.
 """
 
-from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.revision import Desired, validate_revision
-from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.stores.releases import Release
+from hooks.component.controllers.ports import PassContext
 from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.applying.jobs import PURGE_PHASES
 from hooks.component.engine.decide.handover.progress import is_dropped
 from hooks.component.engine.report.outcome import Outcome, retry_soon
-from hooks.component.model.component import Component
 from hooks.component.model.kinds import RUN_KINDS
 from hooks.component.model.messages import join_messages
 from hooks.component.model.status import HookResult, Item, OperationStage, Phase, State
@@ -33,16 +30,9 @@ def is_stalled(outcome: Outcome) -> bool:
     return operation.stage is OperationStage.PRE_HOOKS or is_refused
 
 
-async def create_missing(
-    component: Component,
-    desired: Desired,
-    stalled: Outcome,
-    release: Release,
-    rollout: Rollout,
-    target: TargetCluster,
-    ports: Ports,
-) -> Outcome:
+async def create_missing(context: PassContext, desired: Desired, stalled: Outcome, rollout: Rollout) -> Outcome:
     """An object that the operation has not written yet gets the manifest of the last finished one."""
+    component, release, target, ports = context
     records = [item for item in stalled.inventory_of(component) if _was_running(item) and item.key in desired.objects]
     if not records or is_dropped(component.raw) or ports.client.is_preview:
         return stalled

@@ -12,11 +12,10 @@ from functools import cached_property
 from hooks.common.kube_types.results import RequestFailed, RequestRefused
 from hooks.component.controllers.desired.own_objects import looks_up_own_secret, lookups_of
 from hooks.component.controllers.desired.revision import Desired
-from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.ports import PassContext
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.applying.records import build_record
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.model.component import Component
 from hooks.component.model.digest import digest, short_digest
 from hooks.component.model.policies import ReconcilePolicy
 from hooks.component.model.resources import COMPONENT
@@ -49,15 +48,15 @@ _NO_REPAIR = "so nothing is repaired while an upgrade cannot start"
 class ReleaseWriter:
     """Stores the release of one pass. Afterwards, `status` and `history` are what the Component's status must say."""
 
-    def __init__(self, component: Component, desired: Desired, release: Release, ports: Ports) -> None:
-        self._component = component
+    def __init__(self, context: PassContext, desired: Desired) -> None:
+        component = self._component = context.component
+        self._ports = context.ports
         self._desired = desired
-        self._ports = ports
         self._name = release_secret_name(component.name)
         self._before = component.status.release or StoredRelease()
         self._stored: tuple[Operation, Sequence[Revision]] | None = None
         self._begun: BegunOperation | None = None
-        self.release = release
+        self.release = context.release
         self.status = self._before.model_copy(update={"repaired": ()})
         self.history = component.status.history
         self.is_recoverable = False
@@ -154,14 +153,11 @@ class ReleaseWriter:
         old = self.release.record
         if operation.rollback:
             return None
-        if old and old.operation.revision == operation.revision and self._desired.is_held:
-            return old.looks_up_secrets
-        is_unknown = old and old.looks_up_secrets is None and old.operation == _lasting_operation(operation)
-        return (
-            None
-            if is_unknown or self._desired.is_held
-            else looks_up_own_secret(self._desired.rendered, self._component)
-        )
+        if self._desired.is_held:
+            return old.looks_up_secrets if old and old.operation.revision == operation.revision else None
+        if old and old.looks_up_secrets is None and old.operation == _lasting_operation(operation):
+            return None
+        return looks_up_own_secret(self._desired.rendered, self._component)
 
     async def _pack_private(self) -> dict[str, bytes]:
         desired, release = self._desired, self.release
@@ -223,10 +219,13 @@ class ReleaseWriter:
         before, last = self._before, self._component.status.operation
         if operation.stage is OperationStage.DONE or last is None:
             return None
-        is_other = (before.revision, before.render) != (operation.revision, self._render)
-        return (
-            before.target if last.stage is OperationStage.DONE or (is_other and not before.applied) else before.applied
-        )
+        if last.stage is OperationStage.DONE:
+            return before.target
+        if before.applied:
+            return before.applied
+        # None has finished yet, so the revision that this one replaces has to do.
+        is_replaced = (before.revision, before.render) != (operation.revision, self._render)
+        return before.target if is_replaced else None
 
     def _without_lost(self, entry: Revision, parts: Mapping[str, bytes]) -> Revision:
         if entry.secret != self._name or entry.digest in parts:

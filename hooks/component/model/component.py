@@ -67,6 +67,11 @@ class Component(NamedTuple):
         return self._replace(status=self.status.model_copy(update={"operation": operation}))
 
     @property
+    def checked_spec(self) -> ComponentSpec:
+        assert self.spec is not None, "only a deletion continues without a valid spec"
+        return self.spec
+
+    @property
     def namespace(self) -> str:
         return str(self.raw["metadata"]["namespace"])
 

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from hooks.component.controllers.desired.revision import validate_revision
-from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.ports import PassContext, Ports
 from hooks.component.controllers.release import roll_out
 from hooks.component.engine.report.outcome import Outcome, fault_result
 from hooks.component.model.component import Component
@@ -35,7 +35,7 @@ class ReleaseRun(ReachedRun):
             target = await ports.steps.resolve_cluster(component)
             release = await ports.releases.load(component)
             desired = await validate_revision(component, operation, self._stored, release.private, target)
-            return await roll_out(component, desired._replace(is_held=True), release, target, ports)
+            return await roll_out(PassContext(component, release, target, ports), desired._replace(is_held=True))
         except FaultError as error:
             return fault_result(error.fault)
 

@@ -12,6 +12,7 @@ from typing import NamedTuple
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.conversion.revision_secrets import read_value_digests
+from hooks.component.engine.decide.rollback.history import ManifestDigests, digest_manifests
 from hooks.component.engine.read.helm_hooks import SplitManifests, split_hooks
 from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.model.component import Component
@@ -55,6 +56,9 @@ class StoredRevision(NamedTuple):
     @property
     def parts(self) -> SplitManifests:
         return split_hooks(self.objects, chart=self.crds is not None)
+
+    def digests(self) -> ManifestDigests:
+        return digest_manifests(self.parts, self.namespace)
 
     def with_hooks(self, hooks: list[Raw] | None) -> "StoredRevision":
         """Returns the revision with these Helm hooks in place of its own, unless they are None."""

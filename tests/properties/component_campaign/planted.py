@@ -58,7 +58,7 @@ FAULTS = {
     ),
     "an empty source is believed": PlantedFault(
         "component.controllers.desired.completeness:check_complete",
-        wrong_result(lambda fault, _, rendered, *__: None if rendered.blank else fault),
+        wrong_result(lambda fault, _, desired: None if desired.rendered.blank else fault),
         seed=112,
         finding=STILL_WANTED,
     ),
@@ -154,8 +154,8 @@ RELEASE_FAULTS = {
         finding="has got the password of",
     ),
     "nothing is repaired while an upgrade is blocked": PlantedFault(
-        "component.controllers.running:StoredRollout.repair",
-        wrong_result(lambda _repaired, _rollout, blocked: blocked),
+        "component.controllers.running:repair_running",
+        wrong_result(lambda _repaired, _context, blocked: blocked),
         seed=3,
         finding="the objects of the running version return",
     ),

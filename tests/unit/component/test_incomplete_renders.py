@@ -1,6 +1,7 @@
 """A render that may be incomplete neither prunes nor overwrites."""
 
 import re
+from types import SimpleNamespace
 
 import pytest
 
@@ -17,7 +18,7 @@ DEFINITION = live(CRD)
 def check(applied, rendered, result, digest="digest", **fields):
     owner = component(*(record(obj, since=None) for obj in applied), **fields)
     desired = {key: obj._replace(digest=digest) for key, obj in snapshot((), rendered).dependents.items()}
-    return check_complete(owner, RenderResult([], **result), desired, ())
+    return check_complete(owner, SimpleNamespace(rendered=RenderResult([], **result), objects=desired, hook_names=()))
 
 
 @pytest.mark.parametrize(

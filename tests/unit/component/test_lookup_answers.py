@@ -5,6 +5,7 @@ import pytest
 from hooks.component.clusters.lookup_reader import LookupReader
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.lookups import QueryResolver
+from hooks.component.controllers.ports import PassContext
 from hooks.component.engine.read.location import ClusterLocation
 from hooks.component.model.names import LOCAL
 from hooks.component.render.job import LOCAL_CLUSTER
@@ -24,13 +25,11 @@ async def look_up(cluster, name="login", kubeconfig="", local=None, owner=None):
         return STORED
 
     owner = owner or component()
+    target = TargetCluster(cluster, local, ClusterLocation(LOCAL, OURS.cluster), {})
     resolver = QueryResolver(
-        component=owner.raw,
+        context=PassContext(owner, None, target, None),
         files={},
-        target=TargetCluster(cluster, local, ClusterLocation(LOCAL, OURS.cluster), {}),
-        ports=None,
         read_seed=None,
-        redactor=owner.redactor,
         owner=OURS,
         release=("home", "app"),
         read_missing=read_missing,

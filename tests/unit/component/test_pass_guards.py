@@ -8,7 +8,6 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.results import RequestFailed
 from hooks.component.controllers import operations
 from hooks.component.controllers.reconcile import apply_component
-from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.report.outcome import failed
 from hooks.component.model.dependencies import check_dependency_names, dependency_names
 from hooks.component.model.faults import refused
@@ -84,7 +83,6 @@ async def test_a_waiting_component_offers_only_what_a_successful_render_lacks(mo
     monkeypatch.setattr(operations, "render_or_ask", returning(rendered))
     owner = component(record(TAKEN, since=None), record(live(PVC, "dropped"), since=None))
     inputs = SimpleNamespace(digest="version")
-    runner = operations.Operations(owner, Release(), ports.target, ports)
-    outcome = await runner._announce_change(failed("waiting"), inputs)
+    outcome = await operations._announce_change(await ports.context(owner), failed("waiting"), inputs)
     change = outcome.changes.pending_change
     assert (change.dropped, change.added is not None) == (offered, can_render)

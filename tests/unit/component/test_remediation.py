@@ -5,6 +5,7 @@ from types import SimpleNamespace
 import pytest
 
 from hooks.common.advice import Message
+from hooks.component.controllers.ports import PassContext
 from hooks.component.controllers.rollback.remediation import remediate
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.report.outcome import Outcome, Progress, StatusChanges
@@ -24,7 +25,7 @@ async def is_retried(outcome=ERROR, ready_manifests="of revision 1"):
     spec = {"rollback": {"history": 3, "retries": 1}}
     stored = component(spec=spec, status=status(operation=UPGRADE, conditions=[failing], history=history))
     ports = SimpleNamespace(clock=SimpleNamespace(now=lambda: NOW))
-    return (await remediate(stored, outcome, Release(), ports)).reason is Reason.RETRYING
+    return (await remediate(PassContext(stored, Release(), None, ports), outcome)).reason is Reason.RETRYING
 
 
 async def test_a_lasting_error_is_a_failure():

@@ -7,6 +7,7 @@ import pytest
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.results import RequestFailed
 from hooks.component.clusters.target import TargetCluster
+from hooks.component.controllers.ports import PassContext
 from hooks.component.controllers.takeover.replaced import ReplacedReader
 from hooks.component.engine.read.location import ClusterLocation
 from hooks.component.model.flux import KUSTOMIZATION
@@ -34,7 +35,7 @@ async def find_losses(flux_spec, spec=None, namespace="home", objects=None, fail
     ports = SimpleNamespace(client=ClusterWithFlux(flux), options=lambda: SimpleNamespace(default_service_account=""))
     labelled = live("ConfigMap", labels=dict(zip(KUSTOMIZATION.labels, (namespace, "app"), strict=True)))
     rendered = by_key(objects or [labelled])
-    reader = ReplacedReader(component(spec=spec), target, ports)
+    reader = ReplacedReader(PassContext(component(spec=spec), None, target, ports))
     return await reader.find_losses(rendered.keys(), rendered, is_chart=False)
 
 

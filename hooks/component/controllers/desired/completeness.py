@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Mapping, Sequence
+from collections.abc import Sequence
 
-from hooks.common.kube_types.keys import Key
 from hooks.common.text import list_first
-from hooks.component.engine.read.dependent import Dependent
+from hooks.component.controllers.desired.revision import Desired
 from hooks.component.model import remedies
 from hooks.component.model.component import Component
 from hooks.component.model.confirmation import Confirmation
@@ -17,28 +16,24 @@ from hooks.component.model.status import Item
 from hooks.component.render.process import RenderResult
 
 
-def check_complete(
-    component: Component,
-    rendered: RenderResult,
-    desired: Mapping[Key, Dependent],
-    hook_names: Container[tuple[str, str]],
-) -> Fault | None:
+def check_complete(component: Component, desired: Desired) -> Fault | None:
     """Refuses a source without manifests, and changes that may be caused by an unavailable API group."""
+    rendered, objects, hook_names = desired.rendered, desired.objects, desired.hook_names
     path = component.spec.path if component.spec else None
     # With objects, the question below protects them, and a confirmed removal must be able to finish.
     if not component.status.inventory and (fault := refuse_unread_files(path, rendered)):
         return fault
     needed = [item for item in component.status.inventory if item.is_needed]
-    dropped = [item for item in needed if item.key not in desired and (item.kind, item.name) not in hook_names]
+    dropped = [item for item in needed if item.key not in objects and (item.kind, item.name) not in hook_names]
     # A chart without templates still has its folder crds.
-    if rendered.blank and any(not desired or item.key[:2] != CRD for item in dropped):
+    if rendered.blank and any(not objects or item.key[:2] != CRD for item in dropped):
         written = sorted((item.key, str(item.lastAppliedAt)) for item in dropped)
         confirmation = Confirmation("empty", [component.uid, component.status.lastAppliedRevision, written])
         if not confirmation.is_given(component):
             cause = f"{_describe_blank(path, rendered)}, so {_format_keys(dropped)} would be removed"
             confirm = confirmation.advise(component, remedies.CONFIRM_DELETION, objects="the objects")
             return refused(explain(cause, component.advisor.for_component(remedies.RESTORE_FILES), confirm))
-    changed = [item for item in needed if item.key in desired and desired[item.key].digest != item.digest]
+    changed = [item for item in needed if item.key in objects and objects[item.key].digest != item.digest]
     if rendered.unavailable and (dropped or changed):
         return refused(
             "the templates use the list of available APIs, which is incomplete while "

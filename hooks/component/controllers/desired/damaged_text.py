@@ -10,8 +10,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from hooks.common.kube_types.keys import Key
 from hooks.common.text import list_first
 from hooks.component.controllers.desired.revision import Desired
-from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.stores.releases import Release
+from hooks.component.controllers.ports import PassContext
 from hooks.component.controllers.takeover.check import describe_update
 from hooks.component.engine.act.rollout import NewDependents
 from hooks.component.engine.decide.release.hook_steps import is_run_of
@@ -28,7 +27,6 @@ from hooks.component.model.helm import ROLLBACK_EVENTS
 from hooks.component.model.messages import sentences
 from hooks.component.model.status import Item, OperationStage, Phase
 from hooks.component.render.text_warnings import Change, TextWarning, describe_warnings, manifest_name
-from hooks.kube.interface import ClusterClient
 
 
 def refuse_damaged_text(warnings: Sequence[TextWarning], written: Iterable[Key], namespace: str) -> Fault | None:
@@ -61,16 +59,14 @@ def _find_concerned(
     return {key: by_key[key] for key in keys if key in by_key}
 
 
-async def check_text(
-    component: Component, desired: Desired, release: Release, client: ClusterClient, ports: Ports
-) -> None:
+async def check_text(context: PassContext, desired: Desired) -> None:
     """Refuses the damaged objects and Helm hooks that are new or would change. At rest, it needs no request."""
-    warnings = desired.rendered.warnings
+    component, warnings = context.component, desired.rendered.warnings
     if not warnings:
         return
     last = component.status.operation
     has_same_inputs = last is not None and last.digest == desired.rendered.inputs
-    is_restored = _repeats_restored_release(component, desired, release)
+    is_restored = _repeats_restored_release(context, desired)
     if not (has_same_inputs or is_restored) and (fault := refuse_skipped_files(warnings)):
         raise FaultError(fault)
     is_running = desired.operation.stage is not OperationStage.DONE
@@ -84,7 +80,7 @@ async def check_text(
     unknown += (hook for hook in hooks if hook.key in concerned and not any(is_run_of(run, hook) for run in runs))
     if is_restored:  # the backup may lack the objects themselves
         unknown = [obj for obj in unknown if obj.key in records and not records[obj.key].is_unwritten]
-    changed = await _find_changed(component, unknown, client, ports) if unknown else []
+    changed = await _find_changed(context, unknown) if unknown else []
     if is_running:
         changed += sorted(set(_find_rollback_hooks(component, desired)) - concerned.keys())
     if fault := refuse_damaged_text(warnings, changed, desired.namespace):
@@ -103,17 +99,16 @@ def is_record_of(dependent: Dependent, record: Item) -> bool:
     return record.digest == dependent.digest or recorded.partition("@")[0] == digest(dependent.body)
 
 
-def _repeats_restored_release(component: Component, desired: Desired, release: Release) -> bool:
+def _repeats_restored_release(context: PassContext, desired: Desired) -> bool:
     """Says whether the Component comes from a backup, and has the values and files of its stored release."""
-    is_restored = component.status.createdAt is not None
-    return is_restored and release.record is not None and release.record.operation.digest == desired.rendered.inputs
+    is_restored, record = context.component.status.createdAt is not None, context.release.record
+    return is_restored and record is not None and record.operation.digest == desired.rendered.inputs
 
 
-async def _find_changed(
-    component: Component, dependents: Sequence[Dependent], client: ClusterClient, ports: Ports
-) -> list[Key]:
+async def _find_changed(context: PassContext, dependents: Sequence[Dependent]) -> list[Key]:
     """Returns the objects that are missing, or that an update would change. Another tool may have applied them."""
-    owner, resources = await read_owner_and_kinds(component, client, ports.kube)
+    client = context.target.client
+    owner, resources = await read_owner_and_kinds(context.component, client, context.ports.kube)
     by_key = {obj.key: obj for obj in dependents}
     found = await read_live_objects((), by_key, owner, resources, client)
     existing = NewDependents(by_key, found, owner, resources)

@@ -9,15 +9,13 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.times import parse_time
 from hooks.component.controllers.desired.own_writes import DATA_KINDS
 from hooks.component.controllers.desired.revision import Desired
-from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.stores.releases import Release
+from hooks.component.controllers.ports import PassContext
 from hooks.component.engine.decide.fields.ignored_fields import with_live_values
 from hooks.component.engine.decide.fields.managed_fields import HELM_MANAGERS
 from hooks.component.engine.observe.kinds import read_owner
 from hooks.component.engine.observe.live import get_objects
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.annotations import applied_digest
-from hooks.component.model.component import Component
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.owners import is_foreign, is_of_other_cluster
 from hooks.component.model.status import Item, OperationType, Phase
@@ -25,7 +23,6 @@ from hooks.component.render.generated.calls import CallTable, Field
 from hooks.component.render.generated.check import Holder, Texts
 from hooks.component.render.generated.fields import field_texts, holder_name
 from hooks.component.render.generated.namespaces import HolderName, NamespaceSpelling
-from hooks.kube.interface import ClusterClient
 
 _HOOK_MANAGERS = (SAP_OPERATOR_NAME, *HELM_MANAGERS)
 _CREATE_DURATION = timedelta(seconds=2)
@@ -74,10 +71,9 @@ class ExistingValues(NamedTuple):
             yield Holder(name, proposed={}, live=None, stored=self.stored[name])
 
 
-async def read_existing_values(
-    component: Component, desired: Desired, release: Release, client: ClusterClient, ports: Ports
-) -> ExistingValues | None:
+async def read_existing_values(context: PassContext, desired: Desired) -> ExistingValues | None:
     """Returns None if the render has the stored calls and the applied manifests, so that most passes read nothing."""
+    component, release, _, ports = context
     generated = desired.rendered.generated
     records = {item.key: item for item in (*component.hooks, *component.status.inventory)}
     positions = (*generated.placed, *generated.unsupplied)
@@ -90,7 +86,7 @@ async def read_existing_values(
         dependents = {name: obj for name, obj in dependents.items() if _may_be_written(obj, records.get(obj.key))}
         if not dependents:
             return None
-    live = await _read_live(component, desired, dependents.values(), client, ports)
+    live = await _read_live(context, desired, dependents.values())
     manifests = await ports.releases.read_target(component, release)
     spelling = NamespaceSpelling(desired.rendered.objects, desired.namespace)
     calls = spelling.of_calls(release.private.calls)
@@ -131,13 +127,11 @@ def _may_be_written(dependent: Dependent, record: Item | None) -> bool:
     return record is None or record.digest != dependent.digest or record.phase is Phase.SCHEDULED_FOR_APPLICATION
 
 
-async def _read_live(
-    component: Component, desired: Desired, dependents: Iterable[Dependent], client: ClusterClient, ports: Ports
-) -> dict[Key, Raw]:
+async def _read_live(context: PassContext, desired: Desired, dependents: Iterable[Dependent]) -> dict[Key, Raw]:
     """Objects of other owners are no concern until they are recorded, because nothing is written before that."""
-    owner = await read_owner(component, ports.kube)
-    found = await get_objects(dependents, client)
-    recorded = {item.key for item in component.status.inventory}
+    owner = await read_owner(context.component, context.ports.kube)
+    found = await get_objects(dependents, context.target.client)
+    recorded = {item.key for item in context.component.status.inventory}
 
     def is_own(key: Key, obj: Raw) -> bool:
         return key in recorded or not is_foreign(obj, owner) or is_of_other_cluster(obj, owner)

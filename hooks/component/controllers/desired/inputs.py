@@ -23,16 +23,15 @@ class Inputs(NamedTuple):
 
 async def fetch_inputs(component: Component, target: TargetCluster, ports: Ports) -> Inputs:
     """Reads the source and the Secrets with the operator's own permissions."""
-    assert component.spec is not None, "the caller has checked the spec"
     sticky = component.sticky_source(ports.clock.now())
     last = component.status.sourceRef
-    source = await ports.steps.resolve_source(component.namespace, component.spec, sticky, last)
-    objects = source_objects(component.namespace, component.spec.sourceRef)
+    source = await ports.steps.resolve_source(component.namespace, component.checked_spec, sticky, last)
+    objects = source_objects(component.namespace, component.checked_spec.sourceRef)
     if not isinstance(source, FetchedSource):
         raise FaultError(source._replace(objects=objects))
     component.redactor.learn_texts(source.sensitive)
     secrets = await load_secrets(component, ports)
-    if component.spec.sourceRef.httpRepository:
+    if component.checked_spec.sourceRef.httpRepository:
         source = source._replace(status=keep_sap_source_digest(component.status, source.status))
     references = {"source": source.status.digest or "", **secrets.digests, **target.digests}
     digest = effective_digest(component.raw, component.status, references)

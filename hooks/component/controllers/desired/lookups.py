@@ -12,13 +12,11 @@ from hooks.common.kube_types.results import RequestFailed, RequestRefused
 from hooks.common.kube_types.tool_keys import HELM_RELEASE, MANAGED_BY
 from hooks.component.clusters.lookup_reader import MAX_LIST_ITEMS, Lookup, LookupReader
 from hooks.component.clusters.remotes import catch_malformed, no_slot_failure
-from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.own_writes import OwnView
-from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.ports import PassContext
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.names import HOOK, LOCAL, PRIVILEGED_INPUT, WAKE_LABELS
 from hooks.component.model.owners import OwnerId, is_owned_by
-from hooks.component.model.redaction import Redactor
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import select_files, select_path
 from hooks.component.render.job import LOCAL_CLUSTER, UNAVAILABLE, Answer, Query, group_down_error
@@ -32,12 +30,9 @@ IsHidden = Callable[[Raw], bool]
 
 
 class QueryResolver(NamedTuple):
-    component: Raw
+    context: PassContext
     files: Mapping[str, str | bytes]
-    target: TargetCluster
-    ports: Ports
     read_seed: ReadSeed
-    redactor: Redactor
     owner: OwnerId
     release: tuple[str, str] | None
     """The Namespace and the name of the release, if the source is a chart."""
@@ -61,18 +56,19 @@ class QueryResolver(NamedTuple):
             return None, error.failure.text
         if is_too_deep(value, KEPT_DEPTH):  # the worker could not read the answer
             value = truncate_depth(value)
-        self.redactor.learn(value)
+        self.context.component.redactor.learn(value)
         return value, ""
 
     async def _resolve(self, query: Query) -> Any:
-        client = self.target.local_client if query[1:] == (LOCAL_CLUSTER,) else self.target.client
+        target = self.context.target
+        client = target.local_client if query[1:] == (LOCAL_CLUSTER,) else target.client
         match query:
             case ("files", path):
                 return select_path(self.files, path)
             case ("named", *paths):
                 return select_files(self.files, paths)
             case ("component",):
-                return _without_wake_labels(self.component)
+                return _without_wake_labels(self.context.component.raw)
             case ("seed",):
                 return await self.read_seed()
             case ("version", *_):
@@ -113,13 +109,14 @@ class QueryResolver(NamedTuple):
         return live | {"metadata": meta | {"annotations": annotations, "labels": {MANAGED_BY: "Helm"} | meta["labels"]}}
 
     async def _query_cluster(self, *query: str) -> Any:
+        component, _, target, ports = self.context
         kubeconfig = query[-1]
         if kubeconfig in ("", LOCAL_CLUSTER):
-            return await self._look_up(self.target.local_client if kubeconfig else self.target.client, query)
-        self.redactor.learn_kubeconfig(kubeconfig)
-        clusters, namespace = self.ports.clusters, self.component["metadata"]["namespace"]
+            return await self._look_up(target.local_client if kubeconfig else target.client, query)
+        component.redactor.learn_kubeconfig(kubeconfig)
+        clusters, namespace = ports.clusters, component.namespace
         remote = await clusters.connect(kubeconfig, namespace)
-        holds_slot = self.target.location.server != LOCAL
+        holds_slot = target.location.server != LOCAL
         async with nullcontext(True) if holds_slot else clusters.remotes.slot(remote.server, namespace) as has_slot:
             if not has_slot:
                 raise RequestFailed(no_slot_failure(remote.server))

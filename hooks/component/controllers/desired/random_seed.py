@@ -8,7 +8,7 @@ the passwords.
 import hmac
 
 from hooks.common.advice import Message
-from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.ports import PassContext
 from hooks.component.controllers.stores.random_key import KEY_BYTES
 from hooks.component.model import remedies
 from hooks.component.model.component import Component
@@ -22,21 +22,15 @@ NEW_KEY = "new-key"
 class RandomSeed:
     """The seed of one pass. `fingerprint` is that of the seed as soon as `read` has returned it.
 
-    With `has_stored_seeds`, the existing values do not depend on it, so any key will do.
+    If the release has stored seeds, the existing values do not depend on it, so any key will do.
     """
 
-    def __init__(
-        self,
-        component: Component,
-        ports: Ports,
-        predecessor: Component | None = None,
-        *,
-        has_stored_seeds: bool = False,
-    ) -> None:
+    def __init__(self, context: PassContext, predecessor: Component | None = None) -> None:
+        component, release, _, ports = context
         self._component = component
         self._predecessor = predecessor
         self._ports = ports
-        self._has_stored_seeds = has_stored_seeds
+        self._has_stored_seeds = bool(release.private.calls)
         self._secret = str(ports.releases.key)
         tokens = (token for token in confirmed_tokens(component) if token.startswith(RESTORED_PREFIX))
         self._from_backup = [token.removeprefix(RESTORED_PREFIX) for token in tokens]

@@ -15,7 +15,6 @@ from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.common.kube_types.secrets import with_stored_data
 from hooks.common.parsing.documents import merge_values
 from hooks.component.clusters.lookup_reader import LookupReader
-from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.job import build_job, status_without_inventory
 from hooks.component.controllers.desired.lookups import IsHidden, QueryResolver, ReadSeed
@@ -24,14 +23,12 @@ from hooks.component.controllers.desired.own_objects import lookups_of, mark_irr
 from hooks.component.controllers.desired.own_writes import OwnView
 from hooks.component.controllers.desired.revision import Desired, read_data_hooks, validate_revision
 from hooks.component.controllers.desired.secret_inputs import may_store_notes, prepare_stored
-from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.stores.releases import Release
+from hooks.component.controllers.ports import PassContext
 from hooks.component.engine.decide.applying.jobs import PURGE_PHASES
 from hooks.component.engine.decide.release.operation import current_operation, hook_attempts
 from hooks.component.engine.observe.kinds import read_owner
 from hooks.component.engine.report.outcome import RETRY_DELAY
 from hooks.component.fair_share import NamespaceBusyError
-from hooks.component.model.component import Component
 from hooks.component.model.faults import FaultError, invalid, missing
 from hooks.component.model.owners import OwnerId
 from hooks.component.model.status import Operation, OperationStage, Phase
@@ -51,25 +48,22 @@ class RenderRequest(NamedTuple):
     """What a render needs besides the Component."""
 
     inputs: Inputs
-    release: Release
     read_seed: ReadSeed
     found_values: Mapping[str, str]
     """See `RenderJob.found_values`."""
     is_comparison: bool = False
     """The render is not for the operation that the status implies, so it must not be cached as that."""
-    decoy: SecretInputs | None = None
-    """See `RenderJob.decoy`."""
     decrypts_all_files: bool = False
     """See `RenderJob.decrypts_all_files`."""
+    decoy: SecretInputs | None = None
+    """See `RenderJob.decoy`."""
 
 
-async def render_and_validate(
-    component: Component, request: RenderRequest, target: TargetCluster, ports: Ports
-) -> Desired:
-    assert component.spec is not None, "the caller has checked the spec"
+async def render_and_validate(context: PassContext, request: RenderRequest) -> Desired:
+    component, release, target, ports = context
     owner = await read_owner(component, ports.kube)
     status = status_without_inventory(component.raw["status"])
-    render = partial(_render_source, component, owner, request, target, ports)
+    render = partial(_render_source, context, owner, request)
     render_live = partial(render, None)
 
     async def render_in_view(view: OwnView | None) -> RenderResult:
@@ -77,9 +71,9 @@ async def render_and_validate(
 
     async def render_decoy(secret: SecretInputs) -> RenderResult:
         view = OwnView(own_writes.by_key)
-        return await _render_source(component, owner, request._replace(decoy=secret), target, ports, view, None)
+        return await _render_source(context, owner, request._replace(decoy=secret), view, None)
 
-    stored_writes = request.release.private.own_writes
+    stored_writes = release.private.own_writes
     rendered, own_writes, unhidden = await render_one_result(component, status, stored_writes, render_in_view)
     if rendered.fault and rendered.retry_after is not None:
         delay = max(rendered.retry_after or component.retry_after, MIN_RETRY_DELAY)
@@ -88,34 +82,33 @@ async def render_and_validate(
         raise FaultError(invalid(Message(rendered.fault, rendered.advice)))
 
     operation = current_operation(status, rendered.inputs, component.parent_is_rolled_back)
-    namespace = component.spec.namespace or component.namespace
+    namespace = component.checked_spec.namespace or component.namespace
     notes = rendered.notes if may_store_notes(component, rendered, namespace) else ""
     revision = StoredRevision(rendered.objects, rendered.crds, namespace, notes=notes)
     private = PrivateState(rendered.generated.calls, own_writes)
-    kept_hooks = await _read_kept_hooks(component, operation, request.release, ports) if lookups_of(rendered) else None
+    kept_hooks = await _read_kept_hooks(context, operation) if lookups_of(rendered) else None
     desired = await validate_revision(component, operation, revision, private, target, rendered, kept_hooks)
 
     revision = desired.revision
     if ("seed",) in rendered.queries and not desired.stays_in_namespace:  # it generates values for others
         revision = revision._replace(has_foreign_secrets=True)
-    may_change_values = operation.stage is not OperationStage.DONE or private.calls != request.release.private.calls
+    may_change_values = operation.stage is not OperationStage.DONE or private.calls != release.private.calls
     checks_values = (rendered.generated.placed or rendered.generated.unsupplied) and may_change_values
     return desired._replace(
         revision=revision,
         objects=await mark_irreplaceable(component, rendered, desired.objects, render_live),
-        prepare_stored=partial(prepare_stored, component, request.inputs, rendered, revision, render_decoy, ports),
+        prepare_stored=partial(prepare_stored, context, request.inputs, rendered, revision, render_decoy),
         data_hooks=await read_data_hooks(component, desired, target) if checks_values else (),
         unhidden=unhidden,
     )
 
 
-async def _read_kept_hooks(
-    component: Component, operation: Operation, release: Release, ports: Ports
-) -> list[Raw] | None:
+async def _read_kept_hooks(context: PassContext, operation: Operation) -> list[Raw] | None:
     """Returns the Helm hooks as they were rendered when the operation began, or when a failed hook was last retried.
 
     Otherwise a lookup could change a hook that has yet to run.
     """
+    component, release, _, ports = context
     last = component.status.operation
     continues = last is not None and last.revision == operation.revision and not last.rollback
     has_hooks_to_run = operation.stage is not OperationStage.DONE or operation.deleteHooksIn
@@ -127,10 +120,9 @@ async def _read_kept_hooks(
     return (stored and stored.parts.hooks) or None
 
 
-async def _read_missing_secret(
-    component: Component, owner: OwnerId, release: Release, ports: Ports, key: Key
-) -> Raw | None:
+async def _read_missing_secret(context: PassContext, owner: OwnerId, key: Key) -> Raw | None:
     """Returns a deleted Secret as it was last applied, so that a lookup keeps a password that was changed by hand."""
+    component, release, _, ports = context
     item = next((item for item in component.status.inventory if item.key == key), None)
     if not (item and item.is_needed and item.lastAppliedAt and item.phase not in PURGE_PHASES):
         return None
@@ -143,15 +135,10 @@ async def _read_missing_secret(
 
 
 async def _render_source(
-    component: Component,
-    owner: OwnerId,
-    request: RenderRequest,
-    target: TargetCluster,
-    ports: Ports,
-    view: OwnView | None,
-    is_hidden: IsHidden | None,
+    context: PassContext, owner: OwnerId, request: RenderRequest, view: OwnView | None, is_hidden: IsHidden | None
 ) -> RenderResult:
     """Renders the source in a worker."""
+    component, _, target, ports = context
     source, secrets = request.inputs.source, request.inputs.secrets
     raw, now = component.raw, ports.clock.now()
     # The other renders must not displace the real one from the cache.
@@ -160,19 +147,18 @@ async def _render_source(
     variants["decoy"] = request.decoy is not None
     variants["all files"] = request.decrypts_all_files
     cache_key = "/".join((component.uid, *(name for name, applies in variants.items() if applies)))
-    read_missing = partial(_read_missing_secret, component, owner, request.release, ports)
+    read_missing = partial(_read_missing_secret, context, owner)
     results_key = cache_key, target.location.server
     reader = LookupReader(ports.lookup_cache.get(results_key, {}))
     try:
         job = build_job(raw, source.files, secrets, now)
-        calls, found = plain_table(request.release.private.calls), tuple(sorted(request.found_values.items()))
+        calls, found = plain_table(context.release.private.calls), tuple(sorted(request.found_values.items()))
         job = job._replace(calls=calls, found_values=found, decoy=request.decoy)
         job = job._replace(decrypts_all_files=request.decrypts_all_files)
         release = (job.namespace, job.name) if posixpath.join(job.folder, "Chart.yaml") in source.files else None
-        access = target, ports, request.read_seed, component.redactor
         crds = {item.key for item in component.status.inventory if item.chartCrd}
         resolver = QueryResolver(
-            raw, source.files, *access, owner, release, read_missing, reader, view, is_hidden, crds
+            context, source.files, request.read_seed, owner, release, read_missing, reader, view, is_hidden, crds
         )
         ends_at = asyncio.get_running_loop().time() + time_left(ports.clock)
         async with asyncio.timeout_at(ends_at + 0.1):  # the pool stops first, because it knows the cause

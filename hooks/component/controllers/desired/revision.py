@@ -89,9 +89,8 @@ async def validate_revision(
     kept_hooks: list[Raw] | None = None,
 ) -> Desired:
     """`rendered` is the render that has just produced the revision. The policies are those of the current spec."""
-    assert component.spec is not None, "the caller has checked the spec"
     is_running = operation.stage is not OperationStage.DONE
-    runs_tests = wants_tests(component.raw) if rendered else component.spec.runTests and is_running
+    runs_tests = wants_tests(component.raw) if rendered else component.checked_spec.runTests and is_running
     version = operation.version if operation.rollback else operation.processingDigest or ""
     defaults = _read_defaults(component, version)._replace(namespace=revision.namespace, stored=rendered is None)
     rendered = rendered or RenderResult(revision.objects, crds=revision.crds, notes=revision.notes)
@@ -99,14 +98,14 @@ async def validate_revision(
         revision = revision._replace(has_foreign_secrets=True)
 
     parts = revision.parts
-    hooks = [] if component.spec.skipHooks else kept_hooks or parts.hooks
+    hooks = [] if component.checked_spec.skipHooks else kept_hooks or parts.hooks
     events = (operation.hook_event("pre"), operation.hook_event("post")) if is_running else ()
     all_events = events if knows_delete_hooks(operation) else (*events, *DELETE_EVENTS)
     objects, by_event = await _validate(component, parts._replace(hooks=hooks), all_events, rendered, defaults, target)
     if operation.takeover:
         objects |= {key: obj._replace(continues_helm=True) for key, obj in objects.items() if obj.is_chart_crd}
     tests: tuple[Dependent, ...] = ()
-    if runs_tests and not (operation.rollback or component.spec.skipHooks):
+    if runs_tests and not (operation.rollback or component.checked_spec.skipHooks):
         tests = read_hooks(parts, (TEST,), defaults, await target.client.resources()).get(TEST, ())
 
     async def as_stored() -> StoredRevision:
@@ -137,8 +136,8 @@ async def read_data_hooks(component: Component, desired: Desired, target: Target
 
 
 def _read_defaults(component: Component, digest: str) -> DependentDefaults:
-    assert component.spec is not None, "the caller has checked the spec"
-    defaults = read_defaults(component.spec, component.namespace, digest, component.annotations, component.advisor)
+    spec = component.checked_spec
+    defaults = read_defaults(spec, component.namespace, digest, component.annotations, component.advisor)
     if not isinstance(defaults, DependentDefaults):
         raise FaultError(defaults)
     return defaults
@@ -164,14 +163,21 @@ async def _validate(
     target: TargetCluster,
 ) -> tuple[dict[Key, Dependent], HooksByEvent]:
     """Returns the dependents by key, and the hooks of these events."""
+    skips_crds = bool(component.checked_spec.skipCrds)
+
+    async def read(defaults: DependentDefaults, resources: ApiResources) -> tuple[tuple[Dependent, ...], HooksByEvent]:
+        read_all = partial(read_objects, parts, rendered.crds or (), skips_crds, defaults, resources)
+        objects = await asyncio.to_thread(read_all) if len(parts.objects) > MAX_INLINE_OBJECTS else read_all()
+        return objects, read_hooks(parts, events, defaults, resources)
+
     resources = await target.client.resources(fresh=False)
     try:
-        objects, hooks = await _read_manifests(component, parts, events, rendered, defaults, resources)
+        objects, hooks = await read(defaults, resources)
     except FaultError:  # a kind that is unknown may have been installed a moment ago
         resources = await target.client.resources(fresh=True)
         with suppress(RequestFailed):
             defaults = defaults._replace(kinds=await read_kinds(resources, target.client))
-        objects, hooks = await _read_manifests(component, parts, events, rendered, defaults, resources)
+        objects, hooks = await read(defaults, resources)
     inventory = component.status.inventory
     prunable = without_hook_records(inventory, _kinds_and_names(parts.hooks))
     hook_objects = {hook.key: hook for group in hooks.values() for hook in group}
@@ -182,17 +188,3 @@ async def _validate(
     ):
         raise FaultError(fault)
     return inherit_digests(objects, inventory, defaults.component_digest), hooks
-
-
-async def _read_manifests(
-    component: Component,
-    parts: SplitManifests,
-    events: Sequence[str],
-    rendered: RenderResult,
-    defaults: DependentDefaults,
-    resources: ApiResources,
-) -> tuple[tuple[Dependent, ...], HooksByEvent]:
-    assert component.spec is not None, "the caller has checked the spec"
-    read = partial(read_objects, parts, rendered.crds or (), bool(component.spec.skipCrds), defaults, resources)
-    objects = await asyncio.to_thread(read) if len(parts.objects) > MAX_INLINE_OBJECTS else read()
-    return objects, read_hooks(parts, events, defaults, resources)

@@ -11,7 +11,7 @@ from hooks.common.parsing.errors import InvalidFileError
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.origin import with_origin
 from hooks.component.controllers.desired.own_objects import lookups_of
-from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.ports import PassContext
 from hooks.component.engine.decide.rollback.passwords import select_passwords
 from hooks.component.model.component import Component
 from hooks.component.model.field_paths import differences
@@ -27,19 +27,14 @@ RenderDecoy = Callable[[SecretInputs], Awaitable[RenderResult]]
 
 
 async def prepare_stored(
-    component: Component,
-    inputs: Inputs,
-    rendered: RenderResult,
-    revision: StoredRevision,
-    render: RenderDecoy,
-    ports: Ports,
+    context: PassContext, inputs: Inputs, rendered: RenderResult, revision: StoredRevision, render: RenderDecoy
 ) -> StoredRevision:
     """Adds the revision's origin, and what a later plan or rollback must know about its secret inputs."""
-    assert component.spec is not None, "the pass has checked the spec"
-    fields = await _render_secret_fields(component, inputs, rendered, render, ports)
+    component = context.component
+    fields = await _render_secret_fields(context, inputs, rendered, render)
     values = await read_secret_values(component, inputs.secrets)
     passwords = await asyncio.to_thread(select_passwords, values, rendered.objects) if values else {}
-    return with_origin(revision, component.spec, inputs)._replace(secret_fields=fields, passwords=passwords)
+    return with_origin(revision, component.checked_spec, inputs)._replace(secret_fields=fields, passwords=passwords)
 
 
 async def read_secret_values(component: Component, secrets: ReferencedData) -> dict[str, str]:
@@ -60,7 +55,7 @@ async def read_secret_values(component: Component, secrets: ReferencedData) -> d
 
 
 async def _render_secret_fields(
-    component: Component, inputs: Inputs, rendered: RenderResult, render: RenderDecoy, ports: Ports
+    context: PassContext, inputs: Inputs, rendered: RenderResult, render: RenderDecoy
 ) -> FieldsByObject | None:
     """Renders a decoy if there are secret inputs. Returns None if that takes over half of the time that is left.
 
@@ -72,11 +67,11 @@ async def _render_secret_fields(
     if not (any(secret) or looks_up_secrets or decrypts or ("seed",) in rendered.queries):
         return {}
     try:
-        with half_of_time_left(ports.clock):
+        with half_of_time_left(context.ports.clock):
             decoy = await render(secret)
     except RequestFailed:
         return None
-    return await asyncio.to_thread(find_secret_fields, rendered.objects, decoy.objects, component.redactor)
+    return await asyncio.to_thread(find_secret_fields, rendered.objects, decoy.objects, context.component.redactor)
 
 
 def _find_secret_inputs(inputs: Inputs) -> SecretInputs:

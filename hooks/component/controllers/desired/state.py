@@ -7,7 +7,6 @@ from contextlib import suppress
 from functools import partial
 from types import MappingProxyType
 
-from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.ciphertext import check_ciphertext
 from hooks.component.controllers.desired.completeness import check_complete
 from hooks.component.controllers.desired.damaged_text import check_text
@@ -20,12 +19,10 @@ from hooks.component.controllers.desired.random_seed import RandomSeed
 from hooks.component.controllers.desired.rendering import RenderRequest, render_and_validate
 from hooks.component.controllers.desired.revision import Desired
 from hooks.component.controllers.handover.offers import read_predecessor
-from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.stores.releases import Release
+from hooks.component.controllers.ports import PassContext
 from hooks.component.controllers.takeover.helm_release import is_installed, takeover_operation
 from hooks.component.controllers.takeover.replaced import ReplacedReader
 from hooks.component.engine.decide.release.operation import continue_release, last_operation
-from hooks.component.engine.decide.rollback.history import digest_manifests
 from hooks.component.engine.observe.kinds import read_owner
 from hooks.component.engine.report.outcome import Attempt
 from hooks.component.engine.report.status import attempt_fields
@@ -39,34 +36,23 @@ from hooks.component.render.process import RenderResult
 from hooks.component.stored.release import PrivateState
 
 
-async def render_desired(
-    component: Component,
-    inputs: Inputs,
-    release: Release,
-    target: TargetCluster,
-    ports: Ports,
-    compared_as: Operation | None = None,
-) -> Desired:
+async def render_desired(context: PassContext, inputs: Inputs, compared_as: Operation | None = None) -> Desired:
     """Renders and validates the manifests. Refuses them if they may be incomplete or damaged, or change passwords.
 
     With `compared_as`, the templates see that operation. Such a result is only for a comparison, and is never applied.
     """
-    result = await render_or_ask(component, inputs, release, target, ports, compared_as)
+    result = await render_or_ask(context, inputs, compared_as)
     if isinstance(result, Question):
         raise FaultError(result.fault)
     return result
 
 
 async def render_or_ask(
-    component: Component,
-    inputs: Inputs,
-    release: Release,
-    target: TargetCluster,
-    ports: Ports,
-    compared_as: Operation | None = None,
+    context: PassContext, inputs: Inputs, compared_as: Operation | None = None
 ) -> Desired | Question:
     """Works like `render_desired`, but returns a question about passwords instead of raising it."""
-    renders = _Renders(component, inputs, release, target, ports, compared_as)
+    component = context.component
+    renders = _Renders(context, inputs, compared_as)
     try:
         desired = await keep_earlier_decryption(component, renders.render_operation)
         desired = await renders.render_as_successor(desired)
@@ -74,51 +60,38 @@ async def render_or_ask(
     except FaultError as error:
         advice = (*error.fault.advice, *renders.seed.advice.advice)
         raise FaultError(error.fault._replace(advice=advice)) from None
-    if fault := check_complete(component, desired.rendered, desired.objects, desired.hook_names):
+    if fault := check_complete(component, desired):
         raise FaultError(fault)
     result = await renders.check_values(desired)
     if isinstance(result, Question):
-        await renders.check_text(desired._replace(objects=dict(result.objects)))  # no answer would help
+        await check_text(context, desired._replace(objects=dict(result.objects)))  # no answer would help
         return result
-    await renders.check_text(result)  # the kept values decide whether an object changes
-    await check_ciphertext(component, result, target.client)
+    await check_text(context, result)  # the kept values decide whether an object changes
+    await check_ciphertext(component, result, context.target.client)
     return renders.with_result(result)._replace(seed_fingerprint=renders.seed.fingerprint)
 
 
 class _Renders:
     """The renders of one pass. Each step renders again only if it finds that the last render had the wrong state."""
 
-    def __init__(
-        self,
-        component: Component,
-        inputs: Inputs,
-        release: Release,
-        target: TargetCluster,
-        ports: Ports,
-        compared_as: Operation | None,
-    ) -> None:
-        self._component = component
+    def __init__(self, context: PassContext, inputs: Inputs, compared_as: Operation | None) -> None:
+        self._component, self._release, self._target, self._ports = context
         self._inputs = inputs
-        self._release = release
-        self._target = target
-        self._ports = ports
         self._compared_as = compared_as
         # Templates see the status with the version that they are rendered for, also in the first pass.
-        stored_status, attempt = (
-            component.raw["status"],
-            Attempt(inputs.digest, inputs.source.status, ports.clock.now()),
-        )
+        stored_status = self._component.raw["status"]
+        attempt = Attempt(inputs.digest, inputs.source.status, self._ports.clock.now())
         self._status = stored_status | attempt_fields(stored_status, attempt)
         self._continued: Operation | None = None
         self._decrypts_all_files = False
-        self._holder = component
-        """The Component whose release has the values."""
-        self.seed = self._new_seed()
+        self._predecessor: Component | None = None
+        """The Component whose release has the values, if it is not this one."""
+        self.seed = RandomSeed(self._context, self._predecessor)
 
-    def _new_seed(self) -> RandomSeed:
-        predecessor = None if self._holder is self._component else self._holder
-        has_seeds = bool(self._release.private.calls)
-        return RandomSeed(self._component, self._ports, predecessor, has_stored_seeds=has_seeds)
+    @property
+    def _context(self) -> PassContext:
+        """Has the release with the values that the next render may use."""
+        return PassContext(self._component, self._release, self._target, self._ports)
 
     async def _render(
         self,
@@ -132,11 +105,9 @@ class _Renders:
         digest_field = {"processingDigest": self._inputs.digest}
         extra = {"operation": continued.model_dump(mode="json") | digest_field} if continued else {}
         for_templates = component._replace(raw=component.raw | {"status": self._status | extra})
-        request = RenderRequest(
-            self._inputs, self._release, self.seed.read, found_values, is_comparison or self._compared_as is not None
-        )
-        request = request._replace(decrypts_all_files=self._decrypts_all_files)
-        return await render_and_validate(for_templates, request, self._target, self._ports)
+        is_comparison = is_comparison or self._compared_as is not None
+        request = RenderRequest(self._inputs, self.seed.read, found_values, is_comparison, self._decrypts_all_files)
+        return await render_and_validate(self._context._replace(component=for_templates), request)
 
     async def render_operation(self, decrypts_all_files: bool) -> Desired:
         self._decrypts_all_files = decrypts_all_files
@@ -180,7 +151,7 @@ class _Renders:
 
     def _result_of(self, desired: Desired) -> OperationResult:
         rendered = desired.rendered
-        objects, hooks = digest_manifests(rendered.objects, rendered.crds, desired.namespace)
+        objects, hooks = desired.revision.digests()
         spec = self._component.raw["spec"]
         values = short_digest(rendered.values, rendered.defaults, *map(spec.get, ("name", "namespace", "postBuild")))
         return OperationResult(values=values, objects=objects, hooks=hooks or "")
@@ -188,12 +159,13 @@ class _Renders:
     async def _render_first_operation(self) -> Desired:
         """Renders for an install, or for an upgrade if the chart is already installed."""
         component, revision = self._component, self._status["revision"]
-        assert component.spec is not None, "the caller has checked the spec"
-        files = files_below(self._inputs.source.files, resolve_path("", (component.spec.path or "").strip("/")) or "")
+        files = files_below(
+            self._inputs.source.files, resolve_path("", (component.checked_spec.path or "").strip("/")) or ""
+        )
         if "Chart.yaml" not in files:
             return await self._render(None)
-        name = component.spec.name or component.name
-        release = await ReplacedReader(component, self._target, self._ports).find_release(name, files)
+        name = component.checked_spec.name or component.name
+        release = await ReplacedReader(self._context).find_release(name, files)
         if release and release.installed:
             if release.values:
                 with suppress(FaultError):
@@ -215,9 +187,10 @@ class _Renders:
         """
         component, is_chart = self._component, desired.rendered.crds is not None
         has_begun = self._release.record is not None or any(item.lastAppliedAt for item in component.status.inventory)
-        if (component.status.inventory and (has_begun or not uses_seed(desired.rendered))) or not (
-            is_chart or uses_seed(desired.rendered)
-        ):
+        is_first = not component.status.inventory
+        continues_release = is_chart and is_first
+        continues_values = uses_seed(desired.rendered) and (is_first or not has_begun)
+        if not (continues_release or continues_values):
             return desired
         predecessor = await read_predecessor(component, desired.objects, self._ports)
         if predecessor is None:
@@ -227,9 +200,8 @@ class _Renders:
         if not desired.stays_in_namespace:
             verified = await self._ports.releases.verify(predecessor, inherited)
             self._release = self._release._replace(private=PrivateState(verified.private.calls))
-        self._holder = predecessor
-        self.seed = self._new_seed()
-        is_first = not component.status.inventory
+        self._predecessor = predecessor
+        self.seed = RandomSeed(self._context, self._predecessor)
         return await self._render(continue_release(predecessor.status, desired.operation) if is_first else None)
 
     async def render_with_trusted_values(self, desired: Desired) -> Desired:
@@ -247,7 +219,7 @@ class _Renders:
         if release.private == self._release.private:
             return desired
         self._release = release
-        self.seed = self._new_seed()
+        self.seed = RandomSeed(self._context, self._predecessor)
         return await self._render(self._continued)
 
     async def check_values(self, desired: Desired) -> Desired | Question:
@@ -257,8 +229,7 @@ class _Renders:
             return desired
         if not (self._ports.has_random_key() or release.private.calls):
             return desired  # a plan without the key cannot know the values, and would see a change in each
-        client = self._target.client
-        existing = await read_existing_values(component, desired, release, client, self._ports)
+        existing = await read_existing_values(self._context, desired)
         if existing is None:
             return desired
         record = release.record
@@ -271,9 +242,6 @@ class _Renders:
         is_release_lost = component.status.release is not None and record is None
         keeper = ValueKeeper(component, stored, existing, is_release_lost)
         return await keeper.keep_or_ask(desired, partial(self._render, self._continued))
-
-    async def check_text(self, desired: Desired) -> None:
-        await check_text(self._component, desired, self._release, self._target.client, self._ports)
 
     def _find_waiver(self) -> Reason | None:
         status = self._component.status

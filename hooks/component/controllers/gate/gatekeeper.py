@@ -4,7 +4,6 @@ import asyncio
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from datetime import UTC
-from functools import partial
 from typing import NamedTuple, Self
 
 from hooks.common.advice import Message
@@ -12,7 +11,6 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import RequestRefused
 from hooks.common.text import MAX_LISTED, one_line
-from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.job import wants_tests
 from hooks.component.controllers.desired.origin import MAX_TEXT_LENGTH
@@ -21,9 +19,8 @@ from hooks.component.controllers.desired.revision import Desired
 from hooks.component.controllers.desired.state import render_desired
 from hooks.component.controllers.gate.changes import describe_changes, find_changes
 from hooks.component.controllers.gate.inputs import digest_input_secrets, digest_templates
-from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.running import StoredRollout, describe_unstored
-from hooks.component.controllers.stores.releases import Release
+from hooks.component.controllers.ports import PassContext
+from hooks.component.controllers.running import continue_rollback, describe_unstored, read_running, roll_out_stored
 from hooks.component.controllers.stores.revision_secrets import free_gate_secret_name
 from hooks.component.engine.decide.gate.passing import (
     Obstacles,
@@ -44,7 +41,6 @@ from hooks.component.engine.read.helm_hooks import events_of
 from hooks.component.engine.report.gate import describe_secrets, describe_wait, with_gate_status
 from hooks.component.engine.report.outcome import MUST_STORE, NextPass, Outcome, StatusChanges, fault_result
 from hooks.component.engine.report.repairs import with_running_outcome
-from hooks.component.model.component import Component
 from hooks.component.model.faults import Fault, FaultError, missing
 from hooks.component.model.gate import read_approval
 from hooks.component.model.helm import TEST
@@ -83,26 +79,16 @@ class _Templates(NamedTuple):
 class Gatekeeper:
     """The gate in one pass. `holder` is the parent or dependency whose waiting release must begin first."""
 
-    def __init__(
-        self,
-        component: Component,
-        inputs: Inputs,
-        holder: Key | None,
-        release: Release,
-        target: TargetCluster,
-        ports: Ports,
-    ) -> None:
-        self._component = component
+    def __init__(self, context: PassContext, inputs: Inputs, holder: Key | None) -> None:
+        self._context = context
+        self._component = context.component
+        self._ports = context.ports
         self._inputs = inputs
         self._holder = holder
-        self._ports = ports
-        self._release = release
-        self._stored = StoredRollout(component, release, target, ports)
-        self._last = last_operation(component.status)
+        self._last = last_operation(self._component.status)
         self._running: tuple[Operation | None, StoredRevision | None] | None = None
-        self._render_as = partial(render_desired, component, inputs, release, target, ports)
-        self._approval = read_approval(component.raw)
-        self._gate = with_current_rules(component, self._approval)
+        self._approval = read_approval(self._component.raw)
+        self._gate = with_current_rules(self._component, self._approval)
 
     async def run(self, rendered: Desired | Question | Fault, apply: Apply) -> Outcome:
         if self._gate.loosening:
@@ -162,16 +148,15 @@ class Gatekeeper:
         if Difference.POD_ANNOTATION in differences and Difference.OTHER not in differences and approved.are_current:
             # A random value or the time only restarts the Pods. Neither changes within the running operation.
             with suppress(FaultError):
-                continued = await self._render_as(operation)
+                continued = await render_desired(self._context, self._inputs, operation)
                 differences = await self._compare(running, continued, approved)
         return is_rotation(differences, has_approved_templates=approved.are_current)
 
     async def _compare(self, running: StoredRevision, desired: Desired, approved: _Templates) -> set[Difference]:
         """Without `spec.runTests`, the tests are rendered only on request, so no release has had them."""
-        assert self._component.spec is not None, "the pass has checked the spec"
         before, after = running.objects, desired.rendered.objects
         may_run_tests = approved.are_current or not wants_tests(self._component.raw)
-        if running.crds is not None and may_run_tests and not self._component.spec.runTests:
+        if running.crds is not None and may_run_tests and not self._component.checked_spec.runTests:
             before, after = _without_tests(before), _without_tests(after)
         return await asyncio.to_thread(find_differences, before, after)
 
@@ -236,7 +221,7 @@ class Gatekeeper:
         """
         last = self._gate.waiting
         earlier = last.next if last and last.token == token else None
-        stored = await self._ports.releases.find(self._component, self._release, earlier)
+        stored = await self._ports.releases.find(self._component, self._context.release, earlier)
         if earlier and ((stored and stored.operation) or earlier.message):
             revision = revision.model_copy(update=_place_of(earlier))
         elif self._gate.rules:
@@ -273,11 +258,13 @@ class Gatekeeper:
     async def _read_running(self) -> tuple[Operation | None, StoredRevision | None]:
         """Returns the revision that has passed and has yet to begin, or else the running one, with its operation."""
         if self._running is None:
-            passed = await self._ports.releases.find(self._component, self._release, find_next_passed(self._component))
+            passed = await self._ports.releases.find(
+                self._component, self._context.release, find_next_passed(self._component)
+            )
             if passed and passed.operation:
                 self._running = Operation.model_validate(passed.operation), passed
             else:
-                self._running = self._last, await self._stored.read_running()
+                self._running = self._last, await read_running(self._context)
         return self._running
 
     async def _continue_running(self) -> Outcome:
@@ -286,11 +273,11 @@ class Gatekeeper:
             at_rest = NextPass(self._component.requeue_interval.total_seconds())
             return Outcome(State.PENDING, Reason.WAITING_FOR_APPROVAL, Message(), at_rest)
         if operation.rollback:
-            return await self._stored.continue_rollback(operation)
+            return await continue_rollback(self._context, operation)
         if revision is None:
             return fault_result(missing(describe_unstored(self._component)))
         try:
-            return await self._stored.roll_out(operation, revision, self._inputs.source)
+            return await roll_out_stored(self._context, operation, revision, self._inputs.source)
         except FaultError as error:
             return fault_result(error.fault)
 

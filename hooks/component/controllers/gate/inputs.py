@@ -46,8 +46,7 @@ def _without(spec: Mapping[str, object], fields: frozenset[str]) -> dict[str, ob
 
 def digest_input_secrets(component: Component, inputs: Inputs, desired: Desired | None) -> dict[str, str]:
     """Returns a digest for each Secret of the spec, and for the looked-up Secrets of others, by Namespace and name."""
-    assert component.spec is not None, "the pass has checked the spec"
-    by_name = digest_secrets(component.spec, inputs.secrets)
+    by_name = digest_secrets(component.checked_spec, inputs.secrets)
     named = {f"{component.namespace}/{name}": short_digest(component.uid, parts) for name, parts in by_name.items()}
     if desired is None:
         return named

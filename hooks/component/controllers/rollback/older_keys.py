@@ -12,12 +12,10 @@ from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.common.kube_types.results import RequestFailed
 from hooks.common.kube_types.secrets import unwrap_base64
 from hooks.component.clusters.target import TargetCluster
-from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.ports import PassContext
 from hooks.component.controllers.rollback.passwords import keep_passwords
-from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.handover.takers import without_hash
 from hooks.component.model import kinds
-from hooks.component.model.component import Component
 from hooks.component.model.status import Operation, OperationStage
 from hooks.component.sources.secrets import SECRET
 from hooks.component.stored.revision import StoredRevision
@@ -25,17 +23,15 @@ from hooks.component.stored.revision import StoredRevision
 MAX_KEYS = 50
 
 
-async def with_older_keys(
-    operation: Operation, component: Component, revision: StoredRevision, release: Release, ports: Ports
-) -> Operation:
+async def with_older_keys(context: PassContext, operation: Operation, revision: StoredRevision) -> Operation:
     """Records the keys in a rollback that begins. `revision` already has the current passwords."""
     rollback = operation.rollback
     if rollback is None or rollback.olderKeys is not None or operation.stage is not OperationStage.PRE_HOOKS:
         return operation
-    applied = await ports.releases.read_target(component, release)
+    applied = await context.ports.releases.read_target(context.component, context.release)
     if applied is None:
         return operation
-    newer = await keep_passwords(component, applied, release, ports)
+    newer = await keep_passwords(context, applied)
     keys = tuple(find_older_keys(revision, newer)[: MAX_KEYS + 1])
     return operation.model_copy(update={"rollback": rollback.model_copy(update={"olderKeys": keys})})
 

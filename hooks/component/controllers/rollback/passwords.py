@@ -6,19 +6,16 @@ from functools import reduce
 from hooks.common.text import list_first
 from hooks.component.controllers.desired.inputs import Inputs, load_secrets
 from hooks.component.controllers.desired.secret_inputs import read_secret_values
-from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.stores.releases import Release
+from hooks.component.controllers.ports import PassContext
 from hooks.component.engine.decide.rollback.passwords import Passwords, select_passwords, with_current_passwords
-from hooks.component.model.component import Component
 from hooks.component.model.digest import digest
 from hooks.component.model.faults import FaultError
 from hooks.component.stored.revision import StoredRevision
 
 
-async def keep_passwords(
-    component: Component, stored: StoredRevision, release: Release, ports: Ports
-) -> StoredRevision:
+async def keep_passwords(context: PassContext, stored: StoredRevision) -> StoredRevision:
     """Returns the revision with the current passwords. While their Secret is missing, the applied ones count."""
+    component, release, _, ports = context
     try:
         values = await read_secret_values(component, await load_secrets(component, ports))
     except FaultError:
@@ -37,8 +34,9 @@ async def keep_passwords(
     return await asyncio.to_thread(update)
 
 
-async def with_applied_passwords(component: Component, inputs: Inputs, release: Release, ports: Ports) -> Inputs | None:
+async def with_applied_passwords(context: PassContext, inputs: Inputs) -> Inputs | None:
     """Returns the inputs as they were before their passwords were changed, or None if none was changed."""
+    component, release, _, ports = context
     target = component.status.release.target if component.status.release else None
     applied = await ports.releases.read_target(component, release)
     secrets = inputs.secrets

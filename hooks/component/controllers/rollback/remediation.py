@@ -4,8 +4,7 @@ from collections.abc import Iterable
 
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import RequestFailed
-from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.stores.releases import Release
+from hooks.component.controllers.ports import PassContext
 from hooks.component.engine.decide.applying.failed_objects import rolls_back_only_after_timeout
 from hooks.component.engine.decide.rollback.history import (
     end_of_grace,
@@ -30,9 +29,10 @@ _RETRY_FOLLOWS = "If the error persists, a retry follows"
 _NO_HISTORY = "No rollback is possible, because no earlier revision is stored: deploy or commit the previous files"
 
 
-async def remediate(component: Component, outcome: Outcome, release: Release, ports: Ports) -> Outcome:
+async def remediate(context: PassContext, outcome: Outcome) -> Outcome:
     """Turns the outcome of a failed release into a retry or a rollback. Any other outcome is returned unchanged."""
-    policy, now = component.spec.rollback if component.spec else None, ports.clock.now()
+    component, now = context.component, context.ports.clock.now()
+    policy = component.spec.rollback if component.spec else None
     operation, since = outcome.changes.operation, component.status.processingSince
     if operation is None or outcome.progress.is_pruning_blocked or outcome.progress.has_only_older_faults:
         return outcome
@@ -43,7 +43,7 @@ async def remediate(component: Component, outcome: Outcome, release: Release, po
         if not _has_upgrade_failed(outcome, operation, timed_out) or has_nothing_to_undo(component, operation):
             return outcome
         is_older_outage = outcome.progress.waits_for_objects and were_unready_before(outcome.inventory_of(component))
-        if is_older_outage and await _would_keep_policy(component, outcome, release, ports):
+        if is_older_outage and await _would_keep_policy(context, outcome):
             return outcome
     elif not (has_retry(component, operation) and _has_failed_run(outcome)):
         return outcome
@@ -52,7 +52,7 @@ async def remediate(component: Component, outcome: Outcome, release: Release, po
         return _announce(outcome, remaining, is_retry) if is_retry or component.status.history else outcome
     if is_retry:
         return _retry(component, outcome, operation)
-    return await _roll_back(component, outcome, operation, release, ports)
+    return await _roll_back(context, outcome, operation)
 
 
 def _has_upgrade_failed(outcome: Outcome, operation: Operation, timed_out: bool) -> bool:
@@ -82,9 +82,8 @@ def _retry(component: Component, outcome: Outcome, operation: Operation) -> Outc
     )
 
 
-async def _roll_back(
-    component: Component, outcome: Outcome, operation: Operation, release: Release, ports: Ports
-) -> Outcome:
+async def _roll_back(context: PassContext, outcome: Outcome, operation: Operation) -> Outcome:
+    component, release, _, ports = context
     history = outcome.changes.history or component.status.history
     if not history:
         return outcome.with_sentences(after=_NO_HISTORY)
@@ -96,7 +95,7 @@ async def _roll_back(
     target = history[-1]
     progress = describe_rolling_back(target.revision, is_requested=False)
     message = sentences(f"The upgrade failed: {outcome.message.cause}", progress)
-    keeps_policy = await _would_keep_policy(component, outcome, release, ports)
+    keeps_policy = await _would_keep_policy(context, outcome)
     failure = _quote_failure(component, outcome)
     rollback = rollback_operation(target, operation, component, failure, keeps_policy=keeps_policy)
     return (
@@ -106,8 +105,9 @@ async def _roll_back(
     )
 
 
-async def _would_keep_policy(component: Component, outcome: Outcome, release: Release, ports: Ports) -> bool:
+async def _would_keep_policy(context: PassContext, outcome: Outcome) -> bool:
     """Says whether the target of a rollback has a network policy that the upgrade has yet to prune."""
+    component, release, _, ports = context
     history, dropped = component.status.history, find_dropped_policies(outcome.inventory_of(component))
     if not (history and dropped):
         return False

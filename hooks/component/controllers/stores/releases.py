@@ -160,17 +160,10 @@ class ReleaseStore:
         return secret
 
     async def _write_parts(self, component: Component, release: Release, parts: Mapping[str, bytes]) -> Raw:
-        name, data = release_secret_name(component.name), {key: b64encode(part).decode() for key, part in parts.items()}
-        if release.secret is None:
-            metadata = {"name": name, "namespace": component.namespace}
-            secret = {"apiVersion": SECRET.api_version, "kind": SECRET.kind, "metadata": metadata, "type": SECRET_TYPE}
-            result = await self.client.create(SECRET, secret | {"data": data})
-        elif release.secret.get("type") != SECRET_TYPE:
+        name = release_secret_name(component.name)
+        if release.secret is not None and release.secret.get("type") != SECRET_TYPE:
             raise RequestFailed(KubeFailure("a Secret of another type has this name", permanent=True))
-        elif release.secret.get("data") == data:
-            return release.secret
-        else:
-            result = await self.client.replace(SECRET, release.secret | {"data": data})
+        result = await write_secret(self.client, component.namespace, name, SECRET_TYPE, parts, release.secret)
         if isinstance(result, Stale):
             raise RequestFailed(KubeFailure(f"the Secret {name} was changed during this reconciliation"))
         return result
@@ -193,6 +186,18 @@ class ReleaseStore:
             await self._write_parts(component, Release(secret), parts)
         else:
             fail_if_stale(await self.client.delete(SECRET, secret))
+
+
+async def write_secret(
+    client: ClusterClient, namespace: str, name: str, secret_type: str, parts: Mapping[str, bytes], found: Raw | None
+) -> Raw | Stale:
+    """Creates the Secret, or replaces the data of the one that was `found`, if they differ."""
+    data = {key: b64encode(part).decode() for key, part in parts.items()}
+    if found is None:
+        metadata = {"name": name, "namespace": namespace}
+        secret = {"apiVersion": SECRET.api_version, "kind": SECRET.kind, "metadata": metadata, "type": secret_type}
+        return await client.create(SECRET, secret | {"data": data})
+    return found if found.get("data") == data else await client.replace(SECRET, found | {"data": data})
 
 
 def point_at(component: Component, digest: str | None) -> RevisionPointer | None:

@@ -6,13 +6,13 @@ delete them.
 """
 
 import asyncio
-from base64 import b64encode
 from collections.abc import Iterable
 from itertools import count, islice
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
 from hooks.component.controllers.stores.random_key import RandomKey
+from hooks.component.controllers.stores.releases import write_secret
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.model.component import Component
 from hooks.component.model.faults import FaultError, fail_if_stale, refused
@@ -43,25 +43,12 @@ class RevisionSecrets(NamedTuple):
             raise FaultError(refused(text))
         if is_sealed:
             packed = seal(await self.key.require(), revision_owner(component), packed)
-        await self._write_secret(
-            component, name, {SEALED_DATA_KEY if is_sealed else DATA_KEY: b64encode(packed).decode()}
-        )
-        return digest_of(packed)
-
-    async def _write_secret(self, component: Component, name: str, data: dict[str, str]) -> None:
-        meta = {"name": name, "namespace": component.namespace}
-        secret: Raw = {"apiVersion": SECRET.api_version, "kind": SECRET.kind, "metadata": meta}
-        secret |= {"type": SECRET_TYPE, "data": data}
         found = await self.client.get(SECRET, component.namespace, name)
         if found and found.get("type") != SECRET_TYPE:
             raise FaultError(refused(f"a Secret of another type has the name {name}: rename that Secret"))
-        if found and found.get("data") == data:
-            return
-        if found:
-            result = await self.client.replace(SECRET, found | {"data": data})
-        else:
-            result = await self.client.create(SECRET, secret)
-        fail_if_stale(result)
+        parts = {SEALED_DATA_KEY if is_sealed else DATA_KEY: packed}
+        fail_if_stale(await write_secret(self.client, component.namespace, name, SECRET_TYPE, parts, found))
+        return digest_of(packed)
 
     async def find_secrets(self, component: Component, uid: str, names: Iterable[str]) -> dict[str, Raw]:
         """Returns the history's Secrets of an earlier Component by name: those named after its UID, and `names`."""

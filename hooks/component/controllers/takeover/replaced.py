@@ -15,8 +15,7 @@ from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import RequestRefused
 from hooks.common.text import list_first, one_line
-from hooks.component.clusters.target import TargetCluster
-from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.ports import PassContext
 from hooks.component.controllers.takeover.helm_release import HelmRelease, find_release, read_release_objects
 from hooks.component.model.component import Component
 from hooks.component.model.flux import APPLIED_KINDS, HELM_RELEASE, KUSTOMIZATION, AppliedKind, FluxObject
@@ -35,10 +34,9 @@ class Loss(NamedTuple):
 class ReplacedReader:
     """Reads in the Component's Namespace as the operator, and in others only what the Component may read."""
 
-    def __init__(self, component: Component, target: TargetCluster, ports: Ports) -> None:
-        assert component.spec is not None, "the caller has checked the spec"
-        self._component, self._spec = component, component.spec
-        self._target, self._ports = target, ports
+    def __init__(self, context: PassContext) -> None:
+        self._component, self._spec = context.component, context.component.checked_spec
+        self._target, self._ports = context.target, context.ports
 
     async def find_losses(self, rendered: Collection[Key], live: Mapping[Key, Raw], is_chart: bool) -> list[Loss]:
         """`live` are those of the rendered objects that exist."""

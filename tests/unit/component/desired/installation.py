@@ -64,9 +64,9 @@ class Installation(PreparedStores):
         files = chart(db=template) if isinstance(template, str) else template
         source = FetchedSource(SourceStatus(), files)
         inputs = Inputs(source, ReferencedData((), {}, {}, {}), digest(template))
-        release = await self.load(self.component)
+        context = await self.context(self.component)
         try:
-            return await step(self.component, inputs, release, self.target, self)
+            return await step(context, inputs)
         except FaultError as error:
             return error.fault
 
@@ -88,7 +88,7 @@ class Installation(PreparedStores):
         desired = await self.render(template)
         assert isinstance(desired, Desired), desired
         done = desired.operation.model_copy(update={"stage": OperationStage.DONE})
-        writer = ReleaseWriter(self.component, desired, await self.load(self.component), self)
+        writer = ReleaseWriter(await self.context(self.component), desired)
         await writer.store(done, None)
         self.records = [self._write(dependent) for dependent in desired.objects.values()]
         self.status = status(

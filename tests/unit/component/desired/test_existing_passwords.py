@@ -267,7 +267,7 @@ async def test_a_slow_render_ends_the_pass_and_names_its_own_templates_as_the_ca
 async def test_the_check_gets_the_stored_values_of_an_object_that_the_render_drops():
     app, password = await installed()
     desired = await app.render(keys("token", value='genPrivateKey "ecdsa"', name="other"))
-    existing = await read_existing_values(app.component, desired, await app.load(), app.client, app)
+    existing = await read_existing_values(await app.context(app.component), desired)
     stored = {holder.name: holder.stored for holder in existing.holders(desired)}
     assert stored["Secret", "", "db"]["/data/word"] == password
 

@@ -8,6 +8,7 @@ import pytest
 from hooks.cli.components.verdict import has_failed
 from hooks.common.kube_types.keys import Key
 from hooks.component.controllers.health_checks import HealthChecker
+from hooks.component.controllers.ports import PassContext
 from hooks.component.controllers.rollback.remediation import remediate
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.release.operation import RULES_VERSION
@@ -131,7 +132,8 @@ async def test_an_upgrade_fails_before_its_timeout_unless_an_older_operator_has_
     raw["status"] |= {"operation": operation.model_dump(), "processingSince": app.now, "conditions": [condition]}
     ports = SimpleNamespace(clock=SimpleNamespace(now=lambda: app.now + timedelta(minutes=minutes)))
     owner = read_component(raw)
-    result = await remediate(owner, outcome.merge(StatusChanges(operation=owner.status.operation)), Release(), ports)
+    context = PassContext(owner, Release(), None, ports)
+    result = await remediate(context, outcome.merge(StatusChanges(operation=owner.status.operation)))
     assert (result.reason is Reason.RETRYING) is acts
 
 

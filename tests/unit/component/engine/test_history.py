@@ -12,7 +12,6 @@ from hooks.component.engine.decide.rollback.history import (
     ManifestDigests,
     add_revision,
     comparison_operation,
-    digest_manifests,
     existing_removed,
     is_superseded,
     requested_revision,
@@ -26,6 +25,7 @@ from hooks.component.model.names import HOOK, ROLLBACK
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.revisions import find_revision, valid_entries
 from hooks.component.model.status import ConvertedOperation, Revision, Rollback
+from hooks.component.stored.revision import StoredRevision
 from tests.unit.component.engine.deletions import EARLIER, component, live, record
 from tests.unit.component.stores.prepared_stores import operation, status
 
@@ -144,10 +144,10 @@ def test_the_command_finds_no_earlier_revision_among_duplicates():
 
 def test_the_digests_tell_objects_from_hooks_and_ignore_the_order():
     first, second, hook = live("ConfigMap", "a"), live("ConfigMap", "b"), live("Job", "up", {HOOK: "pre-upgrade"})
-    plain = digest_manifests([first, second], (), "home")
-    assert digest_manifests([second, first], (), "home") == plain
-    assert digest_manifests([first, second], (), "away").objects != plain.objects
-    with_hook = digest_manifests([first, second, hook], (), "home")
+    plain = StoredRevision([first, second], (), "home").digests()
+    assert StoredRevision([second, first], (), "home").digests() == plain
+    assert StoredRevision([first, second], (), "away").digests().objects != plain.objects
+    with_hook = StoredRevision([first, second, hook], (), "home").digests()
     assert (with_hook.objects == plain.objects, with_hook.hooks == plain.hooks) == (True, False)
 
 

@@ -41,7 +41,7 @@ class PassPorts(PreparedStores):
     async def roll_out(self, *manifests, owner=None, during=None, **render):
         owner = owner or component()
         desired = await self.desired(*manifests, owner=owner, during=during or operation("PreHooks"), **render)
-        return await roll_out(owner, desired, await self.load(owner), self.target, self)
+        return await roll_out(await self.context(owner), desired)
 
     @property
     def writes(self):

@@ -6,6 +6,7 @@ from types import SimpleNamespace
 from hooks.common.kube_types.keys import Key
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.revision import validate_revision
+from hooks.component.controllers.ports import PassContext
 from hooks.component.controllers.stores.random_key import KEY_BYTES, RandomKey
 from hooks.component.controllers.stores.releases import ReleaseStore, point_at
 from hooks.component.controllers.stores.revision_secrets import RevisionSecrets
@@ -122,6 +123,9 @@ class PreparedStores:
     async def load(self, owner=None):
         return await self.releases.load(owner or component())
 
+    async def context(self, owner=None):
+        return PassContext(owner or component(), await self.load(owner), self.target, self)
+
     async def desired(self, *manifests, owner=None, during=None, values=VALUES, namespace="home", **rendered):
         """Returns the validated render of a chart. `rendered` are further fields of its `RenderResult`."""
         chart = StoredRevision(list(manifests), (), namespace)
@@ -132,7 +136,7 @@ class PreparedStores:
         """Stores the release as a pass of the operation `during` does, and returns the writer."""
         owner, during = owner or component(), during or operation()
         desired = await self.desired(*manifests, owner=owner, during=during, **render)
-        writer = ReleaseWriter(owner, desired._replace(seed_fingerprint=fingerprint), await self.load(owner), self)
+        writer = ReleaseWriter(await self.context(owner), desired._replace(seed_fingerprint=fingerprint))
         await writer.store(during, begun(during) if begins else None)
         return writer
 

@@ -87,7 +87,7 @@ async def test_a_record_that_the_secret_cannot_replace_is_stored_in_the_status_f
 async def test_a_stored_revision_begins_only_after_the_status_has_its_operation():
     ports, owner = PassPorts(), installed()
     desired = await ports.desired(config_map(), during=UPGRADE)
-    outcome = await roll_out(owner, desired._replace(is_held=True), await ports.load(), ports.target, ports)
+    outcome = await roll_out(await ports.context(owner), desired._replace(is_held=True))
     assert only_stores(ports, outcome)
 
 

@@ -3,11 +3,13 @@
 import pytest
 
 from hooks.component.controllers.desired.random_seed import NEW_KEY, RandomSeed
+from hooks.component.controllers.ports import PassContext
+from hooks.component.controllers.stores.releases import Release
 from hooks.component.model.confirmation import Confirmation
 from hooks.component.model.names import CONFIRM
 from hooks.component.render.fault import BadInput
 from tests.unit.component.engine.deletions import component
-from tests.unit.component.stores.prepared_stores import KEY, OTHER_KEY, PreparedStores
+from tests.unit.component.stores.prepared_stores import KEY, OTHER_KEY, VALUES, PreparedStores
 
 # Literal values for home/app and `KEY`: another derivation would change the passwords of existing Components.
 SEED = bytes.fromhex("a49d6e0dc229cbb7be4670569b41e13af33346b3ba6f2dc830a7e5e60953f297")
@@ -16,8 +18,9 @@ INSTALLED = {"keyFingerprint": FINGERPRINT}
 FROM_BACKUP = {CONFIRM: f"restored:{FINGERPRINT}"}
 
 
-def seed_of(owner, key=KEY, **options):
-    return RandomSeed(owner, PreparedStores(key=key), **options)
+def seed_of(owner, key=KEY, predecessor=None, has_stored_seeds=False):
+    release = Release(private=VALUES) if has_stored_seeds else Release()
+    return RandomSeed(PassContext(owner, release, None, PreparedStores(key=key)), predecessor)
 
 
 @pytest.mark.parametrize(
@@ -53,7 +56,7 @@ async def test_a_copied_fingerprint_does_not_give_the_seed_to_another_component(
 async def test_a_lost_or_damaged_key_stops_the_render_and_is_not_replaced(key, current):
     stores = PreparedStores(key=key)
     with pytest.raises(BadInput):
-        await RandomSeed(component(status=current), stores).read()
+        await RandomSeed(await stores.context(component(status=current))).read()
     assert await stores.releases.key.read() == key
 
 

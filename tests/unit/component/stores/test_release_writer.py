@@ -113,7 +113,7 @@ async def test_only_the_notes_of_the_revision_are_stored_and_not_those_of_the_re
     stores = PreparedStores()
     desired = await stores.desired(login(), notes=rendered)
     desired = desired._replace(revision=desired.revision._replace(notes=allowed))
-    await ReleaseWriter(component(), desired, await stores.load(), stores).store(operation())
+    await ReleaseWriter(await stores.context(), desired).store(operation())
     release = await stores.load()
     assert read_stored_notes(release.secret) == allowed
     assert release.record.withholds_notes == (rendered != allowed)

@@ -3,7 +3,8 @@
 import pytest
 
 from hooks.common.kube_types.keys import Key
-from hooks.component.controllers.running import StoredRollout
+from hooks.component.controllers.ports import PassContext
+from hooks.component.controllers.running import repair_running
 from hooks.component.engine.report.outcome import StatusChanges, failed
 from hooks.component.model.keys import entry_of
 from hooks.component.model.names import DROPPED
@@ -36,7 +37,7 @@ class Running(PassPorts):
     async def repair(self, blocked=BLOCKED, **arguments):
         owner = component(*self.records, status=self.fields, **arguments)
         self.cluster.requests.clear()
-        return await StoredRollout(owner, await self.load(), self.target, self).repair(blocked)
+        return await repair_running(PassContext(owner, await self.load(), self.target, self), blocked)
 
 
 async def without_config_map():

@@ -75,7 +75,7 @@ async def restore(*secrets, key=KEY, limit=5):
     """Returns the numbers of the restored revisions, the deleted Secrets, and the messages of the Events."""
     stores = PreparedStores(*secrets, key=key)
     owner = component(spec={} if limit is None else {"rollback": {"history": limit}})
-    outcome = await restore_status(owner, await stores.load(), stores.target, stores)
+    outcome = await restore_status(await stores.context(owner))
     return [entry.revision for entry in outcome.changes.history], stores.cluster.deleted, stores.events
 
 

@@ -4,6 +4,7 @@ import pytest
 
 from hooks.common.kube_types.results import RequestFailed
 from hooks.common.times import format_time
+from hooks.component.controllers.ports import PassContext
 from hooks.component.controllers.restore import needs_restore, restore_status, with_former_cluster
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.pruning.keep_or_delete import DeleteReason, Verdict, decide_deletion
@@ -45,7 +46,7 @@ async def restore(items, *objects, failures=None, cluster=FORMER.cluster, **fiel
     stores = PreparedStores(stored, *objects, failures=failures)
     release = await stores.load()
     owner = with_former_cluster(component(annotations={ROLLBACK: "1"}), release, stores.target)
-    outcome = await restore_status(owner, release, stores.target, stores)
+    outcome = await restore_status(PassContext(owner, release, stores.target, stores))
     return outcome, stores.cluster.patches
 
 
@@ -136,7 +137,7 @@ async def test_only_a_signed_record_of_an_existing_application_gives_a_running_r
     stores = PreparedStores(earlier.get_secret(), key=key)
     if exists:
         stores.put(live("Secret", "login"))
-    outcome = await restore_status(component(), await stores.load(), stores.target, stores)
+    outcome = await restore_status(await stores.context())
     assert bool(outcome.changes.operation) == exists
     assert outcome.changes.release == (stored if is_running else None)
 

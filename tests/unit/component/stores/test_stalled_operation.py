@@ -47,9 +47,7 @@ async def repair(*records, existing=(), is_preview=False, **fields):
     stores.cluster.is_preview = is_preview
     desired = await stores.desired(login("new"), *MANIFESTS, owner=owner, during=UPGRADE)
     rollout = Rollout(stores.cluster, stores.cluster, "version")
-    await create_missing(
-        owner, desired, failed("a hook has failed"), await stores.load(), rollout, stores.target, stores
-    )
+    await create_missing(await stores.context(owner), desired, failed("a hook has failed"), rollout)
     assert stores.cluster.deleted == []
     return [obj for obj in stores.cluster.objects.values() if obj not in before]
 
@@ -174,5 +172,5 @@ def test_nothing_is_created_while_a_hook_may_have_deleted_it_on_purpose(hooks, i
 async def test_a_lookup_finds_the_last_written_password_of_a_lost_secret(item, password):
     stores = PreparedStores()
     owner = await begin_upgrade(stores, item)
-    found = await _read_missing_secret(owner, OURS, await stores.load(), stores, applied().key)
+    found = await _read_missing_secret(await stores.context(owner), OURS, applied().key)
     assert read_part(found, "password") == password

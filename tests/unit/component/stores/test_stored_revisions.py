@@ -6,7 +6,7 @@ import pytest
 
 from hooks.common.kube_types.results import RequestFailed
 from hooks.component.controllers import storing
-from hooks.component.controllers.running import StoredRollout
+from hooks.component.controllers.running import read_running
 from hooks.component.controllers.storing import ReleaseWriter
 from hooks.component.engine.conversion.hooks_secret import HOOKS_SECRET_TYPE
 from hooks.component.model.faults import FaultError
@@ -45,8 +45,8 @@ def make_room(monkeypatch, revisions):
     monkeypatch.setattr(storing, "MAX_SECRET_BYTES", int(SIZE * (0.75 + 1.25 * revisions)))
 
 
-async def read_running(stores, owner):
-    found = await StoredRollout(owner, await stores.load(owner), stores.target, stores).read_running()
+async def running_objects(stores, owner):
+    found = await read_running(await stores.context(owner))
     return found and found.objects
 
 
@@ -86,8 +86,8 @@ async def test_a_changed_revision_is_stored_again():
     stores = PreparedStores()
     stored = await stores.store(version(1))
     stores.put(with_parts(stores.get_secret(), {stored.target: b"changed"}))
-    assert await read_running(stores, after(stored)) is None
-    assert await read_running(stores, after(await stores.store(version(1), owner=after(stored)))) == [version(1)]
+    assert await running_objects(stores, after(stored)) is None
+    assert await running_objects(stores, after(await stores.store(version(1), owner=after(stored)))) == [version(1)]
 
 
 # A release that cannot be stored
@@ -108,7 +108,7 @@ async def test_a_release_that_is_not_stored_is_never_repaired_from_the_one_befor
         owner = after(stored, upgrade)
         assert cause in stored.problem
         assert (stored.target, stored.applied) == (None, first.target if stage == "Objects" else None)
-        assert await read_running(stores, owner) is None
+        assert await running_objects(stores, owner) is None
 
 
 async def test_a_refused_write_keeps_the_pointer_to_a_revision_that_is_stored_already():
@@ -118,7 +118,7 @@ async def test_a_refused_write_keeps_the_pointer_to_a_revision_that_is_stored_al
     finished = operation("Done", 2, deleteHooksIn=["home"])
     refused = await stores.store(version(2), owner=after(stored, UPGRADE), during=finished)
     assert refused.problem
-    assert await read_running(stores, after(refused, finished)) == [version(2)]
+    assert await running_objects(stores, after(refused, finished)) == [version(2)]
 
 
 async def test_a_release_that_is_too_large_is_packed_only_once(monkeypatch):
@@ -145,7 +145,7 @@ async def test_a_release_that_is_too_large_stores_only_the_hooks_that_are_needed
     owner = after(stored, arguments["during"])
     assert await stores.read_manifests(stored.hooks) == [manifest]
     assert await stores.read_hooks(owner) == [manifest]
-    assert await read_running(stores, owner) is None
+    assert await running_objects(stores, owner) is None
     assert await stores.store(version(1), manifest, owner=owner, **arguments) == stored
 
 
@@ -188,7 +188,7 @@ async def test_the_old_hooks_are_kept_until_the_status_points_at_the_new_hooks(m
 async def test_the_hooks_with_which_an_operation_began_replace_those_of_a_later_render():
     stores = PreparedStores()
     desired = (await stores.desired(hook("post-delete")))._replace(kept_hooks=[DELETE_HOOK])
-    writer = ReleaseWriter(component(), desired, await stores.load(), stores)
+    writer = ReleaseWriter(await stores.context(), desired)
     await writer.store(operation())
     assert await stores.read_hooks(after(writer.status)) == [DELETE_HOOK]
 
@@ -203,7 +203,7 @@ HOOKS_SECRET = secret("component-hooks-uid-app", {CONVERTED.storedHooks: SEPARAT
 async def convert(stores, during=CONVERTED):
     """Returns the Component after the first pass that stores a revision."""
     owner = after(None, during)
-    writer = ReleaseWriter(owner, await stores.desired(DELETE_HOOK), await stores.load(), stores)
+    writer = ReleaseWriter(await stores.context(owner), await stores.desired(DELETE_HOOK))
     continued = await writer.store(during)
     return after(writer.status, continued)
 
@@ -243,7 +243,7 @@ async def test_the_running_revision_of_a_rollback_is_that_of_the_history():
     rejected = await stores.store(version(2), during=UPGRADE)
     history = (Revision(revision=1, secret=name, digest=digest),)
     owner = after(rejected, operation("PreHooks", 3, rollback={"to": 1}), history=history)
-    assert await read_running(stores, owner) == [version(1)]
+    assert await running_objects(stores, owner) == [version(1)]
 
 
 @pytest.mark.parametrize(
@@ -273,4 +273,4 @@ async def test_only_a_revision_that_belongs_to_the_last_operation_is_running(poi
     digest = await stores.revisions.write(component(), name, copy, is_sealed=False)
     gate = passed and {"passed": {"revision": passed, "secret": name, "digest": digest, "manifests": ""}}
     owner = component(status=status(release=stored, operation=last, gate=gate))
-    assert await read_running(stores, owner) == (expected and [config_map(expected)])
+    assert await running_objects(stores, owner) == (expected and [config_map(expected)])

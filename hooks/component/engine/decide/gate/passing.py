@@ -28,8 +28,7 @@ class Obstacles(NamedTuple):
 
 def with_current_rules(component: Component, approval: Approval) -> Gate:
     """Returns the gate with the rules of this pass. Stricter rules take effect at once, looser ones when approved."""
-    assert component.spec is not None, "the pass has checked the spec"
-    gate, wanted = component.status.gate or Gate(), component.spec.release
+    gate, wanted = component.status.gate or Gate(), component.checked_spec.release
     if component.fault:
         return gate.model_copy(update={"loosening": None})
     token = f"rules:{short_digest(component.uid, component.raw['metadata'].get('generation'))}"

@@ -5,10 +5,9 @@ from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from hooks.common.kube_types.keys import Key
-from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.release.operation import RULES_VERSION, is_unchanged_since_success
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.helm_hooks import split_hooks
+from hooks.component.engine.read.helm_hooks import SplitManifests
 from hooks.component.model.component import Component, history_size, waits_for_readiness
 from hooks.component.model.digest import digest, short_digest
 from hooks.component.model.names import APPROVE, CONFIRM, DIGEST, ROLLBACK, TEST_AT
@@ -42,9 +41,8 @@ class ManifestDigests(NamedTuple):
     """None if the Helm hooks are unknown."""
 
 
-def digest_manifests(manifests: Sequence[Raw], crds: Sequence[str] | None, namespace: str) -> ManifestDigests:
+def digest_manifests(parts: SplitManifests, namespace: str) -> ManifestDigests:
     """The digests of the inventory would not do, because a reconcile policy can make them constant or always new."""
-    parts = split_hooks(manifests, chart=crds is not None)
     objects = short_digest(sorted(map(digest, parts.objects)), namespace)
     hooks = short_digest(sorted(map(digest, parts.hooks)))
     return ManifestDigests(objects, hooks)
