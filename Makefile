@@ -70,8 +70,9 @@ check: $(VENV)/.test ## lint, and check types, import contracts and generated fi
 # The tests of both operators run unless the caller names one.
 ONE_OPERATOR = $(if $(filter file,$(origin OPERATOR)),,--operator=$(OPERATOR))
 
+# Helm's library runs inside the workers, which use all cores already, so its Go runtime needs no more threads.
 test: check ## run the checks and the quick tests: single modules, main paths and guards against data loss: [OPERATOR=aruba|component]
-	$(RUN) $(QUICK_TESTS) $(ONE_OPERATOR)
+	GOMAXPROCS=1 GOGC=400 $(RUN) $(QUICK_TESTS) $(ONE_OPERATOR)
 
 sweep: $(VENV)/.test ## run the slow tests: the whole system, searches and fuzzing: [OPERATOR=aruba|component] [TURN=NUMBER|all]
 	$(PYTEST) -m sweep $(ONE_OPERATOR) $(IN_TURN)

@@ -5,6 +5,8 @@ from collections.abc import Iterator
 from importlib import import_module
 from string import Formatter
 
+import pytest
+
 from hooks.common.advice import Remedy
 from tests.support.pages import REPO_ROOT
 
@@ -37,6 +39,8 @@ def find_calls() -> Iterator[tuple[str, Remedy, set[str]]]:
                 yield f"{path}:{call.lineno}", remedy, given | (OF_A_SUBJECT if call.args else set())
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_each_call_passes_the_values_of_its_remedy():
     calls = list(find_calls())
     assert len(calls) > 100

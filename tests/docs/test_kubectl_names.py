@@ -53,6 +53,8 @@ def files() -> list[Path]:
     return sorted(path for path in found if path.suffix in (".md", ".py", ".txt", ".yaml", ".json", ".tpl"))
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_commands_that_change_objects_name_the_group() -> None:
     wrong = {str(path.relative_to(ROOT)): list(ambiguous_commands(path.read_text(), WRITE_VERBS)) for path in files()}
     assert {path: commands for path, commands in wrong.items() if commands} == {}

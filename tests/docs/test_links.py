@@ -32,6 +32,8 @@ def broken_links(text: str, page: Path) -> list[str]:
     return wrong
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("name", pages())
 def test_links_lead_to_files_and_headings(name: str) -> None:
     page = ROOT / name

@@ -151,6 +151,8 @@ def test_each_field_of_a_component_has_one_heading():
     assert sorted(titles) == sorted(ComponentSpec.model_json_schema()["properties"])
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("field", ComponentSpec.model_json_schema()["properties"])
 def test_each_field_of_a_component_has_a_valid_example(field):
     blocks = re.findall(r"```yaml\n(spec:\n.*?)```", spec_section(field), re.DOTALL)

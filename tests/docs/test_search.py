@@ -163,6 +163,8 @@ def test_the_theme_gets_a_query_without_punctuation(tmp_path):
     assert reply == {"data": "dry run pending upgrade città"}
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @needs_node
 def test_sections_with_all_words_rank_first(tmp_path):
     pages = [
@@ -174,6 +176,8 @@ def test_sections_with_all_words_rank_first(tmp_path):
     assert ranked(tmp_path, pages) == [["heading"], ["text", "one word"], ["one word in the heading"], ["long table"]]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @needs_node
 def test_sections_with_the_words_in_prominent_places_rank_first(tmp_path):
     best_first = [

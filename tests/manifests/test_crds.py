@@ -37,6 +37,8 @@ def test_the_validation_finds_a_misspelt_field(crd_of):
         kubernetes_validate.validate(broken, kubernetes_validate.latest_version(), strict=True)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("damage", "expected_text"),
     [

@@ -73,6 +73,8 @@ def test_both_charts_accept_the_values_of_a_guide(chart: str, page: str, section
         assert rendered(chart, values) != rendered(chart, {})
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_the_address_that_the_notifications_guide_sets_is_in_the_operators_deployment() -> None:
     path, address = steps("docs/operate/monitor.md", "Send notifications")[0].text.split()[-1].split("=")
     assert address in str(only("Deployment", rendered("component-operator", nested(path, address))))

@@ -4,6 +4,8 @@ import os
 import subprocess
 import tomllib
 
+import pytest
+
 from tests.support.pages import REPO_ROOT
 from tests.support.scripts import write_python_program
 from tools.python_support import NEWEST, OLDEST, explain_failed_installation
@@ -44,6 +46,8 @@ def test_an_old_python_is_refused_before_the_environment_is_made(tmp_path):
     assert not (tmp_path / "venv").exists()
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_a_new_python_is_refused_if_it_cannot_install_the_dependencies(tmp_path):
     write_python(tmp_path, (3, 99))
     error = make_error("install", f"VENV={tmp_path}")

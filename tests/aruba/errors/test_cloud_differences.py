@@ -63,7 +63,7 @@ async def test_commands_log_their_calls_on_request(level, paths, capsys):
         assert [line["path"].rpartition("/")[2] for line in cloud_lines(capsys.readouterr().err)] == paths
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_required_member_is_shown_and_can_be_added(show_requests):
     async with running_system(kinds=["VPC"], replicas=2) as system:
         require_property(system, "vpcs", "costCenter")
@@ -109,7 +109,7 @@ async def test_a_server_uses_an_address_whose_state_is_declared_ready(show_reque
         assert await system.resources() == []
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_renamed_address_is_named_and_can_be_mapped():
     async with running_system(kinds=["ElasticIP"]) as system:
         deviate(

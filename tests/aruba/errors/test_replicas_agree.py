@@ -209,7 +209,7 @@ def statuses(item: Object) -> tuple[str, str]:
     return condition(item, "Ready")["status"], condition(item, UNREADABLE)["status"]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.kinds("Project")
 async def test_only_a_reading_after_the_failure_restores_ready() -> None:
     async with manual_calls("Project", settled=True) as caller:
@@ -233,7 +233,7 @@ async def test_only_a_reading_after_the_failure_restores_ready() -> None:
         assert statuses(await sync_and_store(caller)) == ("True", "False")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.kinds("Project")
 @pytest.mark.parametrize(
     ("patch", "ready"),

@@ -362,7 +362,7 @@ async def test_the_protocols_any_and_all_are_the_same_rule() -> None:
         assert await system.writes(since) == []
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.kinds("BlockStorage")
 async def test_the_billing_period_of_a_volume_is_sent_and_a_refusal_is_quoted() -> None:
     async with running_system() as system:

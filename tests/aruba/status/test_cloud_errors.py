@@ -41,7 +41,7 @@ async def fail_in_cloud(system, kind, resource_id, message):
     return (await system.until_reason(kind, "shop", "CloudFailed"))["status"]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.kinds("VPC")
 async def test_the_error_is_in_the_message_and_causes_no_further_status():
     async with running_system() as system:

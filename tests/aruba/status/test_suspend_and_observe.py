@@ -231,7 +231,7 @@ async def test_a_rejected_update_is_reported_again_after_suspend_and_resume(kind
         assert await subject_message(system, kind) == message
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.kinds("BlockStorage")
 async def test_a_suspension_records_no_warning() -> None:
     async with running_system() as system:

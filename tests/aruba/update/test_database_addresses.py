@@ -214,7 +214,7 @@ async def test_the_address_of_a_stored_server_is_requested_only_once():
         assert len(await system.calls(method="PUT")) == 1
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_an_address_that_somebody_has_detached_is_not_attached_again():
     async with running_system() as system:
         await system.apply_until_active(*stack("first", elasticIPReference=ref("first")))

@@ -172,7 +172,7 @@ CLOUD_DEFAULTS = {"type": "Standard"}
 """The cloud's value for each field that the subject omits."""
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.field_case(69)
 async def test_a_smaller_size_that_bypasses_the_schema_is_reported() -> None:
     """It is reported like an immutable field. The tags of the same edit are sent with the real size."""

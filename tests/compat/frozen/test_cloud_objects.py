@@ -275,7 +275,7 @@ async def test_a_blocked_deletion_of_flux_asks_when_the_block_ends(frozen):
         assert await writes(system) == ["DELETE snapshots", "DELETE blockStorages"]
 
 
-@each_release(states.asking_under_protected_owner, states.asking_to_delete, quick=RELEASES)
+@each_release(states.asking_under_protected_owner, states.asking_to_delete, quick=["1a334da", "0aaf1e3a", "9e2089c4"])
 async def test_the_answer_deletes_only_the_volume_in_question(frozen):
     async with opened(frozen) as (system, upgrade):
         asked = condition(upgrade.stored("BlockStorage", "asked"), "Ready")["reason"]

@@ -38,7 +38,6 @@ async def test_an_operator_and_a_new_field_of_its_objects_arrive_in_one_commit(u
     await user.until_ready(revision=2)
 
 
-@pytest.mark.quick
 async def test_the_status_names_the_changes_that_an_invalid_object_holds_back(user):
     await user.install(crd_with("size"), config_map("a", text="old"), widget(size="1"))
     await user.set_manifests(crd_with("size"), config_map("a", text="new"), widget(size="1", ttl="5m"))

@@ -119,7 +119,7 @@ async def test_the_printed_manifests_have_only_the_profile(user, capsys):
     assert sorted(component["spec"]) == ["digest", "profile", "sourceRef"]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 def test_check_reads_the_files_as_the_operator_does(run_check):
     component = component_of_the_git_guide()
     component["spec"]["postBuild"] = {"substitute": {"KNOWN": "1"}}

@@ -180,7 +180,7 @@ async def test_no_rollback_returns_to_a_network_policy_under_which_the_workload_
     await user.until_gone("NetworkPolicy", "deny")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("has_helped", [False, True])
 async def test_the_switch_ends_a_rollback_that_keeps_a_network_policy_unless_the_rollback_has_helped(user, has_helped):
     await user.install(web(), OTHER, POLICY, **WITH_QUICK_ROLLBACK)

@@ -81,7 +81,7 @@ REPLACEMENTS = {
 
 
 @pytest.mark.parametrize(
-    "case", [pytest.param(case, marks=[pytest.mark.quick] * (case == "scaled up unseen")) for case in REPLACEMENTS]
+    "case", [pytest.param(case, marks=[pytest.mark.core] * (case == "scaled up unseen")) for case in REPLACEMENTS]
 )
 async def test_a_new_stateful_set_has_the_ordinals_that_are_in_use(user, case) -> None:
     before, after, claims, pods, expected = REPLACEMENTS[case]

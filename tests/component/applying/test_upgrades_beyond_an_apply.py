@@ -267,7 +267,7 @@ async def test_volumes_grow_only_if_the_templates_do_not_depend_on_the_stateful_
 @pytest.mark.parametrize(
     "new_workload_options",
     [
-        pytest.param({"spec": RECREATE}, marks=pytest.mark.quick, id="Recreate strategy"),
+        pytest.param({"spec": RECREATE}, marks=pytest.mark.core, id="Recreate strategy"),
         pytest.param({"pod": pod_mounting("data")}, id="mounts a PVC"),
         pytest.param({"pod": {"hostNetwork": True}}, id="host network"),
     ],

@@ -16,7 +16,7 @@ async def banner(user) -> str:
     return (await user.live("ConfigMap", "banner"))["data"]["text"]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_an_operation_of_an_earlier_release_keeps_its_result_until_the_next_one(user) -> None:
     await user.install_files(CHART, values={"n": 1})
     assert await banner(user) == NEWEST

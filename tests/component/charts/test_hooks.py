@@ -321,7 +321,7 @@ async def test_an_operation_of_an_older_operator_still_waits_for_an_earlier_post
     assert await config_map_text(user) == "bad"
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_objects_wait_for_an_earlier_pre_hook(user) -> None:
     await user.install_files(chart(a=config_map("a", text="old")))
     await user.deploy_files(chart(a=config_map("a"), migrate=hook_job("migrate", "pre-upgrade", takes="never")))

@@ -81,7 +81,7 @@ async def test_undoing_a_change_that_failed_to_render_runs_no_upgrade_hook(user,
     assert runs.take_started() == []
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_files_with_the_same_result_do_not_change_the_revision_in_a_later_pass(user):
     files = chart(a=config_map("a", text="{{ .Release.Revision }}"))
     await user.install_files(files | {"values.yaml": "# first"})

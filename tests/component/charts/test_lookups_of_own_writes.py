@@ -214,7 +214,7 @@ async def test_the_final_check_notices_a_password_that_changes_because_its_secre
     assert await word(user) == "of the database"
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_another_lookup_that_changes_does_not_run_a_faulty_branch_for_upgrades(user) -> None:
     host = 'stringData: {host: {{ lookup "v1" "Secret" "default" "host" | dig "metadata" "name" "none" }} }\n'
     await user.install_files(chart(db=ENCODED_AGAIN + host), requeueInterval="5s")

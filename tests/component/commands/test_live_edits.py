@@ -239,7 +239,7 @@ async def test_a_proposed_change_that_would_not_be_applied_is_not_reported_as_an
     assert (output.code, output.says("was edited")) == (int(cause != "paused"), False), output.text
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_request_of_the_command_flux_is_no_edit(user) -> None:
     kubectl, flux = Commands(user), as_manager(user, "flux")
     await user.install(config_map("a"), **HISTORY)

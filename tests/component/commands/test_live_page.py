@@ -109,7 +109,7 @@ async def test_a_volume_whose_deletion_waits_needs_attention_and_its_component_o
         assert gone["title"] == "BlockStorage default/gone"
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_advice_for_a_refused_manifest_is_to_correct_it() -> None:
     invalid = deployment("web").replace("replicas: 1", "replicas: two")
     async with running_user() as user, live_page(user) as read:

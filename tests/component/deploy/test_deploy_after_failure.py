@@ -194,7 +194,7 @@ def test_only_a_person_is_asked_before_rejected_values_are_applied(flags, typed,
     assert runs == ([] if code else ["deploy"])
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_deploy_succeeds_only_when_a_deleted_object_is_back(user, capsys):
     files = chart(config_map("a"), hook_job("migrate", "pre-upgrade"))
     assert await deploy(user, files) == 0

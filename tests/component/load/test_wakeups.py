@@ -229,7 +229,7 @@ async def test_dependencies_are_polled_if_the_operator_may_not_label_components(
     await user.until_state("Ready", "later", within=25)
 
 
-@pytest.mark.parametrize("selectable", [pytest.param(True, marks=pytest.mark.quick), False])
+@pytest.mark.parametrize("selectable", [pytest.param(True, marks=pytest.mark.core), False])
 async def test_a_blueprint_wakes_only_its_own_components(cluster, user, selectable) -> None:
     if not selectable:  # older API servers cannot select by a field of the spec
         error = respond_with_status(400, "BadRequest")

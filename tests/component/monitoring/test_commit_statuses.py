@@ -69,7 +69,7 @@ async def test_a_broken_commit_stays_red_during_a_suspension_a_rollback_and_a_de
     assert suspension["metadata"]["core.cs.sap.com/attemptedRevision"] == f"main@sha1:{still_broken}"
 
 
-@pytest.mark.parametrize("origin", [pytest.param(f"main@sha1:{HASH}", marks=pytest.mark.quick), HASH])
+@pytest.mark.parametrize("origin", [pytest.param(f"main@sha1:{HASH}", marks=pytest.mark.core), HASH])
 async def test_an_oci_artifact_sets_the_status_of_the_commit_that_it_was_built_from(origin):
     async with running_components(controllers=controllers_with_flux) as cluster:
         user, receiver = cluster.user(), enable_notifications(cluster, event_level="changes")

@@ -58,7 +58,7 @@ def test_a_chart_that_needs_an_object_of_the_cluster_gets_it_from_the_option_f(r
     assert run_check({"stand-in.txt": stand_in}, "-f", "stand-in.txt")[0] == []
 
 
-@pytest.mark.quick
+@pytest.mark.core
 def test_a_lookup_in_an_unknown_api_finds_nothing_unless_kubernetes_has_removed_that_api(run_check):
     def looking_up(api_version):
         return chart_with({"templates/m.yaml": '{{ $_ := lookup "' + api_version + '" "Menu" "a" "b" }}'})

@@ -142,7 +142,7 @@ def test_the_hooks_that_the_component_would_run_are_printed_once(print_objects, 
     assert printed.out.count("# Source: ") == len(printed.objects)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 def test_what_is_not_rendered_is_named_and_the_rest_is_printed(print_objects):
     remote = component("remote", "", sourceRef={"httpRepository": {"url": "https://example.org/a.tgz"}})
     files = {"good.yaml": component("good", "good"), "good/a.yaml": config_map("a"), "remote.yaml": remote}

@@ -36,7 +36,7 @@ def with_config(secret):
     return component_file("config", decryption={"secretRef": {"name": "keys"}}) | {"config/vars.yaml": secret}
 
 
-@pytest.mark.quick
+@pytest.mark.core
 def test_the_schemas_for_editors_can_be_committed(run_check, capsys):
     assert main(["manifests", "schemas", "--to", "."]) == 0
     capsys.readouterr()
@@ -53,7 +53,7 @@ def test_a_number_from_an_encrypted_variable_is_not_checked(run_check, secret):
     assert any("the value of spec.replicas is encrypted" in note for note in unchecked)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 def test_a_misspelt_field_is_an_error_also_if_its_value_is_encrypted(run_check):
     [error], _ = run_check(with_config(encrypted_variables()) | web_files("replica"), ".")
     assert "spec.replica" in error

@@ -101,7 +101,6 @@ async def test_a_namespace_that_the_same_commit_creates_gets_a_child(tmp_path, p
         assert planned == {"root": ["create one"], "one": ["create settings"]}
 
 
-@pytest.mark.quick
 async def test_a_folder_of_a_child_with_another_source_is_still_loose(tmp_path):
     other = child("other", "shop", sourceRef={"blueprint": {"name": "other"}})
     async with git_team(tmp_path, folder("apps", config_map("parent"))) as team:

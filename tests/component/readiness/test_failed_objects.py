@@ -24,7 +24,7 @@ async def install_rollout(user, *others, **spec):
     await user.until_ready()
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_why_finds_an_aborted_rollout_and_the_choice_makes_it_an_error_until_it_recovers(user) -> None:
     await install_rollout(user, bundledHealthChecks=False)
     await report_rollout(user, "Degraded")
@@ -187,7 +187,7 @@ async def test_an_own_expression_quotes_the_object_without_its_secrets(user) -> 
     assert (cause["phase"], "cannot log in" in cause["message"]) == ("Failed", True)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_why_finds_the_failed_object_beside_the_workload_that_waits_for_it(user) -> None:
     await install_kind(user, "SealedSecret")
     await user.deploy(manifest("SealedSecret", "login", "bitnami.com/v1"), deployment("web"))
@@ -199,7 +199,7 @@ async def test_why_finds_the_failed_object_beside_the_workload_that_waits_for_it
     assert "Deployment/web" in causes
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_why_looks_into_children_and_says_what_it_cannot_read(user) -> None:
     await install_kind(user)
     await user.apply(blueprint("child", rollout()))
@@ -214,7 +214,7 @@ async def test_why_looks_into_children_and_says_what_it_cannot_read(user) -> Non
 OWN_RULE = {"apiVersion": "argoproj.io/v1", "kind": "Rollout", "current": "true"}
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("hint", "spec"),
     [({"status_hint": "always-ready"}, {}), ({}, {"healthCheckExprs": [OWN_RULE]})],

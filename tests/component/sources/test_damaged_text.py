@@ -185,7 +185,7 @@ async def test_a_takeover_from_flux_keeps_what_flux_has_applied(user, applied, s
     assert await config_map_text(user) == applied
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("event", ["post-install", "pre-delete", "pre-rollback"])
 async def test_a_damaged_helm_hook_stops_the_release_but_a_missing_value_of_a_chart_does_not(user, event) -> None:
     files = chart(a=config_map("a", text="a{{ .Values.x }}"))
@@ -210,7 +210,7 @@ async def test_a_helm_hook_that_has_run_with_the_text_runs_again(user) -> None:
     await user.until_status("Error", REFUSAL)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_damaged_test_of_a_chart_fails_without_running(user) -> None:
     test = with_helm_annotations(config_map("test", text=SCRIPT), hook="test")
     await user.install_files(chart(a=config_map("a"), test=test), **VARIABLES)

@@ -147,7 +147,7 @@ def test_check_reports_a_folder_without_manifests(run_check) -> None:
     assert ["has no manifest, only main.jsonnet" in error for error in errors] == [True]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_plan_reports_a_new_folder_without_manifests(tmp_path) -> None:
     async with git_team(tmp_path, folder("apps", config_map("a"))) as team:
         output = await team.plan(folder("apps", config_map("a"), child("app")) | JSONNET)

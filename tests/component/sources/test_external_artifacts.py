@@ -103,7 +103,7 @@ async def test_an_artifact_in_the_folder_of_another_source_is_refused():
         await pipeline.user.until_state("Error", "shop", "is not in the folder of this source")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_an_older_flux_is_named_and_the_component_continues_after_its_upgrade():
     async with running_components() as cluster:
         user = cluster.user()

@@ -92,7 +92,7 @@ async def test_a_template_can_make_the_component_wait(user, after, seconds) -> N
     assert seconds - 0.9 < user.clock.monotonic() - start < seconds * 1.1 + 2
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_local_functions_describe_the_cluster_of_the_component(cluster, user) -> None:
     far = remote.add_cluster(cluster)
     await user.install_crd(crd_manifest("home.example"))

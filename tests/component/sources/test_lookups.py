@@ -86,7 +86,6 @@ async def test_each_change_among_many_looked_up_objects_is_noticed(user, shape):
     await until_summary(user, "baaaz")
 
 
-@pytest.mark.quick
 async def test_lookups_need_no_permission_to_list(cluster, user):
     for number in range(5):
         await set_input(user, "by Namespace", number, "a")
@@ -113,7 +112,6 @@ async def test_a_chart_that_looks_up_only_its_own_secret_is_not_polled(cluster, 
     assert await requests_at_rest(cluster) == []
 
 
-@pytest.mark.quick
 async def test_a_component_without_lookups_is_not_polled(cluster, user):
     await user.install(config_map("settings"))
     assert await requests_at_rest(cluster) == []

@@ -206,7 +206,7 @@ async def test_an_unsuspended_flux_object_is_pruned_only_if_no_component_has_rep
     assert await user.get(kind, "child")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_an_import_from_the_cluster_names_alerts_and_the_markers_that_it_cannot_see(
     cluster, user, capsys
 ) -> None:
@@ -232,7 +232,7 @@ async def test_an_import_from_the_cluster_names_alerts_and_the_markers_that_it_c
     assert "warning: cannot list all objects of the kind Alert" in await run_import()
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("keys", "expected"),
     [

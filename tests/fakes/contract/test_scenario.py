@@ -60,6 +60,8 @@ async def test_the_scenario_covers_many_statuses_and_paths() -> None:
     assert len(methods_and_path_depths) > 20
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_invalid_responses_are_reported() -> None:
     bad = find_violations("GET", "/projects/1", 200, b'{"metadata": {"id": 7, "uri": "x"}}')
     assert {violation.problem for violation in bad} == {"metadata/id: type", "metadata: additionalProperties"}

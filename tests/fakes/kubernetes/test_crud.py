@@ -225,6 +225,8 @@ async def test_bodies_that_cannot_be_read_are_400(client):
         assert (response.status_code, response.json()["reason"]) == (400, "BadRequest"), body
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     "body",
     [

@@ -168,6 +168,8 @@ def test_cascade_orphan_is_rejected_and_names_the_annotation(options, allowed):
     assert allowed or f"set {DELETE_POLICY}=orphan on it" in str(message)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_a_person_is_warned_that_the_deletion_of_data_waits_for_a_confirmation():
     values = merged(INSTALLATIONS["token"], {"settings": {"confirm-deletion": True}, "kindGroups": ["databases"]})
     policy = Policy("confirm-deletion.arubacloud.com", values)
@@ -181,6 +183,8 @@ def test_a_person_is_warned_that_the_deletion_of_data_waits_for_a_confirmation()
     assert policy.rejection(cloud_object(), username="system:serviceaccount:flux-system:kustomize") is None
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_by_default_a_person_is_warned_only_about_an_object_that_a_tool_has_applied():
     policy = Policy("confirm-deletion.arubacloud.com", INSTALLATIONS["token"])
     assert policy.rejection(cloud_object()) is None

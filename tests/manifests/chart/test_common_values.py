@@ -27,6 +27,8 @@ def test_both_workloads_get_registry_pull_secrets_and_pod_values(kind, image):
     assert item["spec"]["selector"]["matchLabels"].items() <= pod["metadata"]["labels"].items()
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_values_set_the_name_annotations_common_labels_and_extra_objects():
     found = render(ALL_OPTIONS)
     deployment = only("Deployment", found, "cloud")
@@ -51,6 +53,8 @@ def test_only_the_charts_metacontroller_may_call_the_webhooks():
     assert rule["from"] == [{"podSelector": only("StatefulSet", found)["spec"]["selector"]}]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("path", "value", "message"),
     [

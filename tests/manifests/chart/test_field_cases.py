@@ -162,6 +162,8 @@ def test_the_image_is_never_latest():
         assert re.search(r"[:@]\S+$", image)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("installation", ["token", "token and client certificate", "options on"])
 @pytest.mark.field_case(112)
 def test_all_controllers_use_hook_version_2_and_the_right_timeout(installation):

@@ -48,6 +48,8 @@ def test_commands_set_only_existing_values(page):
             node = node["properties"][part]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_the_command_of_the_readme_renders():
     text = (CHART / "README.md").read_text()
     values: dict = {}
@@ -65,6 +67,8 @@ def test_the_pages_use_the_charts_names():
     assert f"deployment/{HOOKS_NAME}" in GUIDES_TEXT
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("command", ["doctor", "finalizers", "controllers"])
 def test_the_commands_in_the_guides_and_in_notes_txt_exist(command, capsys):
     texts = GUIDES_TEXT + notes(INSTALLATIONS["token"]) + notes(INSTALLATIONS["options off"])

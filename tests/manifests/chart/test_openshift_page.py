@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 import yaml
 
 from tests.manifests.chart.rendering import INSTALLATIONS, merged, render
@@ -10,6 +11,8 @@ from tests.support.pages import steps
 VOLUMES = {"configMap", "downwardAPI", "emptyDir", "projected", "secret"}  # the types that the constraint allows
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_the_pods_leave_the_user_id_to_openshift():
     (values,) = [
         yaml.safe_load(step.text) for step in steps("docs/operate/install.md") if step.file == "openshift.yaml"

@@ -103,6 +103,8 @@ def test_the_default_values_render_the_policies_and_controllers_but_no_secret_or
     assert {"NetworkPolicy", "PodDisruptionBudget", "CustomResourceDefinition", "CompositeController"} <= kinds
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_bindings_and_webhooks_follow_the_namespace_of_the_release():
     found = render(MINIMAL_VALUES, namespace="elsewhere", name="second")
     assert only("ClusterRoleBinding", found)["subjects"][0]["namespace"] == "elsewhere"

@@ -48,6 +48,8 @@ def test_the_check_finds_violations(values, rule):
     assert pod_security_violations(rendered_pod(merged(MINIMAL_VALUES, {"controller": values}))) == [rule]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_user_and_group_can_be_removed():
     values = {"controller": {"podSecurityContext": {"runAsUser": None, "runAsGroup": None, "fsGroup": None}}}
     spec = rendered_pod(merged(MINIMAL_VALUES, values))
@@ -86,6 +88,8 @@ def test_the_startup_probe_allows_ten_minutes_and_values_can_override_the_other_
     assert "memory" in container["resources"]["limits"]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_the_default_memory_limit_is_dropped_if_the_values_request_more():
     values = {"metacontroller": {"enabled": True, "resources": {"requests": {"memory": "4Gi"}}}}
     [container] = only("StatefulSet", render(merged(MINIMAL_VALUES, values)))["spec"]["template"]["spec"]["containers"]

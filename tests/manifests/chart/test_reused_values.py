@@ -51,6 +51,8 @@ def test_a_prune_policy_that_was_no_default_is_kept(tmp_path, version, chosen):
     assert {"name": "COMPONENT_PRUNE", "value": chosen} in container["env"]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("chart", [CHART, COMPONENT_CHART])
 def test_each_template_fills_in_the_defaults(chart):
     """Helm promises no order of templates, so each must begin by including the helper `defaults`."""

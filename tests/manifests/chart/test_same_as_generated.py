@@ -30,6 +30,8 @@ CLIENT_SECRET = SecretLocation(NAMESPACE, "hook-client")
 HTTP, HTTPS = (f"{scheme}://{HOOKS_NAME}.{NAMESPACE}.svc:{port}" for scheme, port in (("http", 8080), ("https", 8443)))
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(  # `edition` is a text in the URLs that makes Metacontroller read its Secrets again
     ("installation_name", "base_url", "auth"),
     [
@@ -51,6 +53,8 @@ def test_the_controllers_are_the_generated_ones(catalog, installation_name, base
     assert found == expected
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_the_resync_period_can_be_set(catalog):
     found = of_kind("CompositeController", render(minimal_values_with("compositeControllers.resyncPeriodSeconds", 600)))
     assert [item["spec"]["resyncPeriodSeconds"] for item in found] == [600] * len(list(catalog))
@@ -121,6 +125,8 @@ def test_metacontrollers_account_gets_its_roles(catalog):
         ]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_the_configuration_of_kube_state_metrics_is_the_generated_one_and_covers_all_kinds(catalog):
     text = only("ConfigMap", render(MINIMAL_VALUES), f"{HOOKS_NAME}-kube-state-metrics")["data"]["config.yaml"]
     assert yaml.safe_load(text) == kube_state_metrics(catalog)

@@ -275,6 +275,8 @@ def test_the_settings_for_vault():
     assert settings_of(INSTALLATIONS["kubernetes"]).vault_ca_file == "/etc/aruba/vault-ca/ca.crt"
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_numbers_and_durations_keep_their_values():
     settings = settings_of(INSTALLATIONS["options on"])
     assert (settings.rate_limit, settings.body_limit, settings.replicas) == (20.0, 67108864, 3)  # as in OPTIONS_ON
@@ -284,11 +286,15 @@ def test_numbers_and_durations_keep_their_values():
     assert (settings_of(off).suspend, settings_of(off).rate_limit) == ("false", 0.5)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_empty_values_select_the_defaults():
     empty = {"config": {"gateway": "", "auth": {"idp": ""}}, "settings": {"cluster-name": ""}}
     assert settings_of(merged(MINIMAL_VALUES, empty)) == settings_of(MINIMAL_VALUES)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_the_setting_replicas_is_at_least_one():
     assert settings_of(INSTALLATIONS["stopped"]).replicas == 1  # it has controller.replicas=0
 

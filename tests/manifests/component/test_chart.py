@@ -69,6 +69,8 @@ def test_the_chart_keeps_the_default_settings_except_for_the_namespace_of_the_re
     assert settings(render(REQUIRED_VALUES, "elsewhere", "other", CHART)) == Settings(namespace="elsewhere")
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_values_reach_every_setting():
     assert {spec.name for spec in Settings.all_fields()} == {*NON_DEFAULTS, "hook_auth", "hook_token"}
     values = {"options": {to_camel(name): value for name, value in NON_DEFAULTS.items()}, "hookAuth": {"mode": "none"}}

@@ -45,6 +45,8 @@ async def test_no_source_or_several_are_refused():
         assert f"Exactly one of {', '.join(SOURCES[:-1])} and {SOURCES[-1]} must be set" in message
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("field", ["requeueInterval", "retryInterval", "timeout"])
 @pytest.mark.component_scenario(2)
 async def test_only_valid_durations_are_accepted(field):
@@ -70,6 +72,8 @@ async def test_only_known_policies_are_accepted(field, valid, invalid):
         assert f"spec.{field}: Unsupported value" in message
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     "spec",
     [

@@ -91,6 +91,8 @@ async def test_the_rows_of_a_lost_cluster_are_old_and_what_was_deleted_meanwhile
             assert board.build_state()["problems"] == []
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_the_rows_are_old_right_after_the_machine_has_slept():
     clock = LoopClock()
     async with cluster_with("shop") as cluster:
@@ -103,6 +105,8 @@ async def test_the_rows_are_old_right_after_the_machine_has_slept():
             assert is_old_by_name(board) == {"shop": False}
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_the_rows_are_kept_as_old_when_a_permission_is_withdrawn():
     async with cluster_with("shop") as cluster:
         board = Board(cluster.client(), LoopClock())
@@ -114,6 +118,8 @@ async def test_the_rows_are_kept_as_old_when_a_permission_is_withdrawn():
             assert "may not read projects" in board.build_state()["refusals"]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_the_board_follows_a_cluster_that_has_restarted_at_another_address():
     async with cluster_with("old") as first, cluster_with("new") as second:
         board = Board(first.client(), LoopClock(), reconnect=second.client)
@@ -125,6 +131,8 @@ async def test_the_board_follows_a_cluster_that_has_restarted_at_another_address
             assert is_old_by_name(board) == {"new": False}
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("namespace", "problems"), [("default", []), ("typo", ["the Namespace typo does not exist: check --namespace"])]
 )

@@ -81,6 +81,8 @@ def test_values_are_merged_in_the_order_of_helm(deploy):
     assert component["values"] == {"a": None, "m": {"x": 1, "z": 2}, "b": "è", "c": "1", "d": "one\ntwo\n"}
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("options", VALUES_BY_SET_VARIANT, ids=lambda options: options[0][:20])
 def test_set_json_and_set_literal_are_parsed_as_helm_does(options, deploy):
     _, component, _ = deploy(CHART | {"v.yaml": VALUES}, "-f", "v.yaml", *options)
@@ -102,6 +104,8 @@ def test_an_option_of_helm_is_accepted_or_names_its_equivalent(deploy, capsys):
         assert (equivalent in output, "example-word" in output) == (True, False)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_objects_for_another_namespace_get_a_warning(deploy):
     files = {"app/kustomization.yaml": "{namespace: b, resources: [a.yaml]}", "app/a.yaml": config_map("a")}
     assert "into the namespace b. -n a applies only" in deploy(files, "-n", "a").stderr

@@ -99,6 +99,8 @@ async def test_a_crd_that_is_incomplete_or_unusable_is_a_failure(installation, c
     assert words in found.what
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_a_crd_with_other_printer_columns_is_a_warning(installation) -> None:
     installation.paths[VPC_CRD] = deepcopy(installation.paths[VPC_CRD])
     installation.paths[VPC_CRD]["spec"]["versions"][0]["additionalPrinterColumns"].pop()
@@ -180,6 +182,8 @@ async def test_the_service_does_not_exist(installation) -> None:
     assert "Service aruba-system/aruba-cloud-operator-hooks" in found.what
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_the_service_has_another_port(installation) -> None:
     installation.paths[installed.SERVICE]["spec"]["ports"] = [{"port": 80}]
     assert "has no port 8080" in (await only_problem(installation)).what
@@ -199,6 +203,8 @@ async def test_the_hooks_are_scaled_to_0(installation) -> None:
     assert "--replicas=1" in str(found.fix)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_reasons_and_notes_from_readyz_are_reported(installation) -> None:
     installation.paths[installed.READYZ] = (
         503,
@@ -217,6 +223,8 @@ async def test_a_forbidden_service_proxy_makes_the_readiness_check_a_warning(ins
     assert "no proxy for you" in found.what
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_another_program_at_the_address_of_the_webhooks_is_a_failure(installation) -> None:
     installation.paths[installed.READYZ] = (200, [])  # status code and body
     found = await only_problem(installation)
@@ -234,6 +242,8 @@ async def test_a_server_that_the_webhooks_cannot_reach_is_reported(installation)
     assert "api-gateway" in str(cloud.fix)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_hooks_outside_the_cluster_are_called_directly(installation) -> None:
     for item in installation.paths[installed.COMPOSITE_CONTROLLERS]["items"]:
         for config in item["spec"]["hooks"].values():
@@ -246,6 +256,8 @@ async def test_hooks_outside_the_cluster_are_called_directly(installation) -> No
     assert any("nobody listens" in f.what and f.level is Level.FAIL for f in await installation.run_doctor())
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_missing_permissions_are_named(installation) -> None:
     installation.is_allowed = lambda spec: (  # decides each SubjectAccessReview by its spec
         spec["user"] != "system:serviceaccount:aruba-system:aruba-cloud-operator-hooks"
@@ -257,6 +269,8 @@ async def test_missing_permissions_are_named(installation) -> None:
     assert "lacks permissions: patch vpcs.arubacloud.com, delete vpcs.arubacloud.com" in found.what
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_permissions_to_a_subresource_are_checked_separately(installation) -> None:
     installation.is_allowed = lambda spec: spec["resourceAttributes"]["subresource"] != "status"
     found = await only_problem(installation)
@@ -296,6 +310,8 @@ async def test_a_running_go_operator_is_reported(installation, has_controllers: 
     assert "scale deployment/aruba-controller-manager -n aruba-system --replicas=0" in str(found.fix)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_another_controller_manager_is_not_the_go_operator(installation) -> None:
     """Every operator that Kubebuilder scaffolds has the label `control-plane: controller-manager`."""
     other = installed.workload("x", "y", "example.com/other:1", {"control-plane": "controller-manager"})
@@ -303,6 +319,8 @@ async def test_another_controller_manager_is_not_the_go_operator(installation) -
     assert problems(await installation.run_doctor()) == []
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_finalizers_of_a_stopped_go_operator_are_reported(installation) -> None:
     installation.paths[installed.DEPLOYMENTS]["items"].append(installed.go_operator(replicas=0))
     installation.paths[f"{installed.ARUBA_API}/vpcs"] = {
@@ -314,6 +332,8 @@ async def test_finalizers_of_a_stopped_go_operator_are_reported(installation) ->
     assert "scaled to 0" in str(found.fix)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_a_sealed_vault_is_reported_although_the_operator_still_has_the_keys(installation) -> None:
     settings = {"vault-enabled": "true", "vault-address": "https://vault.test", "vault-auth": "kubernetes"}
     installation.paths[installed.CONFIG]["data"] |= settings | {"vault-role": "operator"}
@@ -367,6 +387,8 @@ async def test_addresses_that_cannot_be_reached_from_here(installation, state: s
     assert [f.what.split()[0].rstrip(":") for f in found] == ["keycloak-url", "api-gateway"]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_settings_are_read_from_the_sources_of_the_deployment(installation) -> None:
     del installation.paths[installed.CONFIG], installation.paths[installed.SECRET]
     env = [

@@ -34,6 +34,8 @@ from tests.unit.cli.installed_component import (
 )
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_missing_decorator_controllers_are_a_failure():
     installation = ComponentInstallation()
     installation.paths[DECORATORS]["items"].pop()  # the one for Leases
@@ -43,6 +45,8 @@ async def test_missing_decorator_controllers_are_a_failure():
     assert "reports buckets, leases" in await installation.problems()
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_the_chart_must_be_upgraded_after_flux_is_installed_or_removed():
     installation, controllers = ComponentInstallation(), all_controllers(operator_names(flux_plurals=("buckets",)))
     controllers[0]["metadata"]["labels"] = {"app.kubernetes.io/managed-by": "Helm"}
@@ -90,6 +94,8 @@ async def test_missing_permissions_to_impersonate_and_to_watch_are_reported():
         assert f"lacks permissions: {permission}" in found
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_doctor_understands_the_objects_that_the_chart_renders():
     installation, found = ComponentInstallation(), render_chart_objects(VALUES_WITH_ALL_FEATURES)
     (hooks,), (service,) = of_kind("Deployment", found), of_kind("Service", found, ACCOUNT)
@@ -117,6 +123,8 @@ async def test_the_finalizer_of_saps_operator_is_reported_only_until_the_takeove
     assert await installation.problems() == ""
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_a_component_without_a_service_account_is_reported_if_it_lacks_permissions():
     installation = ComponentInstallation(default_service_account="")
     assert await installation.problems() == ""

@@ -45,6 +45,8 @@ async def test_permissions_and_crds_are_checked_for_the_kinds_of_an_enabled_grou
     assert "--kind-groups containers" in str(await only_problem(installation))
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_the_composite_controllers_and_the_setting_kind_groups_must_agree() -> None:
     assert "does not serve it" in (await only_problem(installation_with(controllers="containers", setting=""))).what
     assert "has no CompositeControllers" in (await only_problem(installation_with("", "containers"))).what

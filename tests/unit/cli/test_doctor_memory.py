@@ -43,6 +43,8 @@ def metacontroller(limit):
     return Workload("StatefulSet", raw)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("limit", "level", "text"),
     [("3Gi", "ok", "3,072 MiB"), ("2Gi", "warn", "little is left"), ("1G", "warn", "may not start again")],

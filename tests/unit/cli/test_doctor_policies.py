@@ -63,6 +63,8 @@ async def test_vault_needs_the_policy_for_tenants():
     assert [item.level for item in await cluster.run_doctor() if "tenants.arubacloud.com" in item.what] == [Level.FAIL]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_the_policy_must_know_the_default_for_adoption():
     cluster = InstalledCluster()
     cluster.paths[CONFIG]["data"]["adoption-policy"] = "always"
@@ -88,6 +90,8 @@ async def test_the_policy_must_agree_with_the_component_operator(settings, in_po
     assert [text.partition(":")[0] for text in failed] == expected
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("response", "expected"),
     [((201, {}), "fail  the policy access.arubacloud.com does not take effect"), (api_error(403), "warn  the effect")],
@@ -111,6 +115,8 @@ async def test_the_probe_waits_until_the_api_server_has_loaded_the_policy():
     assert not problems(await cluster.run_doctor())
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("verb", ["use", "adopt"])
 async def test_the_operator_needs_the_verbs_of_the_policy(verb):
     cluster = InstalledCluster()

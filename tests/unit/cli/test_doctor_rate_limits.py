@@ -119,6 +119,8 @@ def test_flags_with_or_without_an_equals_sign_are_read_only_from_the_metacontrol
     assert (flags.qps, flags.burst, flags.workers, flags.flush_interval) == (70, 10, 8, 3600)  # 10 is the default
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_doctor_counts_the_objects_and_reads_the_resync_periods() -> None:
     installation = InstalledCluster()
     many = [installed.custom_object("VPC", f"v-{n}") for n in range(600)]
@@ -142,6 +144,8 @@ METRICS_SERVICE = f"{installed.SERVICE}-metrics"  # an API path; READYZ is `/rea
 METRICS_READYZ = installed.READYZ.replace(f"{installed.NAME}:8080", f"{installed.NAME}-metrics:8081")
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_readiness_is_read_from_the_metrics_port_if_there_is_one() -> None:
     """The port of the hooks may require a client certificate, or accept only connections from Metacontroller."""
     installation = InstalledCluster()

@@ -189,6 +189,8 @@ def test_a_bad_response_leaves_no_file(account, tmp_path, response, text):
     assert (code, text in printed, files(tmp_path)) == (1, True, {}), printed
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("body", [{}, {"temporaryLink": 1}, {"temporaryLink": "/file?signature=1"}, "signature"])
 def test_a_response_without_a_link_is_explained(account, body):
     account.set_link_response(status=200, body=body)

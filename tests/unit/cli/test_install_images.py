@@ -28,6 +28,8 @@ async def announced(running=f"{IMAGE}:build-2", version="0.1.0", force_conflicts
     return [line.partition(" from ")[2] for line in lines if "change the image of Deployment ops/" in line]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_repeating_the_first_command_changes_no_image():
     assert await announced(registry="r.example") == []
 

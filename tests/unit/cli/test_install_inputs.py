@@ -56,6 +56,8 @@ async def test_who_writes_an_input_only_in_its_namespace_is_named(capsys, spec, 
     assert lines[:1] == ([expected] if named else [])
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_the_command_grants_one_input_to_those_who_lose_it(capsys):
     bindings = binding("blog", "writer", "o'neil"), binding("blog", "writer", "bob"), binding(None, "writer", "bob")
     _, command = await report(capsys, INPUTS, SECRET_WRITER, *bindings)

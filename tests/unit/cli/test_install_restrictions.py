@@ -104,6 +104,8 @@ async def test_components_are_not_allowed_in_the_namespace_of_an_operator():
         await plan(Cluster(), (COMPONENT,), restrict_to=("aruba-system",))
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_a_kind_counts_as_writable_if_the_role_admin_has_it_or_the_same_run_adds_it():
     def cluster_with(group, kind):
         admin = {"rules": [{"apiGroups": [""], "resources": ["secrets"], "verbs": ["patch"]}]}
@@ -181,6 +183,8 @@ async def test_a_reinstallation_keeps_a_recorded_question_but_not_the_earlier_de
     assert values[COMPONENT].get("options", {}).get("prune") == expected
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_a_reinstallation_keeps_the_groups_whose_crds_exist():
     served = {"resources": [{"kind": kind} for kind in ("Project", "DBaaS", "KMS")]}
     left = Cluster({f"/customresourcedefinitions/{ARUBA.main_kind}": OWNED_BY_HELM, "/arubacloud.com/v1alpha1": served})

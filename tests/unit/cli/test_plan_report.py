@@ -35,6 +35,8 @@ def project(tenant="ARU-1", **metadata):
     return {**head, "metadata": {"name": "shop", **metadata}, "spec": {"tenant": tenant}}
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_a_plan_with_another_key_than_the_operators_says_where_its_key_comes_from():
     async with running_system() as system:
         await system.apply(project())
@@ -88,6 +90,8 @@ async def test_plans_for_the_creation_change_and_deletion_of_a_stack():
         assert {call.partition("?")[0] for change in report.data["changes"] for call in change["calls"]} == sent
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_a_plan_reports_refused_objects_missing_namespaces_and_orphaned_resources():
     async with running_system() as system:
         await system.apply(project(namespace="default", annotations={"arubacloud.com/delete-policy": "orphan"}))
@@ -225,6 +229,8 @@ async def test_what_the_cloud_has_refused_stays_refused_until_the_manifest_chang
         assert ["refused the previous spec" in note for note in report.data["notes"]] == [True]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_a_change_that_the_cloud_has_refused_is_not_planned_as_a_success():
     async with running_system() as system:
         owner = project(namespace="default")

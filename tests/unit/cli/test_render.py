@@ -52,6 +52,8 @@ def test_a_misspelled_kind_gets_a_suggestion(tmp_path, capsys):
     assert "did you mean Component?" in capsys.readouterr().err
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_a_folder_without_manifests_is_an_error_that_names_its_files(tmp_path, capsys):
     write_files(tmp_path, {"app/main.cue": "a: 1", "component.json": json.dumps(component())})
     assert main(["render", "-f", str(tmp_path / "component.json"), "--files", str(tmp_path / "app")]) == 1
@@ -84,6 +86,8 @@ def test_a_template_error_prints_its_file_and_line_and_no_object(tmp_path, capsy
     assert err.endswith("left out: link\nrender: templates/a.yaml, line 5: no dishes\n")
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_an_invalid_health_check_expression_is_refused_as_in_a_cluster(tmp_path, capsys):
     given = component(healthCheckExprs=[{"apiVersion": "v1", "kind": "ConfigMap", "current": "data.a =="}])
     write_files(tmp_path, chart() | {"component.json": json.dumps(given)})
@@ -132,6 +136,8 @@ def test_without_the_extra_the_command_says_what_to_install():  # the extra `com
     assert done.stderr.endswith(f"run `{install_command('component')}`\n")
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_a_variable_that_is_not_set_is_named(tmp_path, capsys):
     manifest = component(postBuild={"substitute": {"OTHER": "x"}})
     write_files(tmp_path, chart(a=config_map_template('"${DOMAIN}"')) | {"component.json": json.dumps(manifest)})

@@ -71,6 +71,8 @@ async def test_the_advice_ignores_the_helm_release_of_a_workload_that_any_user_c
     assert "helm upgrade" not in str(await only_problem(installation))
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(("owner", "flags"), [({"annotations": RELEASE}, ""), ({}, " --set aruba.crds.enabled=false")])
 async def test_crds_without_an_operator_are_one_finding(owner, flags):
     installation = installed.InstalledCluster()

@@ -13,6 +13,8 @@ from tests.support.rendering import build_render_job, run_render_job
 RBAC = "rbac.authorization.k8s.io"
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("name", ["a.b", "a+b", "a(b)|ab", "a[b]^$*?{1}\\"])
 def test_the_target_matches_a_name_with_the_characters_of_regular_expressions(name):
     advisor = Advisor({"metadata": {"name": "app", "namespace": "default"}})

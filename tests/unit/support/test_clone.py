@@ -66,6 +66,8 @@ def test_a_required_file_that_the_shared_folder_lacks_fails_the_test(monkeypatch
     assert isinstance(outcome_of(name), pytest.fail.Exception)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_make_openapi_gets_the_pinned_revision_and_keeps_it_if_a_download_fails(tmp_path):
     origin = tmp_path / "origin"
     for text in ("pinned", "later"):
@@ -149,6 +151,8 @@ def test_the_turn_follows_the_commit_and_the_printed_command_repeats_it(ci_run, 
     assert make_calls(ci_run(*printed_arguments)) == make_calls(failed)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_the_flag_and_the_variable_of_the_workflows_both_run_everything(ci_run):
     calls = make_calls(ci_run("--all"))
     assert calls == make_calls(ci_run(TURN="all"))

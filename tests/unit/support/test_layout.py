@@ -2,12 +2,16 @@
 
 import re
 
+import pytest
+
 from tests.support.pages import REPO_ROOT, warnings_in
 
 _IMPORT_OF_A_TEST = re.compile(r"^\s*(?:from|import) tests\b[\w.]*(?:\.| import (?:\w+, )*)test_\w+", re.MULTILINE)
 _IMPORT_OF_COMPARISONS = re.compile(r"^\s*(?:from|import) comparisons\b", re.MULTILINE)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_no_module_imports_a_test_module():
     """What two test modules need belongs in a module beside them, or in tests/support."""
     files = (file for folder in ("tests", "benchmarks", "comparisons") for file in (REPO_ROOT / folder).rglob("*.py"))

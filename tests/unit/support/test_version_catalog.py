@@ -10,6 +10,8 @@ from comparisons.versions.catalog import CATALOG, find_histories
 from tests.support.offline import write_files
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_each_listed_history_gets_its_versions_and_values(tmp_path: Path) -> None:
     listed = yaml.safe_load(CATALOG.read_text())
     for name, entry in listed.items():

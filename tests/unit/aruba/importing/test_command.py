@@ -152,6 +152,8 @@ def test_an_invalid_output_directory_is_rejected(cloud, capsys, tmp_path):
     assert "--output" in err
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("project", ["f" * 24, "../secrets", "Shop Prod"])
 def test_an_unknown_project_gives_exit_code_2_and_one_error_line(cloud, capsys, project):
     code, out, err = run_import(capsys, "--project", project)

@@ -168,6 +168,8 @@ def test_the_paths_of_these_tests_match_the_kinds():
     assert all(CATALOG[kind].collection.has(path) for kind, path in PATHS.items())  # PATHS: each kind's collection
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(("address", "subnet"), [("10.20.2.114", "subnet-s2"), ("10.20.3.1", None), (None, None)])
 def test_a_server_without_links_gets_the_subnet_that_contains_its_private_address(address, subnet) -> None:
     second = found_resource("Subnet", "s2", {"type": "Advanced", "network": {"address": "10.20.2.0/24"}}, region=None)

@@ -92,6 +92,8 @@ def test_a_marker_is_kept_on_its_value_and_changes_no_value(run, values, line):
     assert "marker" not in messages
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_each_alias_of_a_marked_value_gets_the_marker(run):
     output, _ = run({"cluster/web.yaml": release(f"app: &tag v1 {TAG}\njob: *tag")})
     assert marked_lines(output) == [f"app: v1 {TAG}", f"job: v1 {TAG}"]
@@ -102,6 +104,8 @@ def test_a_line_that_is_commented_out_has_no_marker(run):
     assert (marked_lines(output), "marker" in messages) == ([], False)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("path", ["cluster", "cluster/web.yaml", "-"])
 def test_the_markers_of_a_chart_version_and_a_post_renderer_are_kept(run, monkeypatch, path):
     spec = f"""\
@@ -146,6 +150,8 @@ def test_the_markers_of_a_kustomization_are_kept_and_follow_its_variables(run):
     assert "marker" not in messages
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_only_the_marker_of_the_overlay_that_sets_the_value_is_kept(run):
     overlay = {"resources": ["../base/web.yaml"], "patches": [{"path": "web.yaml"}]}
     files = {
@@ -188,6 +194,8 @@ def test_a_marker_that_flux_ignores_in_an_inline_patch_is_named_but_not_activate
     assert "the marker in cluster/kustomization.yaml, line 10 is not kept" in messages
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_markers_that_cannot_be_traced_are_named(run):
     apps = APPS.replace("path: apps", f"path: apps {TAG}")
     _, messages = run({"cluster/apps.yaml": apps, "apps/web.yaml": release(f"tag: v1 {TAG}")})
@@ -239,6 +247,8 @@ def test_an_alert_that_also_selects_the_component_is_not_named(run):
     assert "Alert" not in run({"cluster/web.yaml": RELEASE, "cluster/other.yaml": alert})[1]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_the_health_check_and_the_dependency_of_an_object_that_stays_are_named(run):
     files = {
         "cluster/apps.yaml": f"{APPS}  healthChecks: [{{kind: HelmRelease, name: web}}]",

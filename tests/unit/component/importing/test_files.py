@@ -73,6 +73,8 @@ def test_a_folder_that_a_component_cannot_build_is_an_error_and_another_source_i
     assert "is a remote address" in messages
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("field", ["resources", "files", "envs"])
 def test_a_file_for_an_unsupported_type_of_key_is_an_error(run, field):
     key, name = age_key(), "a.env" if field == "envs" else "a.yaml"
@@ -107,6 +109,8 @@ def test_the_steps_follow_a_warning_that_the_network_policies_were_not_checked(r
     assert warning < messages.index("kubectl component doctor") < messages.index("1. Suspend")
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_the_objects_in_a_resource_set_are_named_as_left_out(run):
     template = """
 <<- range $input := inputs.list >>

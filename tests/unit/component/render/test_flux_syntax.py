@@ -100,6 +100,8 @@ def test_a_multi_line_value_is_also_registered_as_a_secret_without_its_line_brea
     assert secrets == ["firstsecond"]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("files", [{"a.yaml": manifest()}, chart(a=manifest())], ids=["folder", "chart"])
 def test_variables_in_patches_are_substituted(files):
     patches = [{"patch": manifest(text="${V}")}]

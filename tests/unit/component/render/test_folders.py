@@ -122,6 +122,8 @@ def test_a_kustomization_cannot_use_a_file_that_the_ignore_file_excludes():
     assert f"or {IGNORE_FILE} leaves it out" in render_error(files)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(("path", "other", "entry"), [("a", "a/b", "b"), ("a/b", "a", "..")])
 def test_an_included_kustomization_may_be_in_a_subfolder_or_in_the_parent_folder(path, other, entry):
     files = {
@@ -163,6 +165,8 @@ def test_a_deliberate_template_failure_gets_no_advice_to_skip_templates(pipeline
     assert "skipTemplates" not in message
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("name", ["README.md", "docs/a.MD", ".github/workflows/ci.yml", ".gitlab-ci.yml"])
 def test_markdown_and_ci_files_do_not_change_the_rendered_objects(name):
     files = {"a.yaml": config_map_template("randAlpha 9"), ".hidden/b.yaml": config_map_template("name", "b")}
@@ -175,6 +179,8 @@ def test_a_markdown_file_that_a_kustomization_uses_is_rendered_as_a_template():
     assert rendered_texts(files) == {"a": "app"}
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("files", "message"),
     [
@@ -232,6 +238,8 @@ def test_patching_in_batches_gives_the_same_objects_as_patching_at_once(monkeypa
     assert seen == sizes  # the objects in each call of kustomize
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_a_patch_changes_both_an_object_and_a_helm_hook_with_the_same_name():
     hook = json.loads(config_map(text="hook"))
     hook["metadata"]["annotations"] = {"helm.sh/hook": "pre-install"}

@@ -51,6 +51,8 @@ def test_both_programs_give_the_same_message(stderr):
     assert read_error(stderr) == "unused wrong field"
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_an_error_has_neither_a_prefix_nor_the_time(tmp_path):
     text = GENERATOR + "vars: [{name: V, objref: {apiVersion: v1, kind: ConfigMap, name: a}}]\nsortOptions: {order: x}"
     cause = "well-defined vars that were never replaced: V the field 'sortOptions.order' must be one of [fifo, legacy]"

@@ -52,6 +52,8 @@ async def test_a_job_with_the_maximum_number_of_lookups_is_started_only_once():
         assert worker.jobs == len(LOOKUP_FUNCTION_BY_SOURCE)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.real_time
 async def test_a_worker_is_usable_after_a_job_fails_or_is_cancelled_during_a_lookup():
     async def kill_worker(question):

@@ -51,6 +51,8 @@ def test_too_many_objects_are_refused_before_kustomize_runs(files, post_build, m
     assert render_error(files, postBuild=post_build) == REFUSAL
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("files", "post_build", "count"),
     [

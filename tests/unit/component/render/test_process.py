@@ -48,6 +48,8 @@ async def test_the_operator_ends_its_idle_workers():
     assert worker_pool(Settings())._idle_seconds == IDLE_SECONDS
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_a_health_check_loads_no_library_that_the_image_leaves_out():
     command = (COMMAND[0], "-X", "importtime", *COMMAND[1:])
     async with aclosing(WorkerProcess(command)) as worker:
@@ -57,6 +59,8 @@ async def test_a_health_check_loads_no_library_that_the_image_leaves_out():
     assert "typer" not in imported
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_a_request_may_arrive_while_the_process_is_being_ended():
     async with aclosing(WorkerProcess()) as worker:
         await send_job(worker)
@@ -160,6 +164,8 @@ async def test_the_start_of_a_worker_is_not_part_of_the_time_limit():
     assert limits == [(True, TIMEOUT)]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_a_job_that_is_cancelled_while_the_worker_starts_leaves_the_worker_running():
     async with aclosing(WorkerProcess()) as worker:
         await worker.start()
@@ -172,6 +178,8 @@ async def test_a_job_that_is_cancelled_while_the_worker_starts_leaves_the_worker
         assert worker._process.pid == pid
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @needs_linux("it reads /proc")
 async def test_a_timeout_message_tells_a_lack_of_cpu_from_slow_templates():
     async with aclosing(WorkerProcess()) as worker:

@@ -100,6 +100,8 @@ def test_yaml_has_the_values_and_comments_that_sops_finds(options):
     assert b"ENC[" not in ours
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_short_strings_of_whitespace_and_yaml_syntax_survive_decryption():
     texts = ["".join(letters) for size in (1, 2, 3) for letters in itertools.product("a \n\t#:", repeat=size)]
     values = {"list": texts, "maps": [{"text": text} for text in texts]}
@@ -176,6 +178,8 @@ def test_plain_values_may_be_added_only_where_sops_does_not_encrypt(option):
     assert "secret.c cannot" in decryption_error("a.yaml", ciphertext.replace(b"secret:\n", b"secret:\n    c: added\n"))
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_a_file_may_be_joined_from_several_encrypted_files():
     first, second = (encrypted("a.yaml", text, KEY) for text in ("a: one\n", "b: two\n"))
     assert decrypt_file("a.yaml", first + b"---\n" + second).split() == b"a: one --- b: two".split()

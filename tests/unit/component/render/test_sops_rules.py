@@ -75,6 +75,8 @@ def test_a_config_map_that_a_generator_fills_with_a_decrypted_file_is_reported(f
     assert (warning.change, warning.subject, warning.manifest[-1][:5]) == (Change.DECRYPTED_FILE, "a.env", "leaks")
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("syntax", ["SAP", "Flux"])
 @pytest.mark.parametrize(("password", "is_reported"), [("$$WORD", True), ("$${A} ${A} $$2y$$10$$abc", False)])
 def test_a_decrypted_value_that_loses_a_dollar_sign_is_reported(syntax, password, is_reported):
@@ -151,6 +153,8 @@ def test_inputs_of_a_secret_generator_are_decrypted_before_its_name_gets_their_h
     assert render(files | ciphertexts, path="app", **spec) == render(files | plain, path="app", **spec)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_a_patch_is_decrypted_before_it_is_applied():
     files = kustomization(resources=["a.yaml"], patches=[{"path": "patch.yaml"}]) | {"a.yaml": PLAIN}
     files["patch.yaml"] = encrypt("a.yaml", PLAIN + "data: {a: hunter2}")
@@ -283,6 +287,8 @@ def test_the_default_syntax_refuses_an_annotation_that_comes_after_the_decryptio
     assert len(render({"a.yaml": secret(), "b.yaml": PLAIN.replace("plain", f"plain{DISABLED}")})) == 2
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @EACH_SYNTAX
 def test_a_file_for_another_key_stops_only_a_kustomization_that_lists_it(spec):
     files = {"a.yaml": secret(), "b.yaml": secret(", namespace: b", key=OTHER_KEY)}
@@ -298,6 +304,8 @@ def test_a_chart_needs_only_the_key_of_its_own_environment():
     assert run(files, valuesFiles=["staging.yaml"]).fault.startswith("staging.yaml: no key")
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("options", [(), ("--input-type=binary", "--output-type=json")], ids=["yaml", "binary"])
 @pytest.mark.parametrize(
     ("path", "pipeline"),

@@ -81,6 +81,8 @@ def test_only_files_with_the_suffix_are_templates():
     assert (first["data"]["text"], second["kind"]) == ("app", "{{ x }}")
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_a_large_plain_file_may_stand_beside_templates():
     assert render_objects({"a.yaml": config_map_template("name"), "large.txt": "x" * 6 * 2**20})
 
@@ -102,6 +104,8 @@ def test_an_error_of_kustomize_does_not_show_the_object():
     assert fault == "spec.postBuild: …: yaml: control characters are not allowed"
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_a_patch_keeps_strings_that_look_like_other_yaml_types():
     data = {"a": "on", "b": "1e3", "c": "é😀\n", "d": "012", "e": "", "f": "2026-01-01", "g": "12:30"}
     text = json.dumps(data, ensure_ascii=False)

@@ -107,6 +107,8 @@ def test_the_checks_never_make_a_file_too_large(monkeypatch):
     assert render_text("{{ .x }}{{ .set }}", values=VALUES) == ("x", ())
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     "text",
     [
@@ -165,6 +167,8 @@ def test_known_phrases_of_other_programs_are_reported_even_with_values(text):
     assert render_text(text, values=VALUES)[1] == (FOREIGN,)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     "text",
     [
@@ -209,6 +213,8 @@ def test_only_text_that_reaches_the_objects_counts():
     assert [warning.place for warning in warnings] == ["app/helpers.tpl:1", "app/part.txt:1"]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("syntax", SYNTAXES)
 def test_a_kustomization_decides_which_files_count(syntax):
     files = {
