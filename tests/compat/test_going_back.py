@@ -90,6 +90,7 @@ async def deleted_after_downgrade(app: App) -> Steps:
     yield Stage.UPGRADED
     await app.install({"db": db("word"), "hook": hook("pre-delete")})
     yield Stage.DOWNGRADED
+    await app.until_reconciled()  # the older release stores the hooks in its own format
     await app.delete()
     await app.until_deleted()
     assert "ADDED hook" in app.writes

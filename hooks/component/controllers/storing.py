@@ -13,10 +13,11 @@ from hooks.common.kube_types.results import RequestFailed, RequestRefused
 from hooks.component.controllers.desired.own_objects import looks_up_own_secret, lookups_of
 from hooks.component.controllers.desired.revision import Desired
 from hooks.component.controllers.ports import PassContext
-from hooks.component.controllers.stores.releases import Release
+from hooks.component.controllers.stores.releases import Release, point_at
 from hooks.component.engine.decide.applying.records import build_record
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.digest import digest, short_digest
+from hooks.component.model.faults import FaultError
 from hooks.component.model.policies import ReconcilePolicy
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.revisions import valid_entries
@@ -68,6 +69,8 @@ class ReleaseWriter:
         if self._desired.is_held and self._desired.operation.stage is OperationStage.DONE:
             return operation
         try:
+            if self._needs_hooks(operation):
+                await self._check_hooks()
             await self._store(operation)
         except RequestRefused as error:
             failure = error.failure
@@ -91,6 +94,14 @@ class ReleaseWriter:
     def _needs_hooks(self, operation: Operation) -> bool:
         """Says whether a later pass cannot get the Helm hooks from a render: for a deletion, or because of lookups."""
         return bool(operation.deleteHooksIn or (self._desired.hooks and lookups_of(self._desired.rendered)))
+
+    async def _check_hooks(self) -> None:
+        """Hooks that were encrypted with a key that is lost by now must be stored again."""
+        if pointer := point_at(self._component, self.status.hooks or self.status.target):
+            try:
+                await self._ports.releases.check(self._component, self.release, pointer)
+            except FaultError:
+                self.status = self.status.model_copy(update={"render": None})
 
     async def _store(self, operation: Operation) -> None:
         component, desired, old = self._component, self._desired, self.release.record

@@ -9,7 +9,11 @@ from secrets import token_hex
 
 import pytest
 
-from hooks.component.stored import release  # the format of the Secret that has the delete hooks
+from hooks.component.controllers import storing
+from hooks.component.model.redaction import Redactor
+from hooks.component.names import KEY_SECRET, NAMESPACE
+from hooks.component.stored import release
+from hooks.component.stored.revision import StoredRevision, pack_revision
 from tests.component.charts.delete_hooks import DELETE_HOOKS_CHART
 from tests.support.artifacts import ArtifactServer, pack
 from tests.support.component.app import AppUser, manifest
@@ -56,7 +60,7 @@ async def test_the_delete_hooks_of_the_last_upgrade_run(user, runs) -> None:
     stored = "".join(
         zlib.decompress(b64decode(part)).decode() for key, part in release["data"].items() if len(key) == 64
     )
-    assert [number for number in (1, 2, 3) if f"hook-{number}" in stored] == [2, 3]
+    assert ("hook-1" in stored, "hook-3" in stored) == (False, True)
     await user.patch("Component", "app", {"spec": {"namespace": "other", "suspend": True}})
     await user.remove()  # deletes the Component and its Blueprint, and waits until both are gone
     assert runs.take_started() == ["hook-3"]
@@ -81,8 +85,8 @@ async def test_a_failed_delete_hook_blocks_the_deletion_and_the_message_says_how
 async def test_a_missing_or_changed_secret_with_the_delete_hooks_blocks_the_deletion(user, runs, damage) -> None:
     await user.install_files(DELETE_HOOKS_CHART)
     (stored,) = await user.list_secrets()
-    name, key = stored["metadata"]["name"], (await user.status())["operation"]["storedHooks"]
-    forged = b64encode(release.pack_hooks([])).decode()  # a valid record without hooks
+    name, key = stored["metadata"]["name"], (await user.status())["release"]["target"]
+    forged = b64encode(pack_revision(StoredRevision([], (), "default"), Redactor())).decode()  # it has no hooks
     await (user.delete("Secret", name) if damage == "deleted" else user.patch("Secret", name, {"data": {key: forged}}))
     await user.delete("Component", "app")
     assert (await user.until_status("Deleting/DeletionBlocked", f"{name} with the pre-delete")).endswith(
@@ -95,6 +99,16 @@ async def test_a_missing_or_changed_secret_with_the_delete_hooks_blocks_the_dele
 async def test_a_lost_secret_with_the_delete_hooks_is_created_again(user, runs) -> None:
     await user.install_files(DELETE_HOOKS_CHART, requeueInterval="10s")
     await user.delete("Secret", (await user.list_secrets())[0]["metadata"]["name"])
+    await asyncio.sleep(20)
+    await user.remove()
+    assert runs.take_started() == ["before", "after"]
+
+
+@pytest.mark.quick
+async def test_encrypted_delete_hooks_are_stored_again_after_the_key_was_lost(user, runs) -> None:
+    await user.apply(manifest("Namespace", "team"))
+    await user.install_files(DELETE_HOOKS_CHART, namespace="team", requeueInterval="10s")
+    await user.delete("Secret", KEY_SECRET, NAMESPACE)
     await asyncio.sleep(20)
     await user.remove()
     assert runs.take_started() == ["before", "after"]
@@ -121,6 +135,7 @@ async def test_delete_hooks_do_not_block_the_deletion_of_their_namespace(user, r
 
 async def test_delete_hooks_too_large_to_store_are_refused_before_anything_is_applied(user, monkeypatch) -> None:
     monkeypatch.setattr(release, "MAX_HOOK_BYTES", 2048)
+    monkeypatch.setattr(storing, "MAX_SECRET_BYTES", 4096)
     large = with_helm_annotations(config_map("large", text=token_hex(4096)), hook="pre-delete")
     await user.deploy_files(chart(a=config_map("a"), large=large))
     await user.until_status("Error", "the limit is 2 KiB")

@@ -99,7 +99,7 @@ async def test_no_stored_hook_runs_for_a_component_that_abandons_its_cluster(clu
         await user.until_status("DeletionPending", "To leave the objects behind")
         await user.patch("Component", "app", {"metadata": {"finalizers": None}})
         assert len(await release_secrets(user)) == 1  # it has the passwords of the objects that are left behind
-        await user.install_files(chart(a=config_map("a")))
+        await user.install_files(chart(a=config_map("a")), as_revision=2)
         await user.remove()
     else:
         await user.apply(secret("far", value=kubeconfig("next.test")))

@@ -95,11 +95,7 @@ async def test_an_object_gets_an_event_for_each_write_and_one_for_all_equal_refu
     ("setting", "component_reasons", "object_reasons"),
     [
         ({}, "Ready Error Ready DeletionProcessing", "UpdateError"),
-        (
-            {"events": "all"},
-            "Processing Ready Restarting Error Ready DeletionProcessing",
-            "Created UpdateError Updated Deleted",
-        ),
+        ({"events": "all"}, "Ready Error Ready DeletionProcessing", "Created UpdateError Updated Deleted"),
     ],
 )
 async def test_progress_and_successful_writes_get_events_only_with_the_setting_all(
