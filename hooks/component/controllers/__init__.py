@@ -21,8 +21,8 @@ A pass rolls out the first of these:
 1. The revision of the history to which a rollback leads, with the current passwords (`rollback`).
 2. The render of the source, if it is valid, has passed the gate, and may take its new objects.
 3. The revision that has passed the gate, if the source has moved on before it could begin (`gate`).
-4. The running revision (`running`). It prunes only behind a gate. Elsewhere, the commit that cannot be applied may
-   need the dropped objects again.
+4. The running revision (`running`), from the release Secret or the gate's copy. It prunes only behind a gate, and if
+   the source can be read. Elsewhere, the commit that cannot be applied may need the dropped objects again.
 
 An operation enters the status only together with its revision, so the running revision is never older than what was
 written, and no repair undoes a half-applied release. A rollback is the exception: until it has left its first stage,
@@ -52,7 +52,8 @@ that have rendered different revisions, only one applies anything.
 ## Restores
 
 A restored Component has no status. The signed record in the release Secret has its pointers (`restore`), so it can be
-repaired and rolled back before its source is rendered again. Without the key, it has no running revision until then.
+repaired and rolled back before its source is rendered again. It has no running revision until then if the backup lacks
+the key, or the application's objects.
 
 ## Missing Secrets
 

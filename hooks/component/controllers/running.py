@@ -103,5 +103,7 @@ async def _validate(context: PassContext, operation: Operation, revision: Stored
 
 
 def describe_unstored(component: Component) -> str:
+    if component.status.release and component.status.release.problem:
+        return component.status.release.problem
     cause = f"the Secret {release_secret_name(component.name)} has no usable manifests of it"
     return f"The running version is not repaired, because {cause}"

@@ -33,9 +33,10 @@ ReadKey = Callable[[], Awaitable[bytes | None]]
 
 
 class StoredRevision(NamedTuple):
-    """Everything that a release needs. `objects` include the Helm hooks, and `namespace` is their default."""
+    """Everything that a release needs. A new field needs a default, which older Secrets get."""
 
     objects: list[Raw]
+    """They include the Helm hooks, and `namespace` is their default."""
     crds: tuple[str, ...] | None
     namespace: str
     secret_fields: FieldsByObject | None = None

@@ -95,7 +95,7 @@ async def test_an_object_gets_an_event_for_each_write_and_one_for_all_equal_refu
     ("setting", "component_reasons", "object_reasons"),
     [
         ({}, "Ready Error Ready DeletionProcessing", "UpdateError"),
-        ({"events": "all"}, "Ready Error Ready DeletionProcessing", "Created UpdateError Updated Deleted"),
+        ({"events": "all"}, "Processing Ready Error Ready DeletionProcessing", "Created UpdateError Updated Deleted"),
     ],
 )
 async def test_progress_and_successful_writes_get_events_only_with_the_setting_all(
@@ -103,9 +103,10 @@ async def test_progress_and_successful_writes_get_events_only_with_the_setting_a
 ) -> None:
     async with running_components(**setting) as cluster:
         user = cluster.user()
-        await user.install(config_map("a"))
+        slow = deployment("web", ready_after="1s")
+        await user.install(config_map("a"), slow)
         fault = refuse(cluster, "PATCH", "/configmaps")
-        await user.set_manifests(config_map("a", text="new"))
+        await user.set_manifests(config_map("a", text="new"), slow)
         await user.until_status("Error")
         fault.remove()
         await user.until_ready(revision=2)

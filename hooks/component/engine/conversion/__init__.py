@@ -5,6 +5,5 @@ needs the operator's key. `hooks_secret` finds Helm hooks outside the stored rel
 Secrets of the history, `digests` keeps the stored digests, `hook_records` finds the records of Helm hooks, and `tokens`
 computes the confirmations and attempt IDs that still count.
 
-A conversion restarts no Pod, runs no hook and prunes nothing. The release before this one can still read what is stored
-afterwards. The tests are in tests/compat/frozen.
+A conversion restarts no Pod, runs no hook and prunes nothing. The tests are in tests/compat/frozen.
 """

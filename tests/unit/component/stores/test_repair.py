@@ -4,7 +4,7 @@ import pytest
 
 from hooks.common.kube_types.keys import Key
 from hooks.component.controllers.ports import PassContext
-from hooks.component.controllers.running import repair_running
+from hooks.component.controllers.running import describe_unstored, repair_running
 from hooks.component.engine.report.outcome import StatusChanges, failed
 from hooks.component.model.keys import entry_of
 from hooks.component.model.names import DROPPED
@@ -53,6 +53,11 @@ async def test_a_missing_object_returns_to_its_namespace_and_the_message_keeps_i
     assert outcome.state is State.ERROR
     assert outcome.message.cause.lower().startswith("no source")
     assert outcome.changes.release.repaired == (str(CONFIG),)
+
+
+def test_the_message_names_why_a_revision_was_not_stored():
+    owner = component(status={"release": {"problem": "The manifests are too large"}})
+    assert describe_unstored(owner) == "The manifests are too large"
 
 
 async def test_without_a_stored_revision_the_message_says_that_nothing_is_repaired():

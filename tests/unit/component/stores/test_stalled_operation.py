@@ -7,11 +7,13 @@ import pytest
 from hooks.common.kube_types.keys import Key
 from hooks.component.controllers.desired.rendering import _read_missing_secret
 from hooks.component.controllers.stalled import create_missing, is_stalled
+from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.report.outcome import Progress, StatusChanges, failed
 from hooks.component.model.names import DROPPED
-from hooks.component.model.status import State
+from hooks.component.model.status import Revision, State
 from hooks.component.stored.release import read_part
+from hooks.component.stored.revision import StoredRevision
 from tests.unit.component.engine.deletions import EARLIER, OTHER, OURS, component, live, record
 from tests.unit.component.engine.manifests import config_map, manifest
 from tests.unit.component.engine.prepared_cluster import FORBIDDEN, UNAVAILABLE
@@ -96,6 +98,16 @@ async def test_an_object_that_has_returned_since_the_first_read_is_not_changed(m
 
 async def test_a_component_that_offers_its_objects_creates_nothing():
     assert await repair(applied(), labels={DROPPED: "true"}) == []
+
+
+async def test_the_newest_revision_of_the_history_replaces_a_finished_one_that_had_no_room():
+    stores, history = PreparedStores(), []
+    for number, password in enumerate(("older", "old"), 1):
+        name, revision = f"history-{number}", StoredRevision([login(password)], None, "home")
+        digest = await stores.revisions.write(component(), name, revision, is_sealed=False)
+        history.append(Revision(revision=number, secret=name, digest=digest))
+    finished = await stores.releases.read_finished(component(status=status(history=tuple(history))), Release())
+    assert finished.objects == [login("old")]
 
 
 async def test_a_preview_creates_nothing():
