@@ -1,8 +1,8 @@
-"""Unpacks an untrusted gzipped tar archive in memory, within size limits.
+"""Packs files as a tar stream, and unpacks an untrusted gzipped tar archive in memory, within size limits.
 
-`tarfile` is used only to decode single headers. Its own reader loads extended headers of any size before the caller
-sees them, and it mistakes a damaged header for the end of the archive. The folder of a chart may also have what Helm
-accepts there: links, the separators of Windows, and a path that is repeated with other content.
+For unpacking, `tarfile` only decodes single headers. Its own reader loads extended headers of any size before the
+caller sees them, and it mistakes a damaged header for the end of the archive. The folder of a chart may also have what
+Helm accepts there: links, the separators of Windows, and a path that is repeated with other content.
 """
 
 import io
@@ -64,6 +64,17 @@ class _Entry(NamedTuple):
 
 class _ArchiveError(Exception):
     """Ends the reading. The message says what is wrong."""
+
+
+def to_tar(files: Iterable[tuple[str, bytes]]) -> bytes:
+    """Returns a tar stream that depends only on the paths, the contents and their order."""
+    stream = io.BytesIO()
+    with tarfile.open(fileobj=stream, mode="w") as tar:
+        for path, content in files:
+            entry = tarfile.TarInfo(path)
+            entry.size = len(content)
+            tar.addfile(entry, io.BytesIO(content))
+    return stream.getvalue()
 
 
 def unpack(data: bytes, budget: Budget | None = None) -> Files | str:

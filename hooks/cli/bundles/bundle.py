@@ -13,6 +13,7 @@ from hooks.cli.components.deployed import GIT_REPOSITORY, MANAGED_LABEL
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.assignments import KeyPath, join_paths
+from hooks.component.archive import to_tar
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.model.names import INTEGER_VALUES
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
@@ -133,7 +134,7 @@ def _build_blueprint_spec(files: Mapping[str, bytes]) -> BlueprintSpec:
 
 def _compress(files: Mapping[str, bytes]) -> BlueprintSpec:
     """Returns a spec with the files in an archive. Raises `BadInput` if they are still too large."""
-    tar = blueprint_archive.to_tar(files)
+    tar = to_tar(sorted(files.items()))  # so that equal files have equal digests
     size, unit = len(tar), "unpacked"
     if size <= blueprint_archive.MAX_UNPACKED_BYTES:
         spec = blueprint_archive.to_spec(tar)

@@ -316,9 +316,8 @@ def hooks(item: Translated) -> Parts:
         return
     for step in sorted(disabled):  # a delete hook can destroy data
         text = f"spec.{step}.disableHooks: the Component runs {step} hooks, because it can skip only all hooks or none"
-        yield ImportNote(
-            f"{text}: remove it, or set upgrade.disableHooks too" if step == "uninstall" else text, step == "uninstall"
-        )
+        blocks = step == "uninstall"
+        yield ImportNote(f"{text}: remove it, or set upgrade.disableHooks too" if blocks else text, blocks)
 
 
 def waiting(item: Translated) -> Parts:

@@ -171,7 +171,7 @@ def _describe_value(parent: Schema, name: str, part: str) -> str:
         words = ["[reference](#reference)"]
     elif _is_reference(node.get("items", {})):
         words = ["list of [references](#reference)", *describe_limits(node)]
-    elif _is_duration(node):
+    elif node.get("pattern") == DURATION_PATTERN:
         words = ["[duration](#duration)"]
     else:
         words = [describe_type(node), *describe_limits(node)]
@@ -190,10 +190,6 @@ def _describe_shared_types(spec: Schema) -> str:
 
 def _is_reference(node: Schema) -> bool:
     return bool(node.get("properties") == _REFERENCE_FIELDS)
-
-
-def _is_duration(node: Schema) -> bool:
-    return bool(node.get("pattern") == DURATION_PATTERN)
 
 
 def _link(kind: ServedKind) -> str:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import deque
 from collections.abc import Iterable, Mapping
 from functools import lru_cache
 
@@ -129,9 +128,8 @@ def find_cycle(start: Key, edges: Edges) -> list[Key]:
 def _reachable(start: Key, edges: Edges) -> dict[Key, Key]:
     """Returns all Components that are reachable from `start`, each with its predecessor on the path."""
     previous: dict[Key, Key] = {}
-    queue = deque([start])
-    while queue:
-        name = queue.popleft()
+    queue = [start]
+    for name in queue:
         for other in edges.get(name, ()):
             if other not in previous:
                 previous[other] = name

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Literal
 
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.model.names import GROUP
 
 if TYPE_CHECKING:  # the render worker uses this module, and pydantic would add 11 MB to each
@@ -45,15 +45,12 @@ def is_custom(key: Key) -> bool:
 def deletes_pvcs(obj: Raw, when: Literal["whenDeleted", "whenScaled"]) -> bool:
     """Says whether the object is a StatefulSet whose PVCs Kubernetes deletes in this case."""
     spec = obj.get("spec") if (obj["apiVersion"].rpartition("/")[0], obj["kind"]) == STATEFUL_SET else None
-    if not isinstance(spec, dict) or not spec.get("volumeClaimTemplates"):
-        return False
-    policy = spec.get("persistentVolumeClaimRetentionPolicy")
-    return isinstance(policy, dict) and policy.get(when) == "Delete"
+    policy = dig(spec, "persistentVolumeClaimRetentionPolicy", when)
+    return bool(dig(spec, "volumeClaimTemplates") and policy == "Delete")
 
 
 def has_ttl(job: Raw) -> bool:
-    spec = job.get("spec")
-    return isinstance(spec, dict) and spec.get("ttlSecondsAfterFinished") is not None
+    return dig(job, "spec", "ttlSecondsAfterFinished") is not None
 
 
 def covers_kind(managed_types: Iterable[ManagedType], group: str, version: str, kind: str) -> bool:

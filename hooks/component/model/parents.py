@@ -31,9 +31,8 @@ def follows_same_source(parent: Raw, child: Raw) -> bool:
 
 def has_rendered(component: Raw) -> bool:
     """Says whether the inventory is that of the inputs which the Component has read last."""
-    is_current = dig(component, "status", "operation", "processingDigest") == dig(
-        component, "status", "processingDigest"
-    )
+    status = component.get("status")
+    is_current = dig(status, "operation", "processingDigest") == dig(status, "processingDigest")
     return is_current and ready_reason(component) != Reason.RESTARTING
 
 

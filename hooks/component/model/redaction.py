@@ -33,7 +33,6 @@ _CREDENTIAL_KEYS = frozenset(("token", "password", "client-key-data", "client-se
 _ELLIPSIS = re.compile(r" \.\.\. |\.\.\.|…")
 _RANDOM_WORD = re.compile(r"(?<![^\W_])(?=[^\W_]{0,63}\d)[^\W_]{5,64}(?![^\W_])")
 """A word with a digit, such as the password in a URL."""
-_LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 _OPENING_TOKENS = (yaml.FlowMappingStartToken, yaml.FlowSequenceStartToken)
 _CLOSING_TOKENS = (yaml.FlowMappingEndToken, yaml.FlowSequenceEndToken)
 _MAX_OPEN_BRACKETS = 200
@@ -186,7 +185,7 @@ def _yaml_scalars(text: str) -> list[tuple[str, str]]:
     """Returns the values in a YAML or JSON document, each after the last key before it."""
     found, key, previous, brackets = [], "", None, 0
     with suppress(yaml.YAMLError, ValueError):
-        for token in yaml.scan(text, _LOADER):
+        for token in yaml.scan(text, yaml.CSafeLoader):
             if isinstance(token, yaml.ScalarToken) and isinstance(previous, yaml.KeyToken):
                 key = token.value
             elif isinstance(token, yaml.ScalarToken):

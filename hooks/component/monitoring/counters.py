@@ -14,9 +14,8 @@ CONTROLLER = "component"
 class Counters:
     def __init__(self, metrics: Metrics) -> None:
         self._metrics, count = metrics, metrics.counter
-        self._passes = count(f"{SAP_PREFIX}_reconcile", "Reconciliations of Components.", "controller").labels(
-            CONTROLLER
-        )
+        passes = count(f"{SAP_PREFIX}_reconcile", "Reconciliations of Components.", "controller")
+        self._passes = passes.labels(CONTROLLER)
         self._errors = count(f"{SAP_PREFIX}_reconcile_errors", "Failed reconciliations.", "controller", "type")
         self._requests = count(f"{SAP_PREFIX}_requests", "Requests to all clusters.", "controller", "method")
         self._operations = count(f"{SAP_PREFIX}_operations", "Reads and writes of dependents.", "controller", "action")

@@ -10,6 +10,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.component.model.helm import annotation_values, annotations_of
 from hooks.component.model.kinds import RUN_KINDS
 from hooks.component.model.names import ARGO_HOOK, ARGO_WAVE, HOOK, HOOK_WEIGHT, MOVED
+from hooks.component.render.text_warnings import manifest_name
 
 _SYNC_EVENTS = {"PreSync": {"pre-install", "pre-upgrade"}, "PostSync": {"post-install", "post-upgrade"}}
 _DELETE_EVENTS = {"PreDelete": {"pre-delete"}, "PostDelete": {"post-delete"}}
@@ -30,7 +31,7 @@ def _translate(obj: Raw, is_chart: bool) -> Iterator[Raw]:
         plain.setdefault(ARGO_WAVE, str(plain[HOOK_WEIGHT]))
     sync = [phase for phase, names in _SYNC_EVENTS.items() if names & events]
     delete = [phase for phase, names in _DELETE_EVENTS.items() if names & events]
-    runs = (str(obj.get("apiVersion")).rpartition("/")[0], obj.get("kind")) in RUN_KINDS
+    runs = manifest_name(obj)[:2] in RUN_KINDS
     if annotation_values(obj, ARGO_HOOK) or "crd-install" in events:
         yield _with_annotations(obj, plain)
     elif is_chart and (not sync or (runs and len(sync + delete) > 1)):

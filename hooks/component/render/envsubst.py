@@ -98,7 +98,7 @@ def inspect(text: str, variables: Mapping[str, str], *, flux: bool) -> Inspectio
     expander = _Expander(text, variables, flux=flux)
     with suppress(BadExpression):  # the real expansion reports it
         expander.expand()
-    return Inspection(expander.unset, expander.escapes, expander.alternatives, expander.insertions)
+    return expander.inspection
 
 
 class _Expander:
@@ -108,10 +108,7 @@ class _Expander:
         self._variables = variables
         self._position = 0
         self._open_positions: list[int] = []
-        self.unset: list[Unset] = []
-        self.escapes: list[int] = []
-        self.alternatives: list[tuple[str, tuple[int, int]]] = []
-        self.insertions: list[Insertion] = []
+        self.inspection = Inspection(unset=[], escapes=[], alternatives=[], insertions=[])
         self._used_names: list[str] = []
 
     def expand(self) -> str:
@@ -126,7 +123,7 @@ class _Expander:
             start = self._position
             text = self._expect(literal, "is incomplete")
             if escapes and not self._open_positions:
-                self.escapes += (start + found.start() for found in escapes.finditer(text))
+                self.inspection.escapes.extend(start + found.start() for found in escapes.finditer(text))
             return escapes.sub(lambda found: found[0][1], text) if escapes else text
         self._open_positions.append(self._position)
         if len(self._open_positions) > MAX_DEPTH:
@@ -136,7 +133,7 @@ class _Expander:
             raise self._fault("has no closing }")
         start = self._open_positions.pop() - len("${")
         if not self._open_positions:
-            self.insertions.append(Insertion((start, self._position), value, tuple(self._used_names)))
+            self.inspection.insertions.append(Insertion((start, self._position), value, tuple(self._used_names)))
             self._used_names.clear()
         return value
 
@@ -167,19 +164,19 @@ class _Expander:
         if name not in self._variables and operator not in _DEFAULT_OPERATORS:
             if self._flux:
                 raise UndefinedVariable(name, span)
-            self.unset.append(Unset(name, span, is_required=False))
+            self.inspection.unset.append(Unset(name, span, is_required=False))
         if operator == ":?" and not self._variables.get(name):
-            self.unset.append(Unset(name, span, is_required=True))
+            self.inspection.unset.append(Unset(name, span, is_required=True))
         if operator == ":+":
-            self.alternatives.append((name, span))
+            self.inspection.alternatives.append((name, span))
 
     def _value_or_default(self, value: str) -> str:
-        default, unset_count = [], len(self.unset)
+        default, unset_count = [], len(self.inspection.unset)
         used_count = len(self._used_names)
         while not self._is_at_closing_brace():
             default.append(self._read_part(_WORD))
         if value:
-            del self.unset[unset_count:]  # the variables of an unused default do not matter
+            del self.inspection.unset[unset_count:]  # the variables of an unused default do not matter
             del self._used_names[used_count:]
         return value or "".join(default)
 

@@ -48,7 +48,7 @@ class FileFinder:
         after = _MAY_BE_ENCODED.split(text[start : end + _CONTEXT])[0]
         excerpt = _QUOTING.sub("", before + after)
         part = text[start:end]
-        name = manifest_name(obj)[-1]
+        name = manifest_name(obj).name
 
         def resemblance(line: _Line) -> tuple[bool, bool]:
             return excerpt in line.unquoted, name in line.names

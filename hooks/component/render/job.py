@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterable
 from hashlib import sha256
 from typing import Any, NamedTuple
 
+from hooks.common.kube_types.objects import dig
 from hooks.component.archive import CHART_FILE
 from hooks.component.render.fault import BadInput
 from hooks.component.render.generated.calls import GeneratedValues
@@ -239,9 +240,8 @@ class RenderContext:
         The UID keeps those who cannot read a Secret from trying out its values.
         """
         digests = {}
-        for secret in (
-            found for found in self.found_data() if isinstance(found, dict) and found.get("kind") == "Secret"
-        ):
+        secrets = (found for found in self.found_data() if dig(found, "kind") == "Secret")
+        for secret in secrets:
             meta = secret["metadata"]
             content = json.dumps([meta.get("uid"), secret.get("data")], sort_keys=True)
             digests[f"{meta.get('namespace')}/{meta['name']}"] = sha256(content.encode()).hexdigest()

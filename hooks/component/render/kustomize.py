@@ -24,6 +24,7 @@ from hooks.component.render.manifest_files import find_resources
 from hooks.component.render.object_limit import check_resources
 from hooks.component.render.sops import Keyring
 from hooks.component.render.sops.flux import decrypt_objects, decrypt_sources
+from hooks.component.render.text_warnings import manifest_name
 
 _YAML_ERROR = re.compile(r"MalformedYAMLError: yaml: line (?P<line>\d+): (?P<text>.*?) in File: (?P<file>[^']+)")
 _BASE_IN_ERROR = re.compile(r"recursed accumulation of path '([^']+)'")
@@ -140,14 +141,10 @@ def apply_post_build(objects: list[dict[str, Any]], changes: dict[str, Any], tra
         by_name.setdefault((api_version, kind, namespace or "default", name), []).append(obj)
     result: list[dict[str, Any]] = []
     for turn in range(max(map(len, by_name.values()))):
-        patched = _patch_all([same[turn if turn < len(same) else 0] for same in by_name.values()], changes)
-        result += [obj for obj in patched if obj not in result]
+        distinct = [same[turn if turn < len(same) else 0] for same in by_name.values()]
+        patch = _patch_in_batches if len(distinct) > 2 * BATCH_SIZE else _patch_objects
+        result += [obj for obj in patch(distinct, changes) if obj not in result]
     return result
-
-
-def _patch_all(objects: list[dict[str, Any]], changes: dict[str, Any]) -> list[dict[str, Any]]:
-    result = _patch_in_batches(objects, changes) if len(objects) > 2 * BATCH_SIZE else None
-    return _patch_objects(objects, changes) if result is None else result
 
 
 def add_common_metadata(objects: list[dict[str, Any]], common: Mapping[str, Mapping[str, str]]) -> None:
@@ -158,13 +155,13 @@ def add_common_metadata(objects: list[dict[str, Any]], common: Mapping[str, Mapp
                 meta[part] = own | dict(values)
 
 
-def _patch_in_batches(objects: list[dict[str, Any]], changes: dict[str, Any]) -> list[dict[str, Any]] | None:
-    """Patches in batches. Returns None if a patch renames an object, because that changes references in all others."""
+def _patch_in_batches(objects: list[dict[str, Any]], changes: dict[str, Any]) -> list[dict[str, Any]]:
+    """Falls back to one run if a patch renames an object, because that changes references in all others."""
     targeted = [patch for patch in changes.get("patches", ()) if "target" in patch]
     texts = (patch["patch"] for patch in changes.get("patches", ()) if "target" not in patch)
     # A patch without a target fails where its object is missing. Such patches come last, when no name has changed.
-    patch_names = {_object_name(obj) for text in texts for obj in find_objects({"": text})[0]}
-    other_names = list(dict.fromkeys(name for obj in objects if (name := _object_name(obj)) not in patch_names))
+    patch_names = {manifest_name(obj).name for text in texts for obj in find_objects({"": text})[0]}
+    other_names = list(dict.fromkeys(name for obj in objects if (name := manifest_name(obj).name) not in patch_names))
     starts = range(0, len(other_names), BATCH_SIZE)
     runs = [(set(other_names[at : at + BATCH_SIZE]), changes | {"patches": targeted}) for at in starts]
     if len(targeted) < len(changes.get("patches", ())):
@@ -172,15 +169,11 @@ def _patch_in_batches(objects: list[dict[str, Any]], changes: dict[str, Any]) ->
     order = {_identity(obj): number for number, obj in enumerate(objects)}
     result = []
     for names, run_changes in runs:
-        found = _patch_objects([obj for obj in objects if _object_name(obj) in names], run_changes)
-        if any(_identity(obj) not in order or _object_name(obj) not in names for obj in found):
-            return None
+        found = _patch_objects([obj for obj in objects if manifest_name(obj).name in names], run_changes)
+        if any(_identity(obj) not in order or manifest_name(obj).name not in names for obj in found):
+            return _patch_objects(objects, changes)
         result += found
     return sorted(result, key=lambda obj: order[_identity(obj)])
-
-
-def _object_name(item: dict[str, Any]) -> str:
-    return _identity(item)[-1]
 
 
 def _identity(item: dict[str, Any]) -> tuple[str, ...]:

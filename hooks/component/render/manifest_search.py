@@ -8,8 +8,8 @@ from collections.abc import Collection, Iterable, Mapping
 
 from hooks.common.kube_types.keys import Key
 from hooks.component.render.files import is_inside, resolve_path, select_files
+from hooks.component.render.manifest_files import MANIFEST_SUFFIXES
 
-_SUFFIXES = (".yaml", ".yml", ".json")
 _PATH = re.compile(r"""\bpath["']?:\s*["']?([\w./-]+)""")
 
 
@@ -25,7 +25,7 @@ def read_documents(
 
     With `adds_unused`, or if a folder is missing, it also returns those in none of the `used_folders`.
     """
-    names = [name for name in files if name.endswith(_SUFFIXES)]
+    names = [name for name in files if name.endswith(MANIFEST_SUFFIXES)]
     documents: list[str] = []
     pending, visited = {folder}, {*used_folders}
     while pending:

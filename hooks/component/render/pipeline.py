@@ -13,6 +13,7 @@ from hashlib import sha256
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
+from hooks.common.kube_types.objects import dig
 from hooks.common.parsing.assignments import assign, parse_path, parse_single_value
 from hooks.common.parsing.documents import merge_values
 from hooks.common.parsing.errors import REQUIRED
@@ -67,13 +68,13 @@ _READS_FILES = re.compile(rb"Files\b|readFile|\.md\b")
 def run_job(
     request: bytes, engine: HelmEngine, ask_server: AskServer | None = None, clock: Callable[[], float] = lambda: 0.0
 ) -> bytes:
-    """Returns the objects or the fault as JSON, with the queries that the result depends on."""
+    """Returns the objects or the fault as JSON, by the names of the fields of `RenderResult`."""
     job = RenderJob(*marshal.loads(request))  # noqa: S302 - the server wrote it
     context = (RenderContext if job.decoy is None else DecoyContext)(job.answers, ask_server)
     budget = TrialBudget(clock, job.time_limit)
 
     def reply(**result: Any) -> bytes:
-        inputs = {"questions": list(context.queries), "expires": context.expires, "secrets": context.secrets}
+        inputs = {"queries": list(context.queries), "expires": context.expires, "secrets": context.secrets}
         return json.dumps(result | inputs).encode()
 
     try:
@@ -84,20 +85,20 @@ def run_job(
         details["api_groups"] = None if context.api_groups is None else sorted(context.api_groups)
         details |= {"follows_operation": context.follows_operation, "defaults": context.defaults}
         details["files"] = context.files
-        details["found_secrets"] = context.digest_found_secrets()
+        details["found_secrets"] = list(context.digest_found_secrets().items())
         details["warnings"] = sorted(context.warnings)
         details["unread"] = context.unread if context.blank else []
         data = reply(objects=objects, values=context.values, notes=context.notes, **details)
     except BadInput as fault:
         context.secrets += [text for drawn in context.seeds.drawn.values() for text in drawn.texts]  # it may quote them
         text = text if len(text := str(fault)) <= MAX_FAULT_LENGTH else f"{text[:MAX_FAULT_LENGTH]}…"
-        return reply(fault=text, remedy=fault.remedy and fault.remedy.name, retry_after=context.retry_after)
+        return reply(objects=[], fault=text, remedy=fault.remedy and fault.remedy.name, retry_after=context.retry_after)
     if len(data) > MAX_REPLY_BYTES:
         size = (
             f"the objects take {len(data) / 2**20:.0f} MiB as JSON, but the limit for a Component is "
             f"{MAX_REPLY_BYTES >> 20} MiB"
         )
-        return reply(fault=f"{size}; divide them among several Components")
+        return reply(objects=[], fault=f"{size}; divide them among several Components")
     return data
 
 
@@ -333,7 +334,9 @@ def _apply_post_build(
         context.secrets += [str(value) for data in fields if isinstance(data, dict) for value in data.values()]
         raise
     # Helm passes the folder `crds` to no post-renderer.
-    kustomize.add_common_metadata(_without_crds(objects, context.crds or []), job.changes.get("commonMetadata", {}))
+    crds = [("CustomResourceDefinition", name) for name in context.crds or ()]
+    others = [obj for obj in objects if (obj.get("kind"), dig(obj, "metadata", "name")) not in crds]
+    kustomize.add_common_metadata(others, job.changes.get("commonMetadata", {}))
     return objects
 
 
@@ -351,15 +354,6 @@ def _substitute(
     reported = {warning._replace(line=0) for warning in warnings}
     warnings += set(find_shortened_values(objects, results, job, context.decrypted)) - reported
     return results, warnings
-
-
-def _without_crds(objects: list[dict[str, Any]], names: list[str]) -> list[dict[str, Any]]:
-    named = (obj for obj in objects if isinstance(obj.get("metadata"), dict))
-    return [
-        obj
-        for obj in named
-        if obj.get("kind") != "CustomResourceDefinition" or obj["metadata"].get("name") not in names
-    ]
 
 
 def _render_folder(templates: FolderRenderer, values: dict[str, Any], used: UsedFiles) -> list[dict[str, Any]]:

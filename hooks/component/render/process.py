@@ -12,7 +12,9 @@ from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
 from tempfile import mkdtemp
-from typing import Any, NamedTuple
+from typing import NamedTuple
+
+from pydantic import TypeAdapter
 
 import hooks
 from hooks.common.advice import Advice
@@ -22,7 +24,7 @@ from hooks.component.render import remedies
 from hooks.component.render.framing import LENGTH_PREFIX, MAX_REPLY_BYTES, encode_frame
 from hooks.component.render.generated.calls import GeneratedValues, read_generated
 from hooks.component.render.job import TRACE_FILE, Query
-from hooks.component.render.text_warnings import Change, TextWarning
+from hooks.component.render.text_warnings import TextWarning
 
 MAX_IDLE_BYTES = 200 * 2**20
 """A worker that holds more memory after a job is replaced."""
@@ -86,6 +88,9 @@ class RenderResult(NamedTuple):
     """The files of a blank folder, which are no manifests. A folder that is empty on purpose has none."""
     found_secrets: tuple[tuple[str, str], ...] = ()
     """See `RenderContext.digest_found_secrets`."""
+
+
+_RESULT = TypeAdapter(RenderResult)
 
 
 class WorkerStopped(NamedTuple):
@@ -262,37 +267,13 @@ def _describe_crash(errors: str) -> str:
 
 def read_reply(reply: bytes) -> RenderResult | WorkerQuery:
     """Reads a reply of the worker. Raises ValueError or TypeError if it is none."""
-    message: Any = json.loads(reply)
-    match message:
+    match json.loads(reply):
         case {"question": list(question)}:
             return WorkerQuery(tuple(map(str, question)))
-        case {"questions": list(questions), "expires": expires}:
-            queries = tuple(map(tuple, questions))
-            flags = bool(message.get("blank")), tuple(message.get("unavailable", ()))
-            fault = message.get("fault", "")
-            result = RenderResult(message.get("objects", []), fault, queries, expires, len(reply), *flags)
-            secrets = tuple(map(str, message.get("secrets", ())))
-            inputs = str(message.get("inputs", ""))
-            values = str(message.get("values", ""))
-            crds = None if (names := message.get("crds")) is None else tuple(map(str, names))
-            advice = (remedy.advise(),) if (remedy := remedies.BY_NAME.get(str(message.get("remedy")))) else ()
-            result = result._replace(notes=str(message.get("notes", "")))
-            result = result._replace(follows_operation=bool(message.get("follows_operation")))
-            result = result._replace(defaults=str(message.get("defaults", "")), files=str(message.get("files", "")))
-            result = result._replace(warnings=tuple(_read_warning(*item) for item in message.get("warnings", ())))
-            result = result._replace(unread=tuple(map(str, message.get("unread", ()))))
-            found_secrets = dict(message.get("found_secrets", {})).items()
-            result = result._replace(found_secrets=tuple((str(name), str(digest)) for name, digest in found_secrets))
-            if (seconds := message.get("retry_after")) is not None:
-                result = result._replace(retry_after=float(seconds))
-            if "generated" in message:
-                result = result._replace(generated=read_generated(message["generated"]))
-            if (groups := message.get("api_groups")) is not None:
-                result = result._replace(api_groups=frozenset(map(str, groups)))
-            return result._replace(secrets=secrets, inputs=inputs, values=values, crds=crds, advice=advice)
+        case dict(fields) if "queries" in fields:
+            remedy = remedies.BY_NAME.get(str(fields.pop("remedy", None)))
+            fields["advice"] = (remedy.advise(),) if remedy else ()
+            if "generated" in fields:
+                fields["generated"] = read_generated(fields["generated"])
+            return _RESULT.validate_python(fields | {"size": len(reply)})
     raise ValueError("no reply of a worker")
-
-
-def _read_warning(change: str, subject: str, line: int, variable: str, manifest: list[str]) -> TextWarning:
-    group, kind, namespace, name = map(str, manifest)
-    return TextWarning(Change(change), str(subject), int(line), str(variable), (group, kind, namespace, name))

@@ -20,6 +20,7 @@ from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import POD_METADATA, RUN_KINDS, has_ttl
 from hooks.component.model.names import HOOK
 from hooks.component.render.fault import BadInput
+from hooks.component.render.text_warnings import manifest_name
 
 _PREFIX_LENGTH = 4
 """Templates shorten random values, so only this many characters are searched for."""
@@ -63,7 +64,7 @@ def _triggers(obj: Raw) -> Iterator[Any]:
     if HOOK in annotations_of(obj):
         return
     if _runs_once(obj):
-        yield _name_of(obj)
+        yield manifest_name(obj).name
     if not _runs_once(obj) or has_ttl(obj):
         found: list[Any] = []
         _without_pod_metadata(obj.get("spec"), found)
@@ -72,12 +73,12 @@ def _triggers(obj: Raw) -> Iterator[Any]:
 
 def _stable_parts(objects: Sequence[Raw], others: Sequence[Raw]) -> list[str]:
     """Returns all that must be equal in both renders. A Job that keeps its name and stays cannot be changed."""
-    other_runs = {_name_of(obj) for obj in others if _runs_once(obj)}
+    other_runs = {manifest_name(obj).name for obj in others if _runs_once(obj)}
     parts = []
     for obj in objects:
         if not _runs_once(obj):
             parts.append(obj | {"spec": _without_pod_metadata(obj.get("spec"), [])})
-        elif _name_of(obj) in other_runs and not has_ttl(obj) and HOOK not in annotations_of(obj):
+        elif manifest_name(obj).name in other_runs and not has_ttl(obj) and HOOK not in annotations_of(obj):
             parts.append(obj)
     return sorted(json.dumps(part, sort_keys=True) for part in parts)
 
@@ -99,8 +100,4 @@ def _without_pod_metadata(value: Any, removed: list[Any], path: tuple[str, ...] 
 
 
 def _runs_once(obj: Raw) -> bool:
-    return (str(obj.get("apiVersion")).rpartition("/")[0], str(obj.get("kind"))) in RUN_KINDS
-
-
-def _name_of(obj: Raw) -> str:
-    return str(dict_at(obj, "metadata").get("name"))
+    return manifest_name(obj)[:2] in RUN_KINDS

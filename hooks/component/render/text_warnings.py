@@ -9,15 +9,13 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from hooks.common.advice import Message, Remedy
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.common.text import list_first
 from hooks.component.model.names import DISABLE_SUBSTITUTION
 from hooks.component.render import remedies
 
 MAX_SUBJECT_LENGTH = 150
-
-ManifestName = tuple[str, str, str, str]
-"""The API group, kind, Namespace and name of a rendered object. The Namespace is empty if the manifest has none."""
 
 
 class Change(StrEnum):
@@ -46,7 +44,7 @@ class TextWarning(NamedTuple):
     line: int = 0
     """The line in the file, if it is known."""
     variable: str = ""
-    manifest: ManifestName = ("", "", "", "")
+    manifest: Key = Key("", "", "", "")
     """The object that has the text. It is empty until that is known, and for a skipped file."""
 
     @property
@@ -58,11 +56,11 @@ class TextWarning(NamedTuple):
         return f"{self.variable[:MAX_SUBJECT_LENGTH]} in {place}" if self.variable else place
 
 
-def manifest_name(obj: Raw) -> ManifestName:
-    """Works also for a manifest that is not valid."""
+def manifest_name(obj: Raw) -> Key:
+    """Works also for a manifest that is not valid. The Namespace is empty if the manifest has none."""
     meta = dict_at(obj, "metadata")
     group = str(obj.get("apiVersion")).rpartition("/")[0]
-    return group, str(obj.get("kind")), str(meta.get("namespace") or ""), str(meta.get("name"))
+    return Key(group, str(obj.get("kind")), str(meta.get("namespace") or ""), str(meta.get("name")))
 
 
 _DESCRIPTIONS: dict[Change, tuple[str, Remedy | None]] = {

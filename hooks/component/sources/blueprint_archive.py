@@ -3,9 +3,7 @@
 import asyncio
 import gzip
 import io
-import tarfile
 from base64 import b64decode, b64encode
-from collections.abc import Mapping
 
 from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.component.archive import MIB, Files
@@ -22,17 +20,6 @@ GUARD_PATH = "/needs an operator that knows spec.archive"
 
 It is part of the stored format: an archive without it is refused, so that a source never seems to be empty.
 """
-
-
-def to_tar(files: Mapping[str, bytes]) -> bytes:
-    """Returns a tar stream that depends only on the paths and contents, so that equal files have equal digests."""
-    stream = io.BytesIO()
-    with tarfile.open(fileobj=stream, mode="w") as tar:
-        for path in sorted(files):
-            entry = tarfile.TarInfo(path)
-            entry.size = len(files[path])
-            tar.addfile(entry, io.BytesIO(files[path]))
-    return stream.getvalue()
 
 
 def to_spec(tar: bytes) -> BlueprintSpec:

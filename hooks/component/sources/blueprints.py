@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.keys import Key
+from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import RequestFailed
 from hooks.component.archive import MAX_ENTRIES, MAX_PATH_LENGTH, Files, find_path_conflict
 from hooks.component.model.blueprint import BlueprintSpec, BlueprintVersionSpec
@@ -123,12 +124,12 @@ async def read_all_files(
     unpacker: Unpacker,
 ) -> BlueprintFiles | Fault:
     """Returns all files of a Blueprint or none, because the objects of a missing file would be pruned."""
-    encoded: dict[str, str] | Fault = {}
+    encoded: dict[str, str] = {}
     if digest := content.secretFilesDigest:
-        encoded = await read_secret_files(namespace, name, digest, component_namespace, client)
-    if not isinstance(encoded, dict):
-        return encoded
-    if digest:
+        found = await read_secret_files(namespace, name, digest, component_namespace, client)
+        if isinstance(found, Fault):
+            return found
+        encoded = found
         texts = {path: text for path, text in (content.files or {}).items() if path != GUARD_PATH}
         content = content.model_copy(update={"files": texts, "binaryFiles": (content.binaryFiles or {}) | encoded})
     archived = await blueprint_archive.read_archive(content, unpacker, component_namespace)
@@ -154,15 +155,8 @@ async def _store_version(
     """Makes sure that the BlueprintVersion exists. Two Components can do this at once: both apply the same content."""
     if await _read_version(version, client) is not None:
         return None
-    spec = BlueprintVersionSpec(
-        blueprint=version.blueprint,
-        digest=version.digest,
-        revision=revision,
-        files=content.files or {},
-        binaryFiles=content.binaryFiles or None,
-        secretFilesDigest=content.secretFilesDigest or None,
-        archive=content.archive or None,
-    )
+    fields: Raw = {"files": {}} | {field: value for field, value in content if value}
+    spec = BlueprintVersionSpec(blueprint=version.blueprint, digest=version.digest, revision=revision, **fields)
     meta = {"namespace": version.namespace, "name": version.object_name}
     snapshot: dict[str, object] = {"apiVersion": BLUEPRINT_VERSION.api_version, "kind": BLUEPRINT_VERSION.kind}
     snapshot |= {"metadata": meta, "spec": spec.model_dump(exclude_none=True)}

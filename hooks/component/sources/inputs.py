@@ -8,7 +8,7 @@ from types import MappingProxyType
 
 from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw, dig, list_at
-from hooks.component.model.names import OBJECT_NAME
+from hooks.component.model.keys import has_valid_name
 from hooks.component.sources import flux
 from hooks.component.sources.flux_origins import ARTIFACT_GENERATOR, origins_of
 from hooks.component.sources.registry import SOURCE_TYPES
@@ -68,5 +68,4 @@ async def follow_inputs(named: Iterable[Key], read: ReadInput) -> set[Key]:
 def _valid(keys: Iterable[Key]) -> set[Key]:
     """Leaves out what cannot name an input, such as the reference in a field that is not set."""
     texts = (key for key in keys if all(isinstance(part, str) for part in key))
-    named = (key for key in texts if OBJECT_NAME.fullmatch(key.namespace) and OBJECT_NAME.fullmatch(key.name))
-    return {key for key in named if key[:2] in INPUT_PLURALS}
+    return {key for key in texts if has_valid_name(key) and key[:2] in INPUT_PLURALS}

@@ -34,10 +34,8 @@ class ReferencedData(NamedTuple):
     """The values that come from Secrets, for the redactor."""
     secret_origins: tuple[str, ...] = ()
     """The names of those `values` that come from Secrets."""
-    secret_variables: tuple[str, ...] = ()
-    """The names of those `variables` that come from Secrets."""
-    variable_origins: Mapping[str, str] = MappingProxyType({})
-    """For messages: the Secret of each of these variables."""
+    secret_variables: Mapping[str, str] = MappingProxyType({})
+    """The Secret of each of those `variables` that come from Secrets."""
 
 
 class ObjectGetter(Protocol):
@@ -146,9 +144,7 @@ def decode_data(
     encoded = data[SECRET.kind, spec.decryption.secretRef.name] if spec.decryption else {}
     keys = {name: b64decode(value or "") for name, value in encoded.items()}
     in_secrets = {name: holder for name, holder in holders.items() if holder.startswith(SECRET.kind)}
-    return ReferencedData(
-        tuple(values), variables, keys, digests, (*sensitive, *keys.values()), origins, tuple(in_secrets), in_secrets
-    )
+    return ReferencedData(tuple(values), variables, keys, digests, (*sensitive, *keys.values()), origins, in_secrets)
 
 
 def _decode_variables(origin: str, field: str, ref: VariablesRef, data: Mapping[str, str]) -> dict[str, str] | Fault:

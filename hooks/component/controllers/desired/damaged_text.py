@@ -53,7 +53,7 @@ def _find_concerned(
     """Returns the objects that have warnings. A manifest can lack its Namespace, or name one that its kind ignores."""
     by_key: dict[Key, list[TextWarning]] = {}
     for warning in warnings:
-        key = Key(*warning.manifest)
+        key = warning.manifest
         for possible in (key.namespace or namespace, ""):
             by_key.setdefault(key._replace(namespace=possible), []).append(warning)
     return {key: by_key[key] for key in keys if key in by_key}
@@ -130,5 +130,5 @@ def _find_rollback_hooks(component: Component, desired: Desired) -> Iterator[Key
         return
     for hook in desired.revision.parts.hooks:
         if not events_of(hook).isdisjoint(ROLLBACK_EVENTS):
-            key = Key(*manifest_name(hook))
+            key = manifest_name(hook)
             yield key._replace(namespace=key.namespace or desired.namespace)

@@ -66,7 +66,7 @@ def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Referen
         integer_keys=annotations_of(component).get(INTEGER_VALUES, ""),
         keys=secrets.keys if spec.decryption else None,
         variables=secrets.variables | substitute,
-        secret_variables=tuple(item for item in secrets.variable_origins.items() if item[0] not in substitute),
+        secret_variables=tuple(item for item in secrets.secret_variables.items() if item[0] not in substitute),
         changes=post_build.changes,
         answers={},
         flux_syntax=post_build.syntax == "Flux",

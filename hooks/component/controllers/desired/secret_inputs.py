@@ -78,7 +78,7 @@ def _find_secret_inputs(inputs: Inputs) -> SecretInputs:
     secrets, source = inputs.secrets, inputs.source
     data_files = (path for path in source.files if not path.endswith(_PROGRAM_SUFFIXES)) if source.sensitive else ()
     paths = tuple(path for path in data_files if source.files[path] in source.sensitive)
-    return secrets.secret_origins, secrets.secret_variables, paths
+    return secrets.secret_origins, tuple(secrets.secret_variables), paths
 
 
 def has_foreign_secrets(component: Component, rendered: RenderResult, default_namespace: str) -> bool:

@@ -89,8 +89,6 @@ class GeneratedValues(NamedTuple):
     """The words in the names of the places that the values have too."""
     lost_by_helm: tuple[str, ...] = ()
     """The keys of Secrets in which Helm had generated a value, and which no longer exist."""
-    follows_positions: bool = True
-    """Each value is the one that a render without the table would derive from the position of its call."""
     unsupplied: tuple[str, ...] = ()
     """The stored calls whose fields still exist, and have neither their result nor a value from the user."""
 
@@ -141,6 +139,5 @@ def plain_table(table: CallTable) -> dict[str, Any]:
 
 def read_generated(plain: Any) -> GeneratedValues:
     """Reads this part of a worker's reply."""
-    calls, *lists, follows_positions, last_list = plain
-    placed, imprecise, words, lost, unsupplied = (tuple(map(str, texts)) for texts in (*lists, last_list))
-    return GeneratedValues(read_table(calls), placed, imprecise, words, lost, bool(follows_positions), unsupplied)
+    calls, *lists = plain
+    return GeneratedValues(read_table(calls), *(tuple(map(str, texts)) for texts in lists))

@@ -9,6 +9,7 @@ from contextlib import suppress
 from typing import Any
 
 from hooks.common.kube_types.objects import Raw, dict_at
+from hooks.component.render.text_warnings import manifest_name
 
 FieldPath = tuple[str, ...]
 
@@ -24,16 +25,17 @@ MAX_JSON_LENGTH = 32 * 2**10
 def field_texts(obj: Raw) -> dict[str, str]:
     """Returns the text of each field. A Secret's data is decoded, and a JSON text counts as its members."""
     if obj.get("kind") == "Secret":
-        obj = obj | {"data": _secret_data(obj), "stringData": {}}
+        texts = {name: str(text) for name, text in dict_at(obj, "stringData").items()}
+        obj = obj | {"data": decode_field(obj, "data") | texts, "stringData": {}}
     return dict(_walk(obj, ""))
 
 
 def decoded_fields(obj: Raw) -> dict[FieldPath, Any]:
     """Returns each scalar as it is. Data in base64 is decoded, and a Secret's `stringData` counts as its `data`."""
     if obj.get("kind") == "Secret":
-        obj = obj | {"data": _decode(obj, "data") | dict_at(obj, "stringData"), "stringData": {}}
+        obj = obj | {"data": decode_field(obj, "data") | dict_at(obj, "stringData"), "stringData": {}}
     elif obj.get("kind") == "ConfigMap":
-        obj = obj | {"data": _decode(obj, "binaryData") | dict_at(obj, "data"), "binaryData": {}}
+        obj = obj | {"data": decode_field(obj, "binaryData") | dict_at(obj, "data"), "binaryData": {}}
     return dict(_scalars(obj, ()))
 
 
@@ -49,19 +51,16 @@ def _scalars(value: Any, path: FieldPath) -> Iterator[tuple[FieldPath, Any]]:
 
 def holder_name(obj: Raw) -> tuple[str, str, str]:
     """Returns the kind, Namespace and name of a manifest, as a `Place` has them."""
-    meta = dict_at(obj, "metadata")
-    return str(obj.get("kind")), str(meta.get("namespace") or ""), GENERATED_SUFFIX.sub("", str(meta.get("name")))
+    key = manifest_name(obj)
+    return key.kind, key.namespace, GENERATED_SUFFIX.sub("", key.name)
 
 
 def words_of(text: str) -> set[str]:
     return set(_WORD.findall(text.lower()))
 
 
-def _secret_data(secret: Raw) -> dict[str, str]:
-    return _decode(secret, "data") | {name: str(text) for name, text in dict_at(secret, "stringData").items()}
-
-
-def _decode(obj: Raw, field: str) -> dict[str, str]:
+def decode_field(obj: Raw, field: str) -> dict[str, str]:
+    """Returns the texts of a field whose values are in base64, by their keys."""
     data = {}
     for name, encoded in dict_at(obj, field).items():
         with suppress(ValueError):  # the API server will name the value that is not base64

@@ -6,15 +6,7 @@ from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
 from hooks.component.render.fault import BadInput
-from hooks.component.render.generated.calls import (
-    SALTED_FUNCTIONS,
-    Call,
-    CallTable,
-    Field,
-    GeneratedValues,
-    Place,
-    is_text_function,
-)
+from hooks.component.render.generated.calls import Call, CallTable, Field, GeneratedValues, Place, is_text_function
 from hooks.component.render.generated.fields import field_texts, words_of
 from hooks.component.render.generated.layout import Layout, name_words
 from hooks.component.render.generated.matching import Continuity, find_continuity, match_calls
@@ -195,7 +187,6 @@ def describe_values(kept: Kept, stored: CallTable, drawn: Mapping[str, Drawn]) -
     placed = {position: call for position, call in calls.items() if call.places}
     lost_by_helm = {drawn[position].lost_source for position in placed} - {""}
     words = name_words({place for call in placed.values() for place in call.places})
-    is_moved = any(one.is_moved for at, one in drawn.items() if at in placed and one.function not in SALTED_FUNCTIONS)
     others = _keep_unmatched(stored, set(pairs.values()), set(lost), calls, located)
     return GeneratedValues(
         calls | others,
@@ -203,7 +194,6 @@ def describe_values(kept: Kept, stored: CallTable, drawn: Mapping[str, Drawn]) -
         imprecise=tuple(sorted(located.imprecise & placed.keys())),
         value_words=tuple(sorted(words & kept.value_words)),
         lost_by_helm=tuple(sorted(lost_by_helm)),
-        follows_positions=not is_moved,
     )
 
 

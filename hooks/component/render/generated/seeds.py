@@ -22,14 +22,8 @@ class Drawn(NamedTuple):
     """The result; for a certificate, its key and the certificate itself."""
     value: str = ""
     """Set if an existing value has replaced the result."""
-    is_from_helm: bool = False
-    """That value comes from a Secret that the status names, so an operator without the table finds it too."""
     lost_source: str = ""
-    """That Secret's key, if it no longer exists."""
-
-    @property
-    def is_moved(self) -> bool:
-        return self.seed != self.derived or (bool(self.value) and not self.is_from_helm)
+    """The key of the Secret in which Helm had generated the value, if that key no longer exists."""
 
     def other_seed(self) -> str:
         return _vary(self.seed).hex()

@@ -1,14 +1,14 @@
 """Runs Helm's template engine on files in memory."""
 
-import io
+import gzip
 import json
 import re
-import tarfile
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from helm_python import Chart, Config, HelmError, _native
 
+from hooks.component.archive import to_tar
 from hooks.component.chart_archives import MAX_SUBCHART_DEPTH
 from hooks.component.render.fault import BadInput
 from hooks.component.render.helm.dialect import Dialect
@@ -81,13 +81,7 @@ def as_yaml(objects: Sequence[Mapping[str, Any]]) -> list[str]:
 
 
 def _pack_chart(files: Mapping[str, bytes]) -> bytes:
-    archive = io.BytesIO()
-    with tarfile.open(fileobj=archive, mode="w:gz", compresslevel=0) as tar:
-        for path, content in files.items():
-            entry = tarfile.TarInfo(f"chart/{path}")
-            entry.size = len(content)
-            tar.addfile(entry, io.BytesIO(content))
-    return archive.getvalue()
+    return gzip.compress(to_tar((f"chart/{path}", content) for path, content in files.items()), compresslevel=0)
 
 
 def _simplify_error(error: str, origin: Callable[[str], str | None]) -> str:

@@ -57,14 +57,15 @@ def template_functions(context: RenderContext, files: Mapping[str, bytes], keyri
 
 
 def _common_functions(context: RenderContext) -> FunctionTable:
-    lookup, must, list_all = (partial(function, context) for function in (_lookup, _must_lookup, _lookup_list))
+    lookup, must = partial(_lookup, context), partial(_must_lookup, context)
+    list_all = partial(context.ask, "list")
     return {
-        "lookup": partial(_in_target_cluster, lookup),
-        "mustLookup": partial(_in_target_cluster, must),
-        "lookupList": partial(_in_target_cluster, list_all),
-        "localLookup": partial(_in_local_cluster, lookup),
-        "mustLocalLookup": partial(_in_local_cluster, must),
-        "localLookupList": partial(_in_local_cluster, list_all),
+        "lookup": partial(_in_cluster, "", lookup),
+        "mustLookup": partial(_in_cluster, "", must),
+        "lookupList": partial(_in_cluster, "", list_all),
+        "localLookup": partial(_in_cluster, LOCAL_CLUSTER, lookup),
+        "mustLocalLookup": partial(_in_cluster, LOCAL_CLUSTER, must),
+        "localLookupList": partial(_in_cluster, LOCAL_CLUSTER, list_all),
         "lookupWithKubeConfig": partial(_in_remote_cluster, lookup),
         "mustLookupWithKubeConfig": partial(_in_remote_cluster, must),
         "lookupListWithKubeConfig": partial(_in_remote_cluster, list_all),
@@ -97,12 +98,9 @@ def _refuse_http(*_arguments: Any) -> NoReturn:
     )
 
 
-def _in_target_cluster(read: Callable[..., Any], api_version: str, kind: str, namespace: str, name: str) -> Any:
-    return read(api_version, kind, namespace, name, "")
-
-
-def _in_local_cluster(read: Callable[..., Any], api_version: str, kind: str, namespace: str, name: str) -> Any:
-    return read(api_version, kind, namespace, name, LOCAL_CLUSTER)
+def _in_cluster(cluster: str, read: Callable[..., Any], api_version: str, kind: str, namespace: str, name: str) -> Any:
+    """`cluster` is `LOCAL_CLUSTER`, or empty for the target cluster."""
+    return read(api_version, kind, namespace, name, cluster)
 
 
 def _in_remote_cluster(
@@ -126,10 +124,6 @@ def _must_lookup(
     return found
 
 
-def _lookup_list(context: RenderContext, *arguments: str) -> Any:
-    return context.ask("list", *arguments)
-
-
 def _helm_lookup(context: RenderContext, api_version: str, kind: str, namespace: str, name: str) -> Any:
     """Returns a list for an empty name, and nothing for an unknown kind of a known API, as Helm does."""
     served = api_versions(context)
@@ -139,7 +133,7 @@ def _helm_lookup(context: RenderContext, api_version: str, kind: str, namespace:
         return {}
     if name:
         return _lookup(context, api_version, kind, namespace, name, "")
-    items = _lookup_list(context, api_version, kind, namespace, "", "")
+    items = context.ask("list", api_version, kind, namespace, "", "")
     return {"apiVersion": api_version, "kind": f"{kind}List", "items": items}
 
 
@@ -226,16 +220,12 @@ def _from_yaml(text: str) -> Any:
     found = parse("value:\n" + indent(first, " ", lambda _: True))
     if isinstance(found, ParseFault):
         raise BadInput(f"the string is not valid YAML: {found.text}")
-    return _with_floats(found["value"])
+    # All numbers become floats, as in the values. Go refuses to compare a float with an integer.
+    return _from_json(json.dumps(found["value"]))
 
 
 def _from_json(text: str) -> Any:
     return json.loads(text, parse_int=float, parse_constant=int)  # `int` refuses NaN and Infinity
-
-
-def _with_floats(value: Any) -> Any:
-    """Makes all numbers floats, as in the values. Go refuses to compare a float with an integer."""
-    return _from_json(json.dumps(value))
 
 
 def _parse_array(read: Callable[[str], Any], text: str) -> Any:

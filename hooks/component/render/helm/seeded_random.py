@@ -142,7 +142,7 @@ class RandomFunctions:
             data = (self._context.ask("object", "v1", "Secret", namespace, name, "") or {}).get("data") or {}
             found = b64decode(data.get(key, "")).decode(errors="replace")
             if len(found) == len(result):  # otherwise the chart now puts something else there
-                return drawn._replace(value=found, is_from_helm=True)
+                return drawn._replace(value=found)
             if key not in data and not stored:
                 return drawn._replace(lost_source=f"{key} in Secret {namespace}/{name}")
         is_kept = stored and stored != result and _could_be_result(drawn.function, arguments, result, stored)

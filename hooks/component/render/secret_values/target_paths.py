@@ -8,6 +8,7 @@ import re
 from collections.abc import Callable, Iterator
 from typing import Any
 
+from hooks.common.kube_types.keys import Key
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.assignments import parse_single_value
 from hooks.common.parsing.errors import ParseFault
@@ -19,7 +20,7 @@ from hooks.component.render.job import RenderJob
 from hooks.component.render.parser import parse
 from hooks.component.render.secret_values.arrival import has_arrived, print_scalar
 from hooks.component.render.text_markers import find_changed_objects
-from hooks.component.render.text_warnings import Change, ManifestName, TextWarning, manifest_name
+from hooks.component.render.text_warnings import Change, TextWarning, manifest_name
 
 RenderWithValue = Callable[[str, str], list[Raw]]
 """Renders with this string in place of the value with this origin. Returns no objects if that fails."""
@@ -109,5 +110,5 @@ def _substitute(value: str, job: RenderJob) -> list[str]:
         return []
 
 
-def _fields_by_name(objects: list[Raw]) -> dict[ManifestName, dict[FieldPath, Any]]:
+def _fields_by_name(objects: list[Raw]) -> dict[Key, dict[FieldPath, Any]]:
     return {manifest_name(obj): decoded_fields(obj) for obj in objects}

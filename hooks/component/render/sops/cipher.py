@@ -53,7 +53,7 @@ class DocumentCipher:
 
     def decrypt_value(self, stored: Scalar, path: KeyPath) -> Scalar:
         """Returns the plain value. Raises BadInput."""
-        plain = self._try_decrypt(stored, _additional_data(path)) if isinstance(stored, str) else None
+        plain = self._try_decrypt(stored, path) if isinstance(stored, str) else None
         if plain is not None:
             self._plaintexts.append(str(plain))
             return self._replace(plain, path) if self._replace and not isinstance(plain, Comment) else plain
@@ -77,23 +77,19 @@ class DocumentCipher:
 
     def decrypt_comment(self, stored: str, paths: Iterable[KeyPath]) -> str:
         """Decrypts a comment that belongs to one of the paths. Other comments stay as they are."""
-        attempts = (self._try_decrypt(stored, _additional_data(path)) for path in paths)
+        attempts = (self._try_decrypt(stored, path) for path in paths)
         return next((plain for plain in attempts if isinstance(plain, Comment)), stored)
 
-    def _try_decrypt(self, stored: str, context: str) -> Scalar:
+    def _try_decrypt(self, stored: str, path: KeyPath) -> Scalar:
         match = _ENCRYPTED.fullmatch(stored)
         if match is None:
             return None
         try:
             data, nonce, tag = map(b64decode, match.group(1, 2, 3))
-            plain = self._aes.decrypt(nonce, data + tag, as_bytes(context))
+            plain = self._aes.decrypt(nonce, data + tag, as_bytes(":".join(path) + ":"))
             return _convert(plain.decode(errors="surrogateescape"), match[4])
         except (InvalidTag, ValueError):
             return None
-
-
-def _additional_data(path: KeyPath) -> str:
-    return ":".join(path) + ":"
 
 
 def _convert(text: str, kind: str) -> Scalar:

@@ -8,10 +8,12 @@ from contextlib import suppress
 from typing import Any
 
 from hooks.common.kube_types.objects import Raw, dict_at
+from hooks.component.model.kinds import is_custom
 from hooks.component.model.names import GROUP
 from hooks.component.render.fault import BadInput
 from hooks.component.render.generated.fields import FieldPath, decoded_fields
 from hooks.component.render.sops import stays_encrypted
+from hooks.component.render.text_warnings import manifest_name
 
 _CIPHERTEXT = re.compile(r"ENC\[AES256_GCM,data:[\w+/=]*+(?:,iv:[\w+/=]{40}|[,iv:]*[\w+/=]*\s*\Z)|\AENC\[A[\w,]*\Z")
 """A value, also one that is cut off. An example with dots in place of the data does not match."""
@@ -33,7 +35,7 @@ def check_objects_decrypted(objects: Sequence[dict[str, Any]], decrypts: bool) -
             continue  # a generator has read an encrypted dotenv file, which Flux passes on too
         meta = item.get("metadata")
         subject = f"{item.get('kind')} {meta.get('name') if isinstance(meta, dict) else ''}"
-        if "sops" in item and _is_built_in(item):
+        if "sops" in item and not is_custom(manifest_name(item)):
             raise BadInput(f"{subject} is still encrypted with SOPS: set spec.decryption")
         if not _may_have_ciphertext(item):
             continue
@@ -54,8 +56,7 @@ def find_encrypted_fields(obj: Raw) -> set[FieldPath]:
 
 
 def _passes_through(obj: Raw) -> bool:
-    group = str(obj.get("apiVersion")).rpartition("/")[0]
-    return group == GROUP and obj.get("kind") in _PASS_THROUGH_KINDS
+    return manifest_name(obj).group == GROUP and obj.get("kind") in _PASS_THROUGH_KINDS
 
 
 def _may_have_ciphertext(obj: Raw) -> bool:
@@ -65,14 +66,9 @@ def _may_have_ciphertext(obj: Raw) -> bool:
 
 def without_unknown_metadata(obj: Raw) -> Raw:
     """Removes the field `sops` from an object that stays encrypted, if its kind has no such field. So does Flux."""
-    if "sops" in obj and stays_encrypted(obj) and _is_built_in(obj):
+    if "sops" in obj and stays_encrypted(obj) and not is_custom(manifest_name(obj)):
         return {name: value for name, value in obj.items() if name != "sops"}
     return obj
-
-
-def _is_built_in(obj: Raw) -> bool:
-    group = str(obj.get("apiVersion")).rpartition("/")[0]
-    return "." not in group or group.endswith(".k8s.io")
 
 
 def check_values_decrypted(values: dict[str, Any], objects: Sequence[dict[str, Any]]) -> None:
